@@ -44,13 +44,13 @@ public static class GrainAccess
         internal T Known<T>(string key)
             where T : IGrainWithStringKey
         {
-            if (Types<T>.Known is var (grain, contract))
+            if (GrainTypeCache<T>.Known is var (grain, contract))
             {
                 return (T)grains.GetGrain(GrainId.Create(grain, key), contract);
             }
 
             var found = grains.GetGrain<T>(key);
-            Types<T>.Known = found is GrainReference reference
+            GrainTypeCache<T>.Known = found is GrainReference reference
                 ? new(reference.GrainId.Type, reference.InterfaceType)
                 : null;
             return found;
@@ -94,10 +94,10 @@ public static class GrainAccess
     }
 
     /// <summary>The grain type of a contract; null until its first reference.</summary>
-    private static class Types<T>
+    private static class GrainTypeCache<T>
     {
-        public static GrainTypes? Known { get; set; }
+        public static GrainAndInterfaceTypes? Known { get; set; }
     }
 
-    private sealed record GrainTypes(GrainType Grain, GrainInterfaceType Contract);
+    private sealed record GrainAndInterfaceTypes(GrainType Grain, GrainInterfaceType InterfaceType);
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend;
 [AttributeUsage(AttributeTargets.Interface)]
 internal sealed class GrainKeyAttribute<TId>(char prefix) : Attribute
 {
-    public char Prefix => prefix;
+    public char KeyPrefix => prefix;
 }
 
 /// <summary>A grain that exists once, or whose key does not matter. <c>generators/</c> writes its accessor, e.g. <c>grains.PageQueries</c>.</summary>
@@ -15,7 +15,7 @@ internal sealed class GrainKeyAttribute<TId>(char prefix) : Attribute
 [AttributeUsage(AttributeTargets.Interface)]
 internal sealed class GrainKeyAttribute(char prefix, string name) : Attribute
 {
-    public char Prefix => prefix;
+    public char KeyPrefix => prefix;
 
-    public string Name => name;
+    public string FixedKeyName => name;
 }

@@ -23,16 +23,16 @@ internal static partial class GrainServices
     {
         services.TryAddSingleton<Diagnostics>();
         services.TryAddSingleton(new OutboundOptions());
-        services.TryAddSingleton(StatusTimeLimit.Usual);
+        services.TryAddSingleton(StatusTimeLimit.Default);
         services
             .AddOptions<SiloOptions>()
-            .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Of(clock.GetUtcNow()));
+            .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Generate(clock.GetUtcNow()));
         services.AddSingleton(typeof(HistoricalStates<,>));
         services.AddSingleton(typeof(RemovalLog<,>));
-        services.TryAddSingleton(ClockLimits.Usual);
+        services.TryAddSingleton(ClockLimits.Default);
         services.AddSingleton<ICopiesOfTexts, UnsavedCopies>();
         services.AddSingleton<ISearchWarnings, ActivitySearchWarnings>();
-        services.AddSingleton<IHouseSource>(it => it.GetRequiredService<AgendaSourcesCopy>());
+        services.AddSingleton<ICentreDirectorySource>(it => it.GetRequiredService<AgendaSourcesCopy>());
         services.AddScoped(typeof(IJournal<,>), typeof(GrainJournal<,>));
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IOutgoingGrainCallFilter, VersionCheckFilter>());
         services.AddPlacementDirector<OldestSiloPlacement, OldestSiloDirector>();
@@ -55,7 +55,7 @@ internal static partial class GrainServices
     [ForEachImplementation(typeof(IErasableDetails), nameof(AddErasable))]
     private static partial void AddAllErasable(IServiceCollection services);
 
-    [ForEachImplementation(typeof(IExported<>), nameof(AddExport))]
+    [ForEachImplementation(typeof(IExportSource<>), nameof(AddExport))]
     private static partial void AddExports(IServiceCollection services);
 
     [ForEachImplementation(typeof(IAggregateDefinition<,>), nameof(AddConcept))]
@@ -83,7 +83,7 @@ internal static partial class GrainServices
         where T : class, IErasableDetails => services.AddSingleton<IErasableDetails, T>();
 
     private static void AddExport<T, TView>(IServiceCollection services)
-        where T : class, IExported<TView> => services.AddScoped<IExported<TView>, T>();
+        where T : class, IExportSource<TView> => services.AddScoped<IExportSource<TView>, T>();
 
     private static void AddConcept<TDefinition, TState, TEvent>(IServiceCollection services)
         where TDefinition : class, IAggregateDefinition<TState, TEvent>

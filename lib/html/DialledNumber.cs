@@ -16,7 +16,7 @@ internal static class DialledNumber
     private const int Longest = 15;
 
     /// <summary>The first number of a text, with the country code so that it also works from abroad; empty if it has none. Short numbers stay.</summary>
-    public static string Of(string written)
+    public static string Extract(string written)
     {
         StringBuilder digits = new();
         var isInternational = false;
@@ -29,7 +29,7 @@ internal static class DialledNumber
             else if (char.IsAsciiDigit(sign))
             {
                 digits.Append(sign);
-                if (IsComplete(digits.ToString(), isInternational))
+                if (IsCompleteNumber(digits.ToString(), isInternational))
                 {
                     break;
                 }
@@ -55,7 +55,7 @@ internal static class DialledNumber
     }
 
     /// <summary>True for a whole Norwegian number, after which another one or an extension may follow, and for the longest number of other countries.</summary>
-    private static bool IsComplete(string digits, bool isInternational)
+    private static bool IsCompleteNumber(string digits, bool isInternational)
     {
         if (!isInternational && !digits.StartsWith(Abroad, StringComparison.Ordinal))
         {

@@ -10,7 +10,7 @@ internal static class EmailAddressFinder
     private const int LongestPartOfHost = 63;
 
     /// <summary>Returns the position and length of each address, in order.</summary>
-    public static IEnumerable<(int Start, int Length)> In(string text)
+    public static IEnumerable<(int Start, int Length)> FindIn(string text)
     {
         var free = 0;
         for (var at = text.IndexOf('@', StringComparison.Ordinal); at >= 0; at = text.IndexOf('@', at + 1))
@@ -38,7 +38,7 @@ internal static class EmailAddressFinder
             start += text.AsSpan(start, at - start).IndexOfAnyExcept(".-+") is > 0 and var signs ? signs : 0;
             end = at + text.AsSpan(at, end - at).TrimEnd(".-").Length;
             var hasValidLengths = at > start && at - start <= LongestName && end - at <= LongestHost;
-            if (hasValidLengths && IsHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1))))
+            if (hasValidLengths && IsValidHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1))))
             {
                 yield return (start, end - start);
                 free = end;
@@ -47,7 +47,7 @@ internal static class EmailAddressFinder
     }
 
     /// <summary>True for letters alone, and for their encoded form.</summary>
-    private static bool IsTopLevel(ReadOnlySpan<char> name)
+    private static bool IsTopLevelDomain(ReadOnlySpan<char> name)
     {
         foreach (var letter in name)
         {
@@ -60,7 +60,7 @@ internal static class EmailAddressFinder
         return true;
     }
 
-    private static bool IsHost(ReadOnlySpan<char> host)
+    private static bool IsValidHost(ReadOnlySpan<char> host)
     {
         foreach (var part in host.Split('.'))
         {
@@ -70,6 +70,6 @@ internal static class EmailAddressFinder
             }
         }
 
-        return host.LastIndexOf('.') is > 0 and var dot && host.Length - dot > 2 && IsTopLevel(host[(dot + 1)..]);
+        return host.LastIndexOf('.') is > 0 and var dot && host.Length - dot > 2 && IsTopLevelDomain(host[(dot + 1)..]);
     }
 }

@@ -37,21 +37,21 @@ internal static class HtmlAllowlist
     /// <summary>True for an allowed element that begins no new line.</summary>
     public static bool IsInline(string name) => inline.Contains(name);
 
-    public static bool IsKnown(IElement element) =>
+    public static bool IsAllowed(IElement element) =>
         element.NamespaceUri == HtmlNamespace && known.Contains(element.LocalName);
 
-    public static bool IsDroppedWhole(IElement element) =>
+    public static bool IsDroppedWithContent(IElement element) =>
         element.NamespaceUri != HtmlNamespace || droppedWhole.Contains(element.LocalName);
 
     /// <summary>Returns the attributes of a link to an absolute URL.</summary>
-    public static IEnumerable<(string Name, string Value)> Link(string address) =>
+    public static IEnumerable<(string Name, string Value)> LinkAttributes(string address) =>
         [("href", address), ("rel", "nofollow noopener")];
 
     /// <summary>Returns the allowed attributes with sanitised values.</summary>
-    public static IEnumerable<(string Name, string Value)> AttributesOf(IElement element) =>
+    public static IEnumerable<(string Name, string Value)> AllowedAttributesOf(IElement element) =>
         element.LocalName switch
         {
-            "a" when LinkTarget.Of(element.GetAttribute("href")) is { } address => Link(address),
+            "a" when LinkTarget.Normalise(element.GetAttribute("href")) is { } address => LinkAttributes(address),
             "ol" when int.TryParse(element.GetAttribute("start"), out var start) && start is >= 0 and < 1_000_000 =>
             [
                 ("start", start.ToString(System.Globalization.CultureInfo.InvariantCulture)),

@@ -37,53 +37,53 @@ internal static class HtmlSanitizer
     private static IElement? body;
 
     /// <summary>Renders Markdown as sanitised HTML. Text that is too expensive to parse is returned as plain paragraphs.</summary>
-    public static string OfMarkdown(string written)
+    public static string RenderMarkdown(string written)
     {
         var markdown = UserText.AsMarkdown(written);
         var weight = ParsingCost.Of(markdown);
-        if (weight.Marks > MostMarks && weight.MostMarks > MostMarksOfLongTexts)
+        if (weight.InlineMarkCount > MostMarks && weight.MostMarksInParagraph > MostMarksOfLongTexts)
         {
-            return AsWritten(written);
+            return RenderVerbatim(written);
         }
 
         try
         {
-            return OfHtml(
-                UserText.Html(markdown, weight.Cells <= Math.Max(MostCells, markdown.Length / 2)),
+            return SanitizeHtml(
+                UserText.RenderUnsanitisedHtml(markdown, weight.MostTableCells <= Math.Max(MostCells, markdown.Length / 2)),
                 linksAddresses: true
             );
         }
         catch (ArgumentException)
         {
-            return AsWritten(written); // The nesting is deeper than Markdig supports.
+            return RenderVerbatim(written); // The nesting is deeper than Markdig supports.
         }
     }
 
     /// <summary>Renders Markdown as plain text, with one line for each visible line.</summary>
-    public static string PlainOfMarkdown(string written) => PlainTextRenderer.Of(OfMarkdown(written));
+    public static string RenderMarkdownAsPlainText(string written) => PlainTextRenderer.Render(RenderMarkdown(written));
 
     /// <summary>Sanitises HTML. Idempotent.</summary>
-    public static string OfHtml(string html) => OfHtml(html, linksAddresses: false);
+    public static string SanitizeHtml(string html) => SanitizeHtml(html, linksAddresses: false);
 
-    private static string AsWritten(string written) =>
-        OfHtml(
-            $"<p>{System.Net.WebUtility.HtmlEncode(OlderCharacters.Replaced(written)).ReplaceLineEndings("<br>")}</p>"
+    private static string RenderVerbatim(string written) =>
+        SanitizeHtml(
+            $"<p>{System.Net.WebUtility.HtmlEncode(PastedControlCharacters.Replace(written)).ReplaceLineEndings("<br>")}</p>"
         );
 
-    private static string OfHtml(string html, bool linksAddresses)
+    private static string SanitizeHtml(string html, bool linksAddresses)
     {
         // Creating a parser takes several times as long as parsing a short text.
         var htmlParser = parser ??= new();
         SanitizedHtmlWriter writer = new();
         foreach (var node in htmlParser.ParseFragment(html, body ??= htmlParser.ParseDocument("").Body!))
         {
-            Write(node, writer, 0, linksAddresses);
+            WriteSanitised(node, writer, 0, linksAddresses);
         }
 
         return writer.ToString();
     }
 
-    private static void Write(INode node, SanitizedHtmlWriter writer, int depth, bool linksAddresses)
+    private static void WriteSanitised(INode node, SanitizedHtmlWriter writer, int depth, bool linksAddresses)
     {
         switch (node)
         {
@@ -91,63 +91,63 @@ internal static class HtmlSanitizer
                 WriteWithLinks(text.Data, writer);
                 break;
             case IText text:
-                writer.Text(text.Data);
+                writer.WriteText(text.Data);
                 break;
             case IElement element when depth >= Deepest:
-                writer.Text(element.TextContent);
+                writer.WriteText(element.TextContent);
                 break;
             case IElement { LocalName: "thead" } header when IsBlank(header):
                 break; // Markdown can only write a table without a header by leaving the header empty.
             case IElement element when HtmlAllowlist.IsRemovedBlock(element):
                 writer.SeparateLines();
-                Write(element, writer, depth, linksAddresses);
+                WriteSanitised(element, writer, depth, linksAddresses);
                 writer.SeparateLines();
                 break;
-            case IElement { LocalName: not ("sup" or "sub") } element when HtmlStyle.Shift(element) is { } shift:
-                writer.Open(shift, attributes: []);
-                Write(element, writer, depth + 1, linksAddresses);
-                writer.Close(shift);
+            case IElement { LocalName: not ("sup" or "sub") } element when HtmlStyle.SuperscriptOrSubscript(element) is { } shift:
+                writer.OpenElement(shift, attributes: []);
+                WriteSanitised(element, writer, depth + 1, linksAddresses);
+                writer.CloseElement(shift);
                 break;
-            case IElement element when !HtmlAllowlist.IsDroppedWhole(element):
-                Write(element, writer, depth, linksAddresses);
+            case IElement element when !HtmlAllowlist.IsDroppedWithContent(element):
+                WriteSanitised(element, writer, depth, linksAddresses);
                 break;
         }
     }
 
-    private static void Write(IElement element, SanitizedHtmlWriter writer, int depth, bool linksAddresses)
+    private static void WriteSanitised(IElement element, SanitizedHtmlWriter writer, int depth, bool linksAddresses)
     {
         if (element.LocalName == "img")
         {
             writer.SeparateWords();
-            writer.Text(element.GetAttribute("alt") ?? "");
+            writer.WriteText(element.GetAttribute("alt") ?? "");
             writer.SeparateWords();
             return;
         }
 
-        var attributes = HtmlAllowlist.AttributesOf(element).ToArray();
+        var attributes = HtmlAllowlist.AllowedAttributesOf(element).ToArray();
         var leadsNowhere = element.LocalName == "a" && attributes.Length == 0;
-        var isKnown = HtmlAllowlist.IsKnown(element) && !leadsNowhere;
+        var isKnown = HtmlAllowlist.IsAllowed(element) && !leadsNowhere;
         if (isKnown)
         {
-            writer.Open(element.LocalName, attributes);
+            writer.OpenElement(element.LocalName, attributes);
         }
 
         foreach (var child in element.ChildNodes)
         {
-            Write(child, writer, depth + 1, linksAddresses && element.LocalName is not ("a" or "code" or "pre"));
+            WriteSanitised(child, writer, depth + 1, linksAddresses && element.LocalName is not ("a" or "code" or "pre"));
         }
 
         if (isKnown)
         {
-            writer.Close(element.LocalName);
+            writer.CloseElement(element.LocalName);
         }
         else if (
             leadsNowhere
-            && LinkTarget.Shown(element.GetAttribute("href")) is { } address
+            && LinkTarget.InvalidTargetAsText(element.GetAttribute("href")) is { } address
             && address != element.TextContent.Trim()
         )
         {
-            writer.Text($" ({address})");
+            writer.WriteText($" ({address})");
         }
     }
 
@@ -157,42 +157,42 @@ internal static class HtmlSanitizer
     private static void WriteWithLinks(string text, SanitizedHtmlWriter writer)
     {
         var from = 0;
-        foreach (var (start, length) in WebAddressFinder.In(text))
+        foreach (var (start, length) in WebAddressFinder.FindIn(text))
         {
             var written = text.Substring(start, length);
-            if (LinkTarget.Of(written) is not { } address)
+            if (LinkTarget.Normalise(written) is not { } address)
             {
                 continue;
             }
 
-            WriteWithMailboxes(text[from..start], writer);
-            writer.Open("a", HtmlAllowlist.Link(address));
-            writer.Text(written);
-            writer.Close("a");
+            WriteWithEmailLinks(text[from..start], writer);
+            writer.OpenElement("a", HtmlAllowlist.LinkAttributes(address));
+            writer.WriteText(written);
+            writer.CloseElement("a");
             from = start + length;
         }
 
-        WriteWithMailboxes(text[from..], writer);
+        WriteWithEmailLinks(text[from..], writer);
     }
 
-    private static void WriteWithMailboxes(string text, SanitizedHtmlWriter writer)
+    private static void WriteWithEmailLinks(string text, SanitizedHtmlWriter writer)
     {
         var from = 0;
-        foreach (var (start, length) in EmailAddressFinder.In(text))
+        foreach (var (start, length) in EmailAddressFinder.FindIn(text))
         {
             var mailbox = text.Substring(start, length);
-            if (LinkTarget.Of(mailbox) is not { } address)
+            if (LinkTarget.Normalise(mailbox) is not { } address)
             {
                 continue;
             }
 
-            writer.Text(text[from..start]);
-            writer.Open("a", HtmlAllowlist.Link(address));
-            writer.Text(mailbox);
-            writer.Close("a");
+            writer.WriteText(text[from..start]);
+            writer.OpenElement("a", HtmlAllowlist.LinkAttributes(address));
+            writer.WriteText(mailbox);
+            writer.CloseElement("a");
             from = start + length;
         }
 
-        writer.Text(text[from..]);
+        writer.WriteText(text[from..]);
     }
 }

@@ -18,9 +18,9 @@ internal static partial class LinkTarget
     );
 
     /// <summary>Returns the absolute URL, limited to schemes that cannot execute code; null for an invalid target.</summary>
-    public static string? Of(string? href)
+    public static string? Normalise(string? href)
     {
-        var address = WithScheme(Unescaped(href?.Trim() ?? ""));
+        var address = WithScheme(DecodeEmailAddress(href?.Trim() ?? ""));
         if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !schemes.Contains(uri.Scheme))
         {
             return null;
@@ -31,22 +31,22 @@ internal static partial class LinkTarget
             return null;
         }
 
-        return Host().IsMatch(uri.Host) && HasAsciiForm(uri.Host) ? uri.AbsoluteUri : null;
+        return HostPattern().IsMatch(uri.Host) && HasAsciiForm(uri.Host) ? uri.AbsoluteUri : null;
     }
 
     private static string WithScheme(string written)
     {
-        if (Mailbox().IsMatch(written))
+        if (EmailAddressPattern().IsMatch(written))
         {
             return $"mailto:{written}";
         }
 
-        if (Site().IsMatch(written))
+        if (WebsitePattern().IsMatch(written))
         {
             return $"https://{written}";
         }
 
-        return Telephone().IsMatch(written)
+        return TelephonePattern().IsMatch(written)
             ? $"tel:{string.Concat(written.Where(it => it == '+' || char.IsAsciiDigit(it)))}"
             : written;
     }
@@ -65,7 +65,7 @@ internal static partial class LinkTarget
     }
 
     /// <summary>Decodes an e-mail address that Markdown has percent-encoded, e.g. <c>post@blåkors.no</c>. The query part stays encoded.</summary>
-    private static string Unescaped(string written)
+    private static string DecodeEmailAddress(string written)
     {
         var end = written.IndexOf('?', StringComparison.Ordinal) is >= 0 and var query ? query : written.Length;
         return
@@ -77,28 +77,28 @@ internal static partial class LinkTarget
     }
 
     /// <summary>Returns an invalid link target as text, so that readers still see it; null if there is nothing to show.</summary>
-    public static string? Shown(string? href) =>
-        href?.Trim() is { Length: > 0 and <= 300 } written && !Unseen().IsMatch(written) ? written : null;
+    public static string? InvalidTargetAsText(string? href) =>
+        href?.Trim() is { Length: > 0 and <= 300 } written && !HiddenTargetPattern().IsMatch(written) ? written : null;
 
     [GeneratedRegex(@"^[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+(?:\?\S*)?$", RegexOptions.CultureInvariant)]
-    private static partial Regex Mailbox();
+    private static partial Regex EmailAddressPattern();
 
     [GeneratedRegex(
         @"^(?:www\.[\w-]+\.|(?:[\w-]+\.){1,4}(?:no|com|org|net|info|eu|se|dk|fi|uk|io|app)(?=$|[/?#:]))\S*$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Site();
+    private static partial Regex WebsitePattern();
 
     /// <summary>A name, which can have letters of any language, or an IP address. Empty for telephone numbers.</summary>
     [GeneratedRegex(
         @"^(?:[\p{L}\p{M}\p{N}_](?:[\p{L}\p{M}\p{N}_-]*[\p{L}\p{M}\p{N}_])?(?:\.(?!$)|$))*$|^\[[0-9a-f:.]+\]$"
     )]
-    private static partial Regex Host();
+    private static partial Regex HostPattern();
 
     [GeneratedRegex(@"^\+?[0-9][0-9 \u00A0()-]{3,20}$")]
-    private static partial Regex Telephone();
+    private static partial Regex TelephonePattern();
 
     /// <summary>Matches fragments of the same page, and code that must not be shown.</summary>
     [GeneratedRegex(@"^#|script\s*:|^\s*data\s*:|[\x00-\x1F]", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Unseen();
+    private static partial Regex HiddenTargetPattern();
 }

@@ -1,10 +1,10 @@
 namespace NetworkBackend.Html;
 
 /// <summary>The estimated cost of parsing a Markdown text. Links and tables end at an empty line, so each paragraph is measured separately.</summary>
-/// <param name="Marks">The number of characters that can start a link or emphasis.</param>
-/// <param name="MostMarks">The highest number of these in one paragraph.</param>
-/// <param name="Cells">The number of table cells if every paragraph were a table.</param>
-internal sealed record ParsingCost(int Marks, int MostMarks, long Cells)
+/// <param name="InlineMarkCount">The number of characters that can start a link or emphasis.</param>
+/// <param name="MostMarksInParagraph">The highest number of these in one paragraph.</param>
+/// <param name="MostTableCells">The number of table cells if every paragraph were a table.</param>
+internal sealed record ParsingCost(int InlineMarkCount, int MostMarksInParagraph, long MostTableCells)
 {
     public static ParsingCost Of(string markdown)
     {
@@ -16,26 +16,26 @@ internal sealed record ParsingCost(int Marks, int MostMarks, long Cells)
         {
             if (line.IsWhiteSpace())
             {
-                all = all.With(marks, pipes, lines);
+                all = all.WithParagraph(marks, pipes, lines);
                 marks = 0;
                 pipes = 0;
                 lines = 0;
             }
             else
             {
-                marks += MarksIn(line);
+                marks += CountMarks(line);
                 pipes = Math.Max(pipes, line.Count('|'));
                 lines++;
             }
         }
 
-        return all.With(marks, pipes, lines);
+        return all.WithParagraph(marks, pipes, lines);
     }
 
-    private ParsingCost With(int marks, int pipes, int lines) =>
-        new(Marks + marks, Math.Max(MostMarks, marks), Cells + (pipes == 0 ? 0 : (pipes + 1L) * lines));
+    private ParsingCost WithParagraph(int marks, int pipes, int lines) =>
+        new(InlineMarkCount + marks, Math.Max(MostMarksInParagraph, marks), MostTableCells + (pipes == 0 ? 0 : (pipes + 1L) * lines));
 
-    private static int MarksIn(ReadOnlySpan<char> line)
+    private static int CountMarks(ReadOnlySpan<char> line)
     {
         var marks = line.Count("www.") + line.Count("://"); // The parser compares each URL with the tags before it.
         foreach (var letter in line)

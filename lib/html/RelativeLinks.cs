@@ -8,19 +8,19 @@ internal static partial class RelativeLinks
 {
     /// <param name="text">Markdown or HTML.</param>
     /// <param name="address">The URL of the page that has the text; null if it is unknown.</param>
-    public static string Resolve(string text, string? address)
+    public static string MakeAbsolute(string text, string? address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var page) || !Links.IsOnTheWeb(page))
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var page) || !Links.IsWebUrl(page))
         {
             return text;
         }
 
-        return Link().Replace(text, it => it.Groups["before"].Value + Absolute(it.Groups["target"].Value, page));
+        return LinkPattern().Replace(text, it => it.Groups["before"].Value + ToAbsoluteUrl(it.Groups["target"].Value, page));
     }
 
-    private static string Absolute(string target, Uri page)
+    private static string ToAbsoluteUrl(string target, Uri page)
     {
-        var isRelative = !NoPath().IsMatch(target) && LinkTarget.Of(target) is null;
+        var isRelative = !NonPathTargetPattern().IsMatch(target) && LinkTarget.Normalise(target) is null;
         return isRelative && Uri.TryCreate(page, target, out var whole) ? whole.AbsoluteUri : target;
     }
 
@@ -35,9 +35,9 @@ internal static partial class RelativeLinks
             """,
         RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Link();
+    private static partial Regex LinkPattern();
 
     /// <summary>A scheme, a place in the same text, or the beginning of a telephone number.</summary>
     [GeneratedRegex(@"^(?:[A-Za-z][A-Za-z0-9+.-]*:|#|\+?[0-9]+$)")]
-    private static partial Regex NoPath();
+    private static partial Regex NonPathTargetPattern();
 }

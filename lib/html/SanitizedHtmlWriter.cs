@@ -19,15 +19,15 @@ internal sealed class SanitizedHtmlWriter
     /// <summary>Ends the word, unless white space does.</summary>
     public void SeparateWords() => _separator = _separator.Length == 0 ? " " : _separator;
 
-    public void Open(string name, IEnumerable<(string Name, string Value)> attributes)
+    public void OpenElement(string name, IEnumerable<(string Name, string Value)> attributes)
     {
         _lineHasText &= HtmlAllowlist.IsInline(name);
-        WriteSeparator();
+        WritePendingSeparator();
         _html.Append('<').Append(name);
         foreach (var (attribute, value) in attributes)
         {
             _html.Append(' ').Append(attribute).Append("=\"");
-            Escape(value);
+            WriteEscaped(value);
             _html.Append('"');
         }
 
@@ -35,7 +35,7 @@ internal sealed class SanitizedHtmlWriter
     }
 
     /// <summary>Writes the closing tag, except for void elements. Removes an empty paragraph.</summary>
-    public void Close(string name)
+    public void CloseElement(string name)
     {
         _lineHasText &= HtmlAllowlist.IsInline(name);
         if (
@@ -52,7 +52,7 @@ internal sealed class SanitizedHtmlWriter
         }
     }
 
-    public void Text(string text)
+    public void WriteText(string text)
     {
         if (_separator == " " && text is [var first, ..] && !char.IsLetterOrDigit(first))
         {
@@ -61,14 +61,14 @@ internal sealed class SanitizedHtmlWriter
 
         if (!string.IsNullOrWhiteSpace(text))
         {
-            WriteSeparator();
+            WritePendingSeparator();
             _lineHasText = true;
         }
 
-        Escape(text);
+        WriteEscaped(text);
     }
 
-    private void WriteSeparator()
+    private void WritePendingSeparator()
     {
         if (_lineHasText && !(_separator == " " && char.IsWhiteSpace(_html[^1])))
         {
@@ -78,7 +78,7 @@ internal sealed class SanitizedHtmlWriter
         _separator = "";
     }
 
-    private void Escape(string text)
+    private void WriteEscaped(string text)
     {
         foreach (var c in text)
         {

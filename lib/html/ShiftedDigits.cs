@@ -11,7 +11,7 @@ internal static class ShiftedDigits
     private const int LongestIndex = 12;
 
     /// <param name="shift">The element around it: <c>sup</c>, <c>sub</c>, or null for neither.</param>
-    public static string Of(string text, string? shift)
+    public static string ToSuperscriptOrSubscript(string text, string? shift)
     {
         if (shift is null || !text.Any(char.IsAsciiDigit))
         {

@@ -14,11 +14,11 @@ internal static class WebAddressFinder
     private const string Punctuation = ".,;:!?…'’‘*_~";
 
     /// <summary>Returns the position and length of each address, in order.</summary>
-    public static IEnumerable<(int Start, int Length)> In(string text)
+    public static IEnumerable<(int Start, int Length)> FindIn(string text)
     {
-        for (var from = 0; Next(text, from) is >= 0 and var start; )
+        for (var from = 0; IndexOfNextAddress(text, from) is >= 0 and var start; )
         {
-            var length = LengthAt(text, start);
+            var length = AddressLengthAt(text, start);
             if (length > 0 && (start == 0 || !char.IsLetterOrDigit(text[start - 1])))
             {
                 yield return (start, length);
@@ -29,11 +29,11 @@ internal static class WebAddressFinder
     }
 
     /// <summary>The next beginning of an address; -1 if there is none.</summary>
-    private static int Next(string text, int from) =>
+    private static int IndexOfNextAddress(string text, int from) =>
         text.AsSpan(from).IndexOfAny(beginnings) is >= 0 and var at ? from + at : -1;
 
     /// <summary>The length of an address without the punctuation of its sentence. A bracket belongs to it if it also opens there.</summary>
-    private static int LengthAt(string text, int start)
+    private static int AddressLengthAt(string text, int start)
     {
         var address = text.AsSpan(start, Math.Min(Longest, text.Length - start));
         address = address.IndexOfAny(ends) is >= 0 and var end ? address[..end] : address;

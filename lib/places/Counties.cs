@@ -24,18 +24,18 @@ internal static class Counties
 
     private static ILookup<string, string> NamesByKey { get; } =
         All.Concat(otherNames)
-            .SelectMany(name => PlaceSpelling.Typed(PlaceSpelling.KeyOf(name)), (name, key) => (Name: name, Key: key))
+            .SelectMany(name => PlaceSpelling.TypedVariants(PlaceSpelling.LookupKeyOf(name)), (name, key) => (Name: name, Key: key))
             .ToLookup(it => it.Key, it => it.Name);
 
     /// <summary>Today's counties for a name; empty if it is none.</summary>
-    public static ImmutableArray<string> Named(string text)
+    public static ImmutableArray<string> FindByName(string text)
     {
         var words = text.Split(' ').Where(it => !it.StartsWith("fylke", StringComparison.OrdinalIgnoreCase));
-        return NamesByKey[PlaceSpelling.KeyOf(string.Join(' ', words))].FirstOrDefault() switch
+        return NamesByKey[PlaceSpelling.LookupKeyOf(string.Join(' ', words))].FirstOrDefault() switch
         {
             null => [],
             var name when All.Contains(name) => [name],
-            var name => [.. PlaceList.All.TownsOf(PlaceSpelling.KeyOf(name)).Select(it => it.Area).Distinct()],
+            var name => [.. PlaceList.Instance.TownsInArea(PlaceSpelling.LookupKeyOf(name)).Select(it => it.CountyOrMunicipality).Distinct()],
         };
     }
 }

@@ -15,7 +15,7 @@ internal static class NearSpellings
     /// <summary>Returns how many letters differ; null if it is too many to be the same name.</summary>
     /// <param name="typed">What somebody typed, in lower case and without Norwegian letters.</param>
     /// <param name="name">The name, written in the same way.</param>
-    public static int? Between(string typed, string name)
+    public static int? DistanceIfClose(string typed, string name)
     {
         var maxDistance = typed.Length switch
         {
@@ -25,7 +25,7 @@ internal static class NearSpellings
         };
         if (
             Math.Abs(typed.Length - name.Length) > maxDistance
-            || MissingLetters(typed, name, maxDistance + 1) > maxDistance
+            || CountMissingLetters(typed, name, maxDistance + 1) > maxDistance
         )
         {
             return null;
@@ -40,12 +40,12 @@ internal static class NearSpellings
             return null;
         }
 
-        var distance = Distance(typed, name);
+        var distance = EditDistance(typed, name);
         return distance <= maxDistance ? distance : null;
     }
 
     /// <summary>Counts the typed letters that the name lacks, up to a limit. It rules out most names quickly, in every search.</summary>
-    private static int MissingLetters(string typed, string name, int limit)
+    private static int CountMissingLetters(string typed, string name, int limit)
     {
         var missing = 0;
         for (var at = 0; at < typed.Length && missing < limit; at++)
@@ -57,7 +57,7 @@ internal static class NearSpellings
     }
 
     /// <summary>The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).</summary>
-    private static int Distance(string typed, string name)
+    private static int EditDistance(string typed, string name)
     {
         var before = new int[name.Length + 1];
         var last = Enumerable.Range(0, name.Length + 1).ToArray();

@@ -1,15 +1,15 @@
 namespace NetworkBackend.Places;
 
 /// <summary>A municipality or town.</summary>
-/// <param name="Area">Its county; the municipality where a county has two places of this name.</param>
+/// <param name="CountyOrMunicipality">Its county; the municipality where a county has two places of this name.</param>
 /// <param name="Latitude">In degrees (WGS 84).</param>
 /// <param name="Longitude">In degrees (WGS 84).</param>
-internal sealed record Place(string Name, string Area, double Latitude, double Longitude)
+internal sealed record Place(string Name, string CountyOrMunicipality, double Latitude, double Longitude)
 {
     private const double RadiusOfTheEarth = 6371;
 
     /// <summary>The name with the area, e.g. <c>Våler, Østfold</c>.</summary>
-    public string FullName => $"{Name}, {Area}";
+    public string FullName => $"{Name}, {CountyOrMunicipality}";
 
     /// <summary>Most places are too far north or south, which takes no trigonometry to find out.</summary>
     public bool IsWithin(double kilometres, Place other)

@@ -25,65 +25,65 @@ internal sealed class PlaceList
 
     private PlaceList()
     {
-        var series = ReadPlaces();
+        var series = LoadPlacesAndPostcodeSeries();
         Postcodes = new(series);
         sizes = series
             .GroupBy(it => it.Place)
-            .ToDictionary(it => it.Key, it => it.Sum(one => one.Last - one.First + 1));
+            .ToDictionary(it => it.Key, it => it.Sum(one => one.LastCode - one.FirstCode + 1));
         inFile = places.ToLookup(it => it.Name, StringComparer.Ordinal);
 
-        places.AddRange(Pairs(';').Select(it => Referred(it.Other) with { Name = it.Name }));
+        places.AddRange(ReadNamePairs(';').Select(it => ResolveReference(it.Other) with { Name = it.Name }));
         var written = places
             .Select(it => (it.Name, Place: it))
             .Concat(places.SelectMany(it => ShortForms(it.Name).Select(name => (Name: name, Place: it))))
-            .Concat(Pairs('=').Select(it => (it.Name, Place: places.First(place => place.Name == it.Other))));
+            .Concat(ReadNamePairs('=').Select(it => (it.Name, Place: places.First(place => place.Name == it.Other))));
         var byName = written
-            .GroupBy(it => PlaceSpelling.KeyOf(it.Name), it => it.Place)
-            .ToDictionary(it => it.Key, Namesakes);
-        var byArea = Lines("areas.txt")
+            .GroupBy(it => PlaceSpelling.LookupKeyOf(it.Name), it => it.Place)
+            .ToDictionary(it => it.Key, MergeDuplicates);
+        var byArea = ReadLines("areas.txt")
             .Select(it => it.Split(';'))
-            .ToDictionary(it => PlaceSpelling.KeyOf(it[0]), it => it.Skip(1).Select(Referred).ToImmutableArray());
+            .ToDictionary(it => PlaceSpelling.LookupKeyOf(it[0]), it => it.Skip(1).Select(ResolveReference).ToImmutableArray());
 
-        names = AlsoAsTyped(byName);
-        areas = AlsoAsTyped(byArea);
-        Plain =
+        names = WithPlainSpellings(byName);
+        areas = WithPlainSpellings(byArea);
+        PlainKeys =
         [
-            .. byName.SelectMany(it => it.Value.Select(place => (PlaceSpelling.PlainOf(it.Key), place))),
-            .. byArea.Select(it => (PlaceSpelling.PlainOf(it.Key), it.Value[0])),
+            .. byName.SelectMany(it => it.Value.Select(place => (PlaceSpelling.ToPlainLetters(it.Key), place))),
+            .. byArea.Select(it => (PlaceSpelling.ToPlainLetters(it.Key), it.Value[0])),
         ];
     }
 
     /// <summary>The one list, which is read at its first use.</summary>
-    public static PlaceList All => all.Value;
+    public static PlaceList Instance => all.Value;
 
     public IReadOnlyList<Place> Places => places;
 
     public Postcodes Postcodes { get; }
 
     /// <summary>All keys without Norwegian letters. An area stands there with its first town.</summary>
-    public ImmutableArray<(string Key, Place Place)> Plain { get; }
+    public ImmutableArray<(string Key, Place Place)> PlainKeys { get; }
 
     /// <summary>The places of a name, the largest first; empty for none.</summary>
-    public ImmutableArray<Place> Named(string key) => names.GetValueOrDefault(key, []);
+    public ImmutableArray<Place> FindByKey(string key) => names.GetValueOrDefault(key, []);
 
     /// <summary>Some towns in a county or a part of the country; empty for no such area.</summary>
-    public ImmutableArray<Place> TownsOf(string key) => areas.GetValueOrDefault(key, []);
+    public ImmutableArray<Place> TownsInArea(string key) => areas.GetValueOrDefault(key, []);
 
     /// <summary>The places that lie in the county of one of these towns.</summary>
     public ImmutableArray<Place> InCountiesOf(ImmutableArray<Place> towns, ImmutableArray<Place> candidates) =>
-        candidates.RemoveAll(it => !towns.Any(town => town.Area == CountyOf(it)));
+        candidates.RemoveAll(it => !towns.Any(town => town.CountyOrMunicipality == CountyOf(it)));
 
     /// <summary>The area of namesakes in one county is their municipality, which is a place itself.</summary>
     public string CountyOf(Place place) =>
-        Counties.All.Contains(place.Area) ? place.Area : inFile[place.Area].FirstOrDefault()?.Area ?? place.Area;
+        Counties.All.Contains(place.CountyOrMunicipality) ? place.CountyOrMunicipality : inFile[place.CountyOrMunicipality].FirstOrDefault()?.CountyOrMunicipality ?? place.CountyOrMunicipality;
 
     /// <summary>About how many postcodes a place has, which says how large it is.</summary>
-    public int SizeOf(Place place) => sizes.GetValueOrDefault(place);
+    public int PostcodeCountOf(Place place) => sizes.GetValueOrDefault(place);
 
     /// <summary>True if people all over the country think of this place when they hear its name.</summary>
-    public bool IsTown(Place place) => SizeOf(place) >= CodesOfTown;
+    public bool IsWellKnownTown(Place place) => PostcodeCountOf(place) >= CodesOfTown;
 
-    private static IEnumerable<string> Lines(string file)
+    private static IEnumerable<string> ReadLines(string file)
     {
         using StreamReader reader = new(typeof(PlaceList).Assembly.GetManifestResourceStream($"places.{file}")!);
         while (reader.ReadLine() is { } line)
@@ -95,19 +95,19 @@ internal sealed class PlaceList
         }
     }
 
-    private static IEnumerable<(string Name, string Other)> Pairs(char separator) =>
-        Lines("names.txt").Select(it => it.Split(separator)).Where(it => it.Length == 2).Select(it => (it[0], it[1]));
+    private static IEnumerable<(string Name, string Other)> ReadNamePairs(char separator) =>
+        ReadLines("names.txt").Select(it => it.Split(separator)).Where(it => it.Length == 2).Select(it => (it[0], it[1]));
 
     /// <summary>People say <c>Bø</c> for <c>Bø i Telemark</c>, and leave out the letter in <c>Kristiansund N</c>.</summary>
     private static string[] ShortForms(string name) =>
         name.Split(' ') is [_, "i" or "på", _] or [_, "N" or "S"] ? [name.Split(' ')[0]] : [];
 
     /// <summary>Adds the keys as they are typed without æ, ø and å, unless another name is written that way.</summary>
-    private static Dictionary<string, ImmutableArray<Place>> AlsoAsTyped(
+    private static Dictionary<string, ImmutableArray<Place>> WithPlainSpellings(
         Dictionary<string, ImmutableArray<Place>> written
     ) =>
         written
-            .SelectMany(it => PlaceSpelling.Typed(it.Key).Select(key => (Key: key, Places: it.Value)))
+            .SelectMany(it => PlaceSpelling.TypedVariants(it.Key).Select(key => (Key: key, Places: it.Value)))
             .GroupBy(it => it.Key)
             .ToDictionary(
                 it => it.Key,
@@ -115,10 +115,10 @@ internal sealed class PlaceList
                 StringComparer.Ordinal
             );
 
-    private List<PostcodeSeries> ReadPlaces()
+    private List<PostcodeSeries> LoadPlacesAndPostcodeSeries()
     {
         List<PostcodeSeries> series = [];
-        foreach (var fields in Lines("places.txt").Select(it => it.Split(';')))
+        foreach (var fields in ReadLines("places.txt").Select(it => it.Split(';')))
         {
             var latitude = double.Parse(fields[2], CultureInfo.InvariantCulture);
             var longitude = double.Parse(fields[3], CultureInfo.InvariantCulture);
@@ -133,18 +133,18 @@ internal sealed class PlaceList
     }
 
     /// <summary>The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.</summary>
-    private Place Referred(string name) =>
+    private Place ResolveReference(string name) =>
         inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
 
     /// <summary>Joins the entries that are one place. The first of them stays, and counts as large as the largest.</summary>
-    private ImmutableArray<Place> Namesakes(IEnumerable<Place> entries)
+    private ImmutableArray<Place> MergeDuplicates(IEnumerable<Place> entries)
     {
         List<Place> distinct = [];
         foreach (var entry in entries)
         {
             if (distinct.Find(it => CountyOf(it) == CountyOf(entry) && it.DistanceTo(entry) <= SamePlace) is { } same)
             {
-                sizes[same] = Math.Max(SizeOf(same), SizeOf(entry));
+                sizes[same] = Math.Max(PostcodeCountOf(same), PostcodeCountOf(entry));
             }
             else
             {
@@ -152,6 +152,6 @@ internal sealed class PlaceList
             }
         }
 
-        return [.. distinct.OrderBy(it => SizeOf(it) < CodesOfCity)];
+        return [.. distinct.OrderBy(it => PostcodeCountOf(it) < CodesOfCity)];
     }
 }

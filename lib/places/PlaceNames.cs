@@ -15,66 +15,66 @@ internal static class PlaceNames
     /// The places of a name or postcode, the largest first; empty if the text is none, or is a street address. A postcode, county or municipality beside a
     /// name chooses between the places of that name.
     /// </summary>
-    public static ImmutableArray<Place> Find(string text) =>
-        AsSpelt(text, isPlaceAskedFor: true) is { IsName: true } match ? match.Places : [];
+    public static ImmutableArray<Place> FindByNameOrPostcode(string text) =>
+        MatchExactSpelling(text, isPlaceAskedFor: true) is { IsOnlyNameOrPostcode: true } match ? match.Places : [];
 
     /// <summary>
     /// The places that somebody may mean, the most likely first, also by a misspelt name. Only for a text that should be a place: many other words are close
     /// to the name of one.
     /// </summary>
-    public static ImmutableArray<Place> Guess(string text) => Match(text).Places;
+    public static ImmutableArray<Place> GuessPlaces(string text) => MatchAllowingMisspellings(text).Places;
 
     /// <summary>What a text that should be a place says, and how certainly.</summary>
-    public static PlaceMatch Match(string text)
+    public static PlaceMatch MatchAllowingMisspellings(string text)
     {
-        var phrases = PlaceText.Read(text, isPlaceAskedFor: true);
-        var match = PlaceRules.Apply(phrases);
+        var phrases = PlaceText.SplitIntoPhrases(text, isPlaceAskedFor: true);
+        var match = PlaceRules.ChoosePlace(phrases);
         var isByPostcode = !match.Places.IsEmpty && phrases.Any(it => it.Postcode is not null);
-        var isSettled = match.Certainty > Certainty.Possible || match.IsArea || isByPostcode;
-        if (isSettled || phrases is [] or [.., { IsStreet: true }])
+        var isSettled = match.Certainty > PlaceCertainty.Possible || match.IsArea || isByPostcode;
+        if (isSettled || phrases is [] or [.., { IsFollowedByHouseNumber: true }])
         {
             return match;
         }
 
         // Tries the whole text before its last part: "Mo i Ranna".
-        var whole = PlaceSpelling.KeyOf(text);
-        var last = phrases[^1].Key;
-        var resembling = Resembling(whole);
+        var whole = PlaceSpelling.LookupKeyOf(text);
+        var last = phrases[^1].LookupKey;
+        var resembling = FindSimilarNames(whole);
         if (resembling.IsEmpty && match.Places.IsEmpty && last != whole)
         {
-            resembling = Resembling(last);
+            resembling = FindSimilarNames(last);
         }
 
-        return resembling.IsEmpty ? match : new(resembling, Certainty.Possible);
+        return resembling.IsEmpty ? match : new(resembling, PlaceCertainty.Possible);
     }
 
     /// <summary>What a text says without any letter being changed.</summary>
     /// <param name="text">What somebody wrote.</param>
     /// <param name="isPlaceAskedFor">False for a line that may as well be a house or a room.</param>
-    public static PlaceMatch AsSpelt(string text, bool isPlaceAskedFor) =>
-        PlaceRules.Apply(PlaceText.Read(text, isPlaceAskedFor));
+    public static PlaceMatch MatchExactSpelling(string text, bool isPlaceAskedFor) =>
+        PlaceRules.ChoosePlace(PlaceText.SplitIntoPhrases(text, isPlaceAskedFor));
 
     /// <summary>The name by which a place is found again: with its county if others have the same.</summary>
     public static string UniqueNameOf(Place place) =>
-        PlaceList.All.Named(PlaceSpelling.KeyOf(place.Name)).Length > 1 ? place.FullName : place.Name;
+        PlaceList.Instance.FindByKey(PlaceSpelling.LookupKeyOf(place.Name)).Length > 1 ? place.FullName : place.Name;
 
-    private static ImmutableArray<Place> Resembling(string key)
+    private static ImmutableArray<Place> FindSimilarNames(string key)
     {
-        var list = PlaceList.All;
-        var typed = PlaceSpelling.PlainOf(key);
+        var list = PlaceList.Instance;
+        var typed = PlaceSpelling.ToPlainLetters(key);
         var near = list
-            .Plain.Select(it => (it.Key, it.Place, Wrong: WrongLetters(typed, it.Key, it.Place)))
+            .PlainKeys.Select(it => (it.Key, it.Place, Wrong: CountWrongLetters(typed, it.Key, it.Place)))
             .Where(it => it.Wrong is not null)
             .OrderBy(it => it.Wrong)
             .ThenBy(it => it.Key[0] != typed[0])
-            .ThenByDescending(it => list.SizeOf(it.Place));
+            .ThenByDescending(it => list.PostcodeCountOf(it.Place));
         return [.. near.Select(it => it.Place).Distinct().Take(MostGuesses)];
     }
 
-    private static int? WrongLetters(string typed, string key, Place place) =>
+    private static int? CountWrongLetters(string typed, string key, Place place) =>
         typed.Length >= ShortestBeginning
         && key.StartsWith(typed, StringComparison.Ordinal)
-        && PlaceList.All.IsTown(place)
+        && PlaceList.Instance.IsWellKnownTown(place)
             ? 1
-            : NearSpellings.Between(typed, key);
+            : NearSpellings.DistanceIfClose(typed, key);
 }

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace NetworkBackend.Places;
 
 /// <summary>What a term of a text is.</summary>
-internal enum TermKind
+internal enum PlaceTermKind
 {
     /// <summary>A word that says nothing about a place, or a name that is taken for an everyday word.</summary>
     Other,
@@ -19,11 +19,11 @@ internal enum TermKind
 }
 
 /// <summary>A word, or the words of one name.</summary>
-/// <param name="Key">Its letters.</param>
+/// <param name="LookupKey">Its letters.</param>
 /// <param name="Kind">What it is.</param>
 /// <param name="Places">The places of that name, or the towns of the area; empty for none.</param>
-/// <param name="IsCapital">True if it has a capital that the beginning of the text does not explain.</param>
-internal sealed record PlaceTerm(string Key, TermKind Kind, ImmutableArray<Place> Places, bool IsCapital);
+/// <param name="IsCapitalised">True if it has a capital that the beginning of the text does not explain.</param>
+internal sealed record PlaceTerm(string LookupKey, PlaceTermKind Kind, ImmutableArray<Place> Places, bool IsCapitalised);
 
 /// <summary>What stands before a phrase.</summary>
 internal enum PhraseStart
@@ -42,23 +42,23 @@ internal enum PhraseStart
 }
 
 /// <summary>The words between commas, prepositions and numbers. A postcode begins a phrase.</summary>
-/// <param name="Start">What stands before it.</param>
+/// <param name="PrecededBy">What stands before it.</param>
 /// <param name="Postcode">The postcode that it begins with; null for none.</param>
 /// <param name="Terms">Its names and other words.</param>
-/// <param name="IsStreet">True if a house number follows it.</param>
+/// <param name="IsFollowedByHouseNumber">True if a house number follows it.</param>
 internal sealed record PlacePhrase(
-    PhraseStart Start,
+    PhraseStart PrecededBy,
     Postcode? Postcode,
     ImmutableArray<PlaceTerm> Terms,
-    bool IsStreet = false
+    bool IsFollowedByHouseNumber = false
 )
 {
     /// <summary>True if it says where something is, and nothing else.</summary>
-    public bool IsOnlyPlaces => !IsStreet && Terms.All(it => it.Kind != TermKind.Other);
+    public bool HasOnlyPlaces => !IsFollowedByHouseNumber && Terms.All(it => it.Kind != PlaceTermKind.Other);
 
     /// <summary>True if a name in it can be taken as it stands.</summary>
-    public bool IsName => IsOnlyPlaces && Terms.Any(it => it.Kind == TermKind.Name);
+    public bool HasStandaloneName => HasOnlyPlaces && Terms.Any(it => it.Kind == PlaceTermKind.Name);
 
     /// <summary>Its letters without fillers, to compare with names.</summary>
-    public string Key => string.Concat(Terms.Where(it => it.Kind != TermKind.Filler).Select(it => it.Key));
+    public string LookupKey => string.Concat(Terms.Where(it => it.Kind != PlaceTermKind.Filler).Select(it => it.LookupKey));
 }

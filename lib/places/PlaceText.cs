@@ -16,23 +16,23 @@ internal sealed class PlaceText
     private readonly List<PlacePhrase> phrases = [];
     private PlacePhrase current = new(PhraseStart.Part, Postcode: null, Terms: []);
 
-    private PlaceText(string text) => tokens = PlaceSpelling.Tokens(text);
+    private PlaceText(string text) => tokens = PlaceSpelling.Tokenise(text);
 
     /// <summary>The phrases of a text, none of them empty.</summary>
     /// <param name="text">What somebody wrote.</param>
     /// <param name="isPlaceAskedFor">True if the text should be a place, so that <c>Strand</c> alone is no beach.</param>
-    public static ImmutableArray<PlacePhrase> Read(string text, bool isPlaceAskedFor)
+    public static ImmutableArray<PlacePhrase> SplitIntoPhrases(string text, bool isPlaceAskedFor)
     {
         PlaceText reader = new(text);
         for (var at = 0; at < Math.Min(reader.tokens.Count, MostTokens); )
         {
-            at += reader.Take(at);
+            at += reader.ReadTokensAt(at);
         }
 
-        reader.Begin(PhraseStart.Part);
+        reader.BeginPhrase(PhraseStart.Part);
         var first =
-            isPlaceAskedFor && reader.phrases.TrueForAll(it => it.IsOnlyPlaces)
-                ? reader.phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == TermKind.Name)
+            isPlaceAskedFor && reader.phrases.TrueForAll(it => it.HasOnlyPlaces)
+                ? reader.phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == PlaceTermKind.Name)
                 : null;
         return
         [
@@ -41,27 +41,27 @@ internal sealed class PlaceText
                 {
                     Terms =
                     [
-                        .. phrase.Terms.Select(term => ReferenceEquals(term, first) ? term : UnlessEveryday(term)),
+                        .. phrase.Terms.Select(term => ReferenceEquals(term, first) ? term : DemoteEverydayWord(term)),
                     ],
                 }
             ),
         ];
     }
 
-    private static PlaceTerm UnlessEveryday(PlaceTerm term)
+    private static PlaceTerm DemoteEverydayWord(PlaceTerm term)
     {
         var isEveryday =
-            term is { Kind: TermKind.Name, IsCapital: false } && PlaceVocabulary.EverydayWords.Contains(term.Key);
-        return isEveryday ? term with { Kind = TermKind.Other } : term;
+            term is { Kind: PlaceTermKind.Name, IsCapitalised: false } && PlaceVocabulary.NamesThatAreEverydayWords.Contains(term.LookupKey);
+        return isEveryday ? term with { Kind = PlaceTermKind.Other } : term;
     }
 
-    private static ImmutableArray<Place> BeforeEnding(string word)
+    private static ImmutableArray<Place> PlacesNamedBeforeEnding(string word)
     {
-        foreach (var ending in PlaceVocabulary.Endings)
+        foreach (var ending in PlaceVocabulary.NameSuffixes)
         {
             if (word.EndsWith(ending, StringComparison.Ordinal))
             {
-                return PlaceList.All.Named(word[..^ending.Length]);
+                return PlaceList.Instance.FindByKey(word[..^ending.Length]);
             }
         }
 
@@ -69,38 +69,38 @@ internal sealed class PlaceText
     }
 
     /// <summary>Reads from a token on, and returns how many it has used.</summary>
-    private int Take(int at)
+    private int ReadTokensAt(int at)
     {
         if (tokens[at].IsWord)
         {
-            return TakeName(at) ?? TakeWord(at);
+            return TryReadName(at) ?? ReadWord(at);
         }
 
         if (tokens[at].IsNumber)
         {
-            return TakeNumber(at);
+            return ReadNumber(at);
         }
 
-        Begin(tokens[at].Text == "/" ? PhraseStart.Preposition : PhraseStart.Part);
+        BeginPhrase(tokens[at].Text == "/" ? PhraseStart.Preposition : PhraseStart.Part);
         return 1;
     }
 
     /// <summary>The longest name first, so that <c>Mo i Rana</c> is not <c>Mo</c> in <c>Rana</c>.</summary>
-    private int? TakeName(int at)
+    private int? TryReadName(int at)
     {
         (PlaceTerm Term, int Words)? longest = null;
         var key = "";
-        var isCapital = at > 0 && tokens[at].IsCapital;
+        var isCapital = at > 0 && tokens[at].IsCapitalised;
         for (var next = at; next < Math.Min(at + LongestName, tokens.Count) && tokens[next].IsWord; next++)
         {
             key += tokens[next].Text;
-            if (PlaceList.All.Named(key) is { IsEmpty: false } places)
+            if (PlaceList.Instance.FindByKey(key) is { IsEmpty: false } places)
             {
-                longest = (new(key, TermKind.Name, places, isCapital), next - at + 1);
+                longest = (new(key, PlaceTermKind.Name, places, isCapital), next - at + 1);
             }
-            else if (PlaceList.All.TownsOf(key) is { IsEmpty: false } towns)
+            else if (PlaceList.Instance.TownsInArea(key) is { IsEmpty: false } towns)
             {
-                longest = (new(key, TermKind.Area, towns, isCapital), next - at + 1);
+                longest = (new(key, PlaceTermKind.Area, towns, isCapital), next - at + 1);
             }
         }
 
@@ -112,26 +112,26 @@ internal sealed class PlaceText
         return longest?.Words;
     }
 
-    private int TakeWord(int at)
+    private int ReadWord(int at)
     {
         var word = tokens[at].Text;
         if (PlaceVocabulary.Prepositions.Contains(word))
         {
-            Begin(PhraseStart.Preposition);
+            BeginPhrase(PhraseStart.Preposition);
         }
-        else if (PlaceVocabulary.Fillers.Contains(word))
+        else if (PlaceVocabulary.FillerWords.Contains(word))
         {
-            Add(new(word, TermKind.Filler, [], IsCapital: false));
+            Add(new(word, PlaceTermKind.Filler, [], IsCapitalised: false));
         }
         else
         {
-            var places = BeforeEnding(word);
+            var places = PlacesNamedBeforeEnding(word);
             Add(
                 new(
                     word,
-                    places.IsEmpty ? TermKind.Other : TermKind.Name,
+                    places.IsEmpty ? PlaceTermKind.Other : PlaceTermKind.Name,
                     places,
-                    IsCapital: at > 0 && tokens[at].IsCapital
+                    IsCapitalised: at > 0 && tokens[at].IsCapitalised
                 )
             );
         }
@@ -139,23 +139,23 @@ internal sealed class PlaceText
         return 1;
     }
 
-    private int TakeNumber(int at)
+    private int ReadNumber(int at)
     {
         var digits = tokens[at].Text;
-        var hasWords = current.Terms.Any(it => it.Kind != TermKind.Filler);
+        var hasWords = current.Terms.Any(it => it.Kind != PlaceTermKind.Filler);
         if (
             digits.Length == 4
-            && !(at > 0 && PlaceVocabulary.BeforeNumbers.Contains(tokens[at - 1].Text))
-            && PlaceList.All.Postcodes.At(int.Parse(digits, CultureInfo.InvariantCulture)) is { } postcode
+            && !(at > 0 && PlaceVocabulary.WordsBeforeNonPostcodes.Contains(tokens[at - 1].Text))
+            && PlaceList.Instance.Postcodes.Find(int.Parse(digits, CultureInfo.InvariantCulture)) is { } postcode
         )
         {
-            Begin(hasWords || current.Postcode is not null ? PhraseStart.Words : current.Start);
+            BeginPhrase(hasWords || current.Postcode is not null ? PhraseStart.Words : current.PrecededBy);
             current = current with { Postcode = postcode };
             return 1;
         }
 
-        current = current with { IsStreet = hasWords };
-        Begin(hasWords ? PhraseStart.Street : PhraseStart.Words);
+        current = current with { IsFollowedByHouseNumber = hasWords };
+        BeginPhrase(hasWords ? PhraseStart.Street : PhraseStart.Words);
 
         // The letter of an entrance: 47 A.
         return at + 1 < tokens.Count && tokens[at + 1].Text is [>= 'a' and <= 'h'] ? 2 : 1;
@@ -164,16 +164,16 @@ internal sealed class PlaceText
     private void Add(PlaceTerm term) => current = current with { Terms = current.Terms.Add(term) };
 
     /// <summary>Ends the current phrase. A street is still before the next one if only a comma or the N of <c>N-2317</c> came between.</summary>
-    private void Begin(PhraseStart start)
+    private void BeginPhrase(PhraseStart start)
     {
-        var isEmpty = current.Postcode is null && current.Terms.All(it => it.Kind == TermKind.Filler);
+        var isEmpty = current.Postcode is null && current.Terms.All(it => it.Kind == PlaceTermKind.Filler);
         if (!isEmpty)
         {
             phrases.Add(current);
         }
 
         current = new(
-            isEmpty && current.Start == PhraseStart.Street && start != PhraseStart.Preposition
+            isEmpty && current.PrecededBy == PhraseStart.Street && start != PhraseStart.Preposition
                 ? PhraseStart.Street
                 : start,
             Postcode: null,

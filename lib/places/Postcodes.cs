@@ -3,7 +3,7 @@ using System.Globalization;
 namespace NetworkBackend.Places;
 
 /// <summary>Postcodes in a row that belong to one place.</summary>
-internal sealed record PostcodeSeries(int First, int Last, Place Place)
+internal sealed record PostcodeSeries(int FirstCode, int LastCode, Place Place)
 {
     /// <summary>Reads <c>2415</c> or <c>2401-2410</c>.</summary>
     public static PostcodeSeries Parse(string text, Place place) =>
@@ -15,8 +15,8 @@ internal sealed record PostcodeSeries(int First, int Last, Place Place)
 }
 
 /// <summary>Where a postcode is.</summary>
-/// <param name="IsKnown">False if the list lacks the code, so that the place is that of a code near it.</param>
-internal sealed record Postcode(Place Place, bool IsKnown);
+/// <param name="IsExactMatch">False if the list lacks the code, so that the place is that of a code near it.</param>
+internal sealed record Postcode(Place Place, bool IsExactMatch);
 
 /// <summary>The places of postcodes.</summary>
 internal sealed class Postcodes
@@ -26,12 +26,12 @@ internal sealed class Postcodes
 
     public Postcodes(IEnumerable<PostcodeSeries> all)
     {
-        series = [.. all.OrderBy(it => it.First)];
-        firsts = [.. series.Select(it => it.First)];
+        series = [.. all.OrderBy(it => it.FirstCode)];
+        firsts = [.. series.Select(it => it.FirstCode)];
     }
 
     /// <summary>Looks up four digits; null for <c>0000</c>.</summary>
-    public Postcode? At(int code)
+    public Postcode? Find(int code)
     {
         var found = Array.BinarySearch(firsts, code);
         var index = found >= 0 ? found : ~found - 1;
@@ -42,17 +42,17 @@ internal sealed class Postcodes
 
         var before = series[index];
         var after = series.ElementAtOrDefault(index + 1);
-        if (code <= before.Last)
+        if (code <= before.LastCode)
         {
-            return new(before.Place, IsKnown: true);
+            return new(before.Place, IsExactMatch: true);
         }
 
         // A new hundred often begins far away, and people still write the round codes that towns once had: 3000 Drammen.
         var hundred = code / 100;
         var isAfterNearer =
             after is not null
-            && after.First / 100 == hundred
-            && (before.Last / 100 != hundred || after.First - code < code - before.Last);
-        return new((isAfterNearer ? after! : before).Place, IsKnown: false);
+            && after.FirstCode / 100 == hundred
+            && (before.LastCode / 100 != hundred || after.FirstCode - code < code - before.LastCode);
+        return new((isAfterNearer ? after! : before).Place, IsExactMatch: false);
     }
 }

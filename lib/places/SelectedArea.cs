@@ -3,41 +3,41 @@ using System.Collections.Immutable;
 namespace NetworkBackend.Places;
 
 /// <summary>Where a selection looks: around some places, and in some counties. Pure.</summary>
-/// <param name="Around">Places, each with all that is within reach of it.</param>
+/// <param name="AroundPlaces">Places, each with all that is within reach of it.</param>
 /// <param name="InCounties">Counties.</param>
-internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, ImmutableArray<string> InCounties)
+internal sealed record SelectedArea(ImmutableArray<SoughtPlace> AroundPlaces, ImmutableArray<string> InCounties)
 {
     private const StringSplitOptions Trimmed = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
     /// <summary>The place, if there is nothing else.</summary>
-    public SoughtPlace? OnlyPlace => this is { Around: [var only], InCounties: [] } ? only : null;
+    public SoughtPlace? OnlyPlace => this is { AroundPlaces: [var only], InCounties: [] } ? only : null;
 
-    public string Name => string.Join(", ", Around.Select(it => it.Name).Concat(InCounties));
+    public string Name => string.Join(", ", AroundPlaces.Select(it => it.Name).Concat(InCounties));
 
     /// <summary>
     /// What a selection's place means; null if it is nowhere in Norway. A visitor sees a guess and can correct it, but the
     /// reader of a feed cannot. So a guess comes last here.
     /// </summary>
-    public static SelectedArea? Of(string text)
+    public static SelectedArea? FromText(string text)
     {
-        var sought = Whereabouts.Sought(text);
+        var sought = PlaceLocator.FindSoughtPlace(text);
         var one = sought is null ? null : new SelectedArea([sought], []);
-        return sought is { IsGuess: false } || IsDistrictAndTown(text) ? one : OfList(text) ?? one;
+        return sought is { IsGuess: false } || IsDistrictAndTown(text) ? one : FromList(text) ?? one;
     }
 
     /// <summary>What a selection's counties mean; null if it has none.</summary>
-    public static SelectedArea? OfCounties(ImmutableArray<string> names) =>
-        names.IsEmpty ? null : new([], [.. names.SelectMany(it => Counties.Named(it)).Distinct()]);
+    public static SelectedArea? FromCounties(ImmutableArray<string> names) =>
+        names.IsEmpty ? null : new([], [.. names.SelectMany(it => Counties.FindByName(it)).Distinct()]);
 
     public bool Contains(Place? place) =>
         place is not null
         && (
-            Around.Any(it => it.Place.IsWithin(Whereabouts.Reach, place))
-            || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.All.CountyOf(place)))
+            AroundPlaces.Any(it => it.Place.IsWithin(PlaceLocator.Reach, place))
+            || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.Instance.CountyOf(place)))
         );
 
     /// <summary>True if the text lists more than this has: a name is unknown, or only says where its neighbour is.</summary>
-    public bool HasFewerThan(string text) => Around.Length + InCounties.Length < Parts(text).Distinct().Count();
+    public bool OmitsPartOf(string text) => AroundPlaces.Length + InCounties.Length < SplitIntoNames(text).Distinct().Count();
 
     /// <summary>
     /// <c>Berg, Trondheim</c>. The list lacks most districts, and has a village of that name elsewhere, or several.
@@ -46,29 +46,29 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
     private static bool IsDistrictAndTown(string text)
     {
         // An address can go on with the country.
-        var parts = text.Split(',', Trimmed).Where(it => Plain(it) is not ("norge" or "noreg" or "norway")).ToArray();
-        if (parts is not [var first, var second] || !Counties.Named(first).IsEmpty)
+        var parts = text.Split(',', Trimmed).Where(it => PlainKeyOf(it) is not ("norge" or "noreg" or "norway")).ToArray();
+        if (parts is not [var first, var second] || !Counties.FindByName(first).IsEmpty)
         {
             return false;
         }
 
-        var list = PlaceList.All;
-        var namesakes = list.Named(PlaceSpelling.KeyOf(first));
+        var list = PlaceList.Instance;
+        var namesakes = list.FindByKey(PlaceSpelling.LookupKeyOf(first));
         var isVillage =
-            namesakes.Length > 1 || namesakes.Any(it => list.SizeOf(it) == 1 || Plain(it.Name) != Plain(first));
-        return isVillage && !namesakes.Any(list.IsTown) && list.Named(PlaceSpelling.KeyOf(second)).Any(list.IsTown);
+            namesakes.Length > 1 || namesakes.Any(it => list.PostcodeCountOf(it) == 1 || PlainKeyOf(it.Name) != PlainKeyOf(first));
+        return isVillage && !namesakes.Any(list.IsWellKnownTown) && list.FindByKey(PlaceSpelling.LookupKeyOf(second)).Any(list.IsWellKnownTown);
     }
 
     /// <summary>Null if the text is no list of counties and places. An unknown name among several known ones is left out.</summary>
-    private static SelectedArea? OfList(string text)
+    private static SelectedArea? FromList(string text)
     {
         List<SoughtPlace> places = [];
         List<string> counties = [];
         var hasUnknown = false;
-        foreach (var part in Parts(text))
+        foreach (var part in SplitIntoNames(text))
         {
-            var sought = Whereabouts.Sought(part);
-            var named = sought is { IsGuess: false } ? [] : CountiesOf(part, sought);
+            var sought = PlaceLocator.FindSoughtPlace(part);
+            var named = sought is { IsGuess: false } ? [] : CountiesNamedBy(part, sought);
             if (!named.IsEmpty)
             {
                 counties.AddRange(named);
@@ -91,15 +91,15 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
     }
 
     /// <summary>A county after one of its places only says which place is meant: <c>Os, Innlandet</c>.</summary>
-    private static IEnumerable<string> Parts(string text)
+    private static IEnumerable<string> SplitIntoNames(string text)
     {
         Queue<string> parts = new(text.Split([',', ';'], Trimmed).SelectMany(SplitAtConjunction));
         while (parts.TryDequeue(out var part))
         {
             var hasCounty =
                 parts.TryPeek(out var next)
-                && Whereabouts.Sought(next) is { IsArea: true }
-                && Whereabouts.Sought($"{part}, {next}") is { IsGuess: false };
+                && PlaceLocator.FindSoughtPlace(next) is { IsArea: true }
+                && PlaceLocator.FindSoughtPlace($"{part}, {next}") is { IsGuess: false };
             yield return hasCounty ? $"{part}, {parts.Dequeue()}" : part;
         }
     }
@@ -108,27 +108,27 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
     private static string[] SplitAtConjunction(string text)
     {
         var halves = text.Split([" og ", " and "], Trimmed);
-        var isList = halves.Length > 1 && !IsName(text) && halves.All(IsName);
+        var isList = halves.Length > 1 && !IsCountyOrPlaceName(text) && halves.All(IsCountyOrPlaceName);
         return isList ? halves : [text];
     }
 
-    private static bool IsName(string text) =>
-        !Counties.Named(text).IsEmpty || !PlaceList.All.Named(PlaceSpelling.KeyOf(text)).IsEmpty;
+    private static bool IsCountyOrPlaceName(string text) =>
+        !Counties.FindByName(text).IsEmpty || !PlaceList.Instance.FindByKey(PlaceSpelling.LookupKeyOf(text)).IsEmpty;
 
     /// <summary>The guess for a misspelt county is one of its towns.</summary>
-    private static ImmutableArray<string> CountiesOf(string text, SoughtPlace? guess)
+    private static ImmutableArray<string> CountiesNamedBy(string text, SoughtPlace? guess)
     {
-        var named = Counties.Named(text);
-        if (!named.IsEmpty || guess is not { IsArea: false, Place: var town } || town.Name == town.Area)
+        var named = Counties.FindByName(text);
+        if (!named.IsEmpty || guess is not { IsArea: false, Place: var town } || town.Name == town.CountyOrMunicipality)
         {
             return named;
         }
 
         var isMisspelt =
-            NearSpellings.Between(Plain(text), Plain(town.Area)) is not null
-            && NearSpellings.Between(Plain(text), Plain(town.Name)) is null;
-        return isMisspelt ? Counties.Named(town.Area) : [];
+            NearSpellings.DistanceIfClose(PlainKeyOf(text), PlainKeyOf(town.CountyOrMunicipality)) is not null
+            && NearSpellings.DistanceIfClose(PlainKeyOf(text), PlainKeyOf(town.Name)) is null;
+        return isMisspelt ? Counties.FindByName(town.CountyOrMunicipality) : [];
     }
 
-    private static string Plain(string text) => PlaceSpelling.PlainOf(PlaceSpelling.KeyOf(text));
+    private static string PlainKeyOf(string text) => PlaceSpelling.ToPlainLetters(PlaceSpelling.LookupKeyOf(text));
 }

@@ -14,8 +14,8 @@ internal static class DemoDates
     {
         var today = Oslo.DayOf(now);
         var day = today.AddDays(-Math.Min(daysAgo, today.Day - 1));
-        var morning = Oslo.InstantAt(day.ToDateTime(new TimeOnly(9, 0)));
-        return morning <= now ? morning : Oslo.InstantAt(day.ToDateTime(TimeOnly.MinValue));
+        var morning = Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(9, 0)));
+        return morning <= now ? morning : Oslo.InstantOfLocalTime(day.ToDateTime(TimeOnly.MinValue));
     }
 
     /// <summary>The first working day that is at least so many days ahead.</summary>
@@ -41,8 +41,8 @@ internal static class DemoDates
     public static ImmutableArray<WeeklyException> SeasonsAsUsual(DateOnly today) =>
         [
             .. Enumerable
-                .Range(0, DoorDays.DaysUntilUnchecked)
-                .Select(days => Seasons.AskedOn(today.AddDays(days)))
+                .Range(0, OpeningDays.DaysUntilUnchecked)
+                .Select(days => Seasons.QuestionAskedOn(today.AddDays(days)))
                 .OfType<SeasonQuestion>()
                 .Distinct()
                 .Select(season => new WeeklyException(season.From, season.Until, [], AsUsual: true)),

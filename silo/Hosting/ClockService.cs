@@ -25,7 +25,7 @@ internal sealed partial class ClockService(
     public async Task Begin(CancellationToken cancellation)
     {
         last = clock.Now();
-        metrics.IsClockDoubted = !await watch.Check(cancellation);
+        metrics.IsClockDoubted = !await watch.VerifyClock(cancellation);
         await store.Write(TimesAhead.Correct(last), last, cancellation);
         begun.TrySetResult();
     }
@@ -34,7 +34,7 @@ internal sealed partial class ClockService(
     public async Task Tick(CancellationToken cancellation)
     {
         var now = clock.Now();
-        metrics.IsClockDoubted = !await watch.Check(cancellation);
+        metrics.IsClockDoubted = !await watch.VerifyClock(cancellation);
         if (now < last - ClockWatch.Tolerance)
         {
             await store.Write(TimesAhead.Correct(now), now, cancellation);

@@ -44,7 +44,7 @@ internal sealed class FirstOperator(
         Command command = new(Caller.System, $"operator-key:{id}", "");
 
         // Written first: a key that was issued but not written would be lost.
-        PrivateFile.Write(File, secrets.For(id, command.Id));
+        PrivateFile.Write(File, secrets.DeriveKeySecret(id, command.Id));
         var issued = await grains
             .ApiKey(id)
             .Issue(

@@ -27,7 +27,7 @@ internal sealed class FirstStart(
     {
         await Run(
             [
-                identities.Rehash,
+                identities.RehashPlainIdentities,
                 erasures.Record,
                 removals.Record,
                 clock.Begin,

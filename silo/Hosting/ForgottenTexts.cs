@@ -36,7 +36,7 @@ internal sealed partial class ForgottenTexts(
     /// <summary>Deletes the texts that are due.</summary>
     public async Task Delete(CancellationToken cancellation)
     {
-        if (!await clockWatch.Check(cancellation))
+        if (!await clockWatch.VerifyClock(cancellation))
         {
             return;
         }
@@ -44,9 +44,9 @@ internal sealed partial class ForgottenTexts(
         var now = clock.GetUtcNow();
         var uploads = Guid.CreateVersion7(now - uploading).ToString("N")[..12]; // the time; later ones are higher
         await store.Write(
-            RemovalRows.Unlogged([
+            RemovalRows.WithoutErasureLogging([
                 Statement.Of($"DELETE FROM unsaved_text WHERE at < {now - kept}"),
-                RecentErasures.ForgetOld(now),
+                RecentErasures.DeleteExpired(now),
                 Statement.Of(
                     $"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)"
                 ) with

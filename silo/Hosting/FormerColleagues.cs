@@ -36,7 +36,7 @@ internal sealed partial class FormerColleagues(
     /// <summary>Erases those who are due. One who cannot be erased does not delay the others.</summary>
     public async Task Erase(CancellationToken cancellation)
     {
-        if (!await clockWatch.Check(cancellation))
+        if (!await clockWatch.VerifyClock(cancellation))
         {
             return;
         }

@@ -20,7 +20,7 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
     : IKeySecrets,
         IErasuresKey,
         IFindingsKey,
-        IRegistrationsKey,
+        IRegistrationsSecret,
         ISealingKey,
         IWebhookSecrets
 {
@@ -41,14 +41,14 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
     /// <summary>Each purpose has its own derived key.</summary>
     public byte[] Bytes => HMACSHA256.HashData(Secret, "findings of personal data"u8);
 
-    public byte[] OfRegistrations => HMACSHA256.HashData(Secret, "whose registrations are"u8);
+    public byte[] RegistrationsSecret => HMACSHA256.HashData(Secret, "whose registrations are"u8);
 
     /// <summary>Stored digests were made with the key of registrations.</summary>
-    public byte[] OfErasures => OfRegistrations;
+    public byte[] ErasuresKey => RegistrationsSecret;
 
-    public byte[] OfSecrets => HMACSHA256.HashData(Secret, "secrets shared with others"u8);
+    public byte[] SecretsKey => HMACSHA256.HashData(Secret, "secrets shared with others"u8);
 
-    public string Of(WebhookId id, string made) =>
+    public string DeriveSecret(WebhookId id, string made) =>
         $"whsec_{Convert.ToBase64String(HMACSHA256.HashData(HMACSHA256.HashData(Secret, "what is told to webhooks"u8), Encoding.UTF8.GetBytes($"{id}\n{made}")))}";
 
     private byte[] Secret => _secret ?? throw new InvalidOperationException("the silo has not been prepared");
@@ -63,7 +63,7 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
             Malformed = "The secret of the API keys must be 64 hex digits.",
         };
 
-    public string For(KeyId id, string command)
+    public string DeriveKeySecret(KeyId id, string command)
     {
         var hash = HMACSHA256.HashData(Secret, Encoding.UTF8.GetBytes($"{id}\n{command}"));
         return $"rbs_{id.Value["key-".Length..]}_{string.Concat(hash.Select(it => Letters[it & 31]))}";

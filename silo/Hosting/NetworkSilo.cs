@@ -83,10 +83,10 @@ public sealed record SiloSettings
             {
                 AllowLoopback = SourcesAllowLoopback,
                 IsOffline = Offline,
-                CallsItself = CallsItself,
-                PublicAddress = PublicAddress,
+                AllowsLoopbackOffline = CallsItself,
+                InstallationUrl = PublicAddress,
             };
-            return SourcesContact is { } contact ? options with { Contact = contact.AbsoluteUri } : options;
+            return SourcesContact is { } contact ? options with { ContactUrl = contact.AbsoluteUri } : options;
         }
     }
 
@@ -130,7 +130,7 @@ public static class NetworkSilo
             .AddSingleton<IKeySecrets>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IFindingsKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IErasuresKey>(it => it.GetRequiredService<KeySecrets>())
-            .AddSingleton<IRegistrationsKey>(it => it.GetRequiredService<KeySecrets>())
+            .AddSingleton<IRegistrationsSecret>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
         builder.Services.AddSingleton(new HearingLists([.. settings.Offline ? [] : settings.Hearings]));

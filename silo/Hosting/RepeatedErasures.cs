@@ -88,7 +88,7 @@ internal sealed partial class RepeatedErasures(
             _ when Erasure.Notes.Contains(erasure.Kind) => new("note-erased", erasure.Id),
             _ => new($"{erasure.Kind}-erased", erasure.Id),
         };
-        return RemovalRows.ListErasure(stream, step);
+        return RemovalRows.AddToErasureList(stream, step);
     }
 
     private Task Record(Erasure erasure, CancellationToken cancellation) =>

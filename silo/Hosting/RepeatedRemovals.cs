@@ -30,7 +30,7 @@ internal sealed partial class RepeatedRemovals(
     /// <summary>Does nothing except after a restore. Continues where an earlier process was interrupted.</summary>
     public async Task Record(CancellationToken cancellation)
     {
-        if (restore is not { IsUnfinished: true, Lost: { } lost })
+        if (restore is not { IsUnfinished: true, PeriodLost: { } lost })
         {
             return;
         }
@@ -44,19 +44,19 @@ internal sealed partial class RepeatedRemovals(
         }
 
         await grains.HouseWatch.CatchUp(cancellation);
-        await mail.DropRepeated(lost.Until, cancellation);
+        await mail.DropMailsFromRepeatedSteps(lost.Until, cancellation);
         var tasks = Statement.Of(
             $"""
             INSERT INTO restore_task (organisation, type, stream, detail) SELECT id, {RestoreTaskTypes.Check}, '', '' FROM organisation
             WHERE TRUE ON CONFLICT DO NOTHING
             """
         );
-        var resync = WebhookResync.Queue(await grains.Installation.Epoch(cancellation), lost.Until);
-        await store.Write([tasks, resync, InstallationTimes.Clear(RestoreRecord.Unfinished)], lost.Until, cancellation);
+        var resync = WebhookResync.QueueStatement(await grains.Installation.Epoch(cancellation), lost.Until);
+        await store.Write([tasks, resync, InstallationTimes.ClearStatement(RestoreRecord.Unfinished)], lost.Until, cancellation);
         restore.IsUnfinished = false;
 
-        var repeated = await RemovalRows.Repeated(readModel, cancellation);
-        var first = repeated.Take(MostLogged).Select(it => $"{it.Stream} {it.Removal.Step}");
+        var repeated = await RemovalRows.ReadRepeatedRemovals(readModel, cancellation);
+        var first = repeated.Take(MostLogged).Select(it => $"{it.Stream} {it.Removal.StepKey}");
         Restored(lost.From, repeated.Length, string.Join("; ", first));
     }
 

@@ -24,7 +24,7 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
 
     public async Task Send(MailMessage message, CancellationToken cancellation)
     {
-        if (!MailboxAddress.TryParse(message.Address, out var to))
+        if (!MailboxAddress.TryParse(message.RecipientAddress, out var to))
         {
             throw new MailException(MailFault.Refused, "the e-mail address is invalid");
         }
@@ -33,7 +33,7 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
         TextPart text = new("plain") { Text = message.Text, ContentTransferEncoding = ContentEncoding.QuotedPrintable };
         using MimeMessage mime = new([server.From], [to], message.Subject, text);
         mime.MessageId =
-            $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.Address}")))[..40]}@{server.Name}";
+            $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.RecipientAddress}")))[..40]}@{server.Name}";
         mime.Headers.Add("Auto-Submitted", "auto-generated");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(longest);

@@ -35,7 +35,7 @@ internal static partial class MailFailures
             e
         )
         {
-            IsOfConnection = true,
+            IsConnectionFailure = true,
         };
 
     /// <summary>The reason why a message was not accepted. Before the recipient is named, it concerns all messages.</summary>

@@ -11,9 +11,9 @@ namespace NetworkBackend.Silo.Mail;
 /// <param name="Public">The public URL of the installation.</param>
 internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) : IMailSender
 {
-    public bool IsOpen => true;
+    public bool IsConfigured => true;
 
-    public string Site { get; } = Public.AbsoluteUri.TrimEnd('/');
+    public string SiteUrl { get; } = Public.AbsoluteUri.TrimEnd('/');
 
     /// <summary>
     /// The name under which this server introduces itself, also in message ids. Mail servers refuse names without a domain, such as those of containers

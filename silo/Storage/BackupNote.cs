@@ -36,7 +36,7 @@ internal sealed class BackupNote(string name)
     public Task Write(IDatabase database, DateTimeOffset time) =>
         database.Write(async session =>
         {
-            await session.Execute([InstallationTimes.Set(name, time)]);
+            await session.Execute([InstallationTimes.SetStatement(name, time)]);
             await session.Commit();
             return true;
         });

@@ -31,7 +31,7 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
         return rows[0];
     }
 
-    public async Task<DatabaseFacts> Read(CancellationToken cancellation)
+    public async Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation)
     {
         var rows = await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation);
         var (version, bytes) = rows[0];

@@ -33,7 +33,7 @@ internal sealed class EarlierJointFeed(CommitQueue queue, IReadModel readModel, 
 
     private static AppendRequest Request(EntryLeft change, DateTimeOffset at) =>
         new(
-            Stream: FeedEntries.Stream(FeedId.Joint),
+            Stream: FeedEntries.StreamNameOf(FeedId.Joint),
             ExpectedVersion: AppendRequest.AnyVersion,
             Events: [],
             Texts: [],
@@ -44,6 +44,6 @@ internal sealed class EarlierJointFeed(CommitQueue queue, IReadModel readModel, 
             At: at
         )
         {
-            SharedEvents = [FeedChanges.Shared(FeedId.Joint, change, Caller.System, at)],
+            SharedEvents = [FeedChanges.ToSharedEvent(FeedId.Joint, change, Caller.System, at)],
         };
 }

@@ -22,12 +22,12 @@ internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
         CancellationToken cancellation
     ) => InTurn(() => index.Find(match, range, limit, view, cancellation), cancellation);
 
-    public Task<ImmutableArray<string>> Among(
+    public Task<ImmutableArray<string>> MatchingIdsAmong(
         Clause match,
         ThingKind kind,
         IReadOnlyCollection<string> ids,
         CancellationToken cancellation
-    ) => InTurn(() => index.Among(match, kind, ids, cancellation), cancellation);
+    ) => InTurn(() => index.MatchingIdsAmong(match, kind, ids, cancellation), cancellation);
 
     private async Task<T> InTurn<T>(Func<Task<T>> search, CancellationToken cancellation)
     {

@@ -35,14 +35,14 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         CancellationToken cancellation
     )
     {
-        var low = range.From is { } from ? SearchDocument.Lowest(from) : long.MinValue;
+        var low = range.From is { } from ? SearchDocument.LowestSortNumberAt(from) : long.MinValue;
         var end = range switch
         {
-            { To: { } to } => SearchDocument.Lowest(to),
+            { To: { } to } => SearchDocument.LowestSortNumberAt(to),
             { From: null } => long.MaxValue,
-            _ => SearchDocument.Lowest(DateTimeOffset.MaxValue),
+            _ => SearchDocument.LowestSortNumberAt(DateTimeOffset.MaxValue),
         };
-        var below = Math.Min(range.Below, end);
+        var below = Math.Min(range.BelowNumber, end);
         if (!_isSqlite && HasPhrase(match))
         {
             return await FindPhrases(match, low, below, limit, view, cancellation);
@@ -58,7 +58,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         return await database.Read(query, view, cancellation);
     }
 
-    public async Task<ImmutableArray<string>> Among(
+    public async Task<ImmutableArray<string>> MatchingIdsAmong(
         Clause match,
         ThingKind kind,
         IReadOnlyCollection<string> ids,
@@ -150,9 +150,9 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Phrase => true,
-            Clause.All all => all.Of.Any(HasPhrase),
-            Clause.Any any => any.Of.Any(HasPhrase),
-            Clause.Except except => HasPhrase(except.What) || HasPhrase(except.Without),
+            Clause.All all => all.Clauses.Any(HasPhrase),
+            Clause.Any any => any.Clauses.Any(HasPhrase),
+            Clause.Except except => HasPhrase(except.Included) || HasPhrase(except.Excluded),
             _ => false,
         };
 
@@ -161,11 +161,11 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Phrase phrase => new Clause.All([.. phrase.Terms.Select(term => new Clause.Term(term))]),
-            Clause.All all => new Clause.All([.. all.Of.Select(Candidates)]),
-            Clause.Any any => new Clause.Any([.. any.Of.Select(Candidates)]),
-            Clause.Except except => HasPhrase(except.Without)
-                ? Candidates(except.What)
-                : new Clause.Except(Candidates(except.What), except.Without),
+            Clause.All all => new Clause.All([.. all.Clauses.Select(Candidates)]),
+            Clause.Any any => new Clause.Any([.. any.Clauses.Select(Candidates)]),
+            Clause.Except except => HasPhrase(except.Excluded)
+                ? Candidates(except.Included)
+                : new Clause.Except(Candidates(except.Included), except.Excluded),
             _ => clause,
         };
 
@@ -186,9 +186,9 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             _ when !HasPhrase(clause) => HasWords(clause),
             Clause.Phrase phrase =>
                 $"({HasWords(phrase)} OR (octet_length(d.terms) > {AllPlaces.ToString(CultureInfo.InvariantCulture)} AND strpos(' ' || d.terms || ' ', {Value($" {string.Join(' ', phrase.Terms)} ")}) > 0))",
-            Clause.All all => $"({string.Join(" AND ", all.Of.Select(part => Fits(part, values)))})",
-            Clause.Any any => $"({string.Join(" OR ", any.Of.Select(part => Fits(part, values)))})",
-            Clause.Except except => $"({Fits(except.What, values)} AND NOT {Fits(except.Without, values)})",
+            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => Fits(part, values)))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => Fits(part, values)))})",
+            Clause.Except except => $"({Fits(except.Included, values)} AND NOT {Fits(except.Excluded, values)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
@@ -205,10 +205,10 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         return clause switch
         {
             Clause.Term term => Has($"{term.Text} "),
-            Clause.Beginning beginning => Has(beginning.Text),
+            Clause.TermPrefix beginning => Has(beginning.Text),
             Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
-            Clause.All all => $"({string.Join(" AND ", all.Of.Select(part => InTerms(part, values)))})",
-            Clause.Any any => $"({string.Join(" OR ", any.Of.Select(part => InTerms(part, values)))})",
+            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => InTerms(part, values)))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => InTerms(part, values)))})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
@@ -217,11 +217,11 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Term term => term.Text,
-            Clause.Beginning beginning => $"{beginning.Text}:*",
+            Clause.TermPrefix beginning => $"{beginning.Text}:*",
             Clause.Phrase phrase => $"({string.Join(" <-> ", phrase.Terms)})",
-            Clause.All all => $"({string.Join(" & ", all.Of.Select(Postgres))})",
-            Clause.Any any => $"({string.Join(" | ", any.Of.Select(Postgres))})",
-            Clause.Except except => $"({Postgres(except.What)} & !{Postgres(except.Without)})",
+            Clause.All all => $"({string.Join(" & ", all.Clauses.Select(Postgres))})",
+            Clause.Any any => $"({string.Join(" | ", any.Clauses.Select(Postgres))})",
+            Clause.Except except => $"({Postgres(except.Included)} & !{Postgres(except.Excluded)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 
@@ -229,11 +229,11 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         clause switch
         {
             Clause.Term term => $"\"{term.Text}\"",
-            Clause.Beginning beginning => $"\"{beginning.Text}\" *",
+            Clause.TermPrefix beginning => $"\"{beginning.Text}\" *",
             Clause.Phrase phrase => $"\"{string.Join(' ', phrase.Terms)}\"",
-            Clause.All all => $"({string.Join(" AND ", all.Of.Select(KeptTogether))})",
-            Clause.Any any => $"({string.Join(" OR ", any.Of.Select(Sqlite))})",
-            Clause.Except except => $"({Sqlite(except.What)} NOT {Sqlite(except.Without)})",
+            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(KeptTogether))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(Sqlite))})",
+            Clause.Except except => $"({Sqlite(except.Included)} NOT {Sqlite(except.Excluded)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 

@@ -111,12 +111,12 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     /// <summary>Captions and bylines are stored as JSON, and have terms but no summary.</summary>
     private static (string Terms, string Summary) Analyse(string title, string body)
     {
-        if (CaptionTerms.OfStored(body) is { } terms)
+        if (CaptionTerms.OfStoredText(body) is { } terms)
         {
             return (terms, "");
         }
 
-        var text = WrittenText.Searched(title, body);
+        var text = WrittenText.ToSearchable(title, body);
         return (text.SearchIndexTerms, text.Summary);
     }
 
@@ -135,7 +135,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
             }
 
             await session.Execute(
-                $"UPDATE file SET terms = {SearchTerms.OfFile(next[0].Text)} WHERE id = {next[0].Id}"
+                $"UPDATE file SET terms = {SearchTerms.OfFileText(next[0].Text)} WHERE id = {next[0].Id}"
             );
             last = next[0].Id;
         }

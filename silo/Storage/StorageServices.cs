@@ -57,7 +57,7 @@ internal static class StorageServices
             .AddSingleton<TextVerifier>()
             .AddSingleton<ChainWalk>()
             .AddSingleton<JournalVerifier>()
-            .AddSingleton<IVerification>(it => it.GetRequiredService<JournalVerifier>())
+            .AddSingleton<IEventLogVerifier>(it => it.GetRequiredService<JournalVerifier>())
             .AddSingleton<ErasureLog>()
             .AddHostedService(it => it.GetRequiredService<ErasureLog>())
             .AddSingleton<ErasedTables>()

@@ -70,7 +70,7 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
         {
             if (await Change(feed, update, version, belongs ? news.Revision : null, at, cancellation) is { } change)
             {
-                shared.Add(FeedChanges.Shared(feed, change, Caller.System, at));
+                shared.Add(FeedChanges.ToSharedEvent(feed, change, Caller.System, at));
             }
         }
 
@@ -103,11 +103,11 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
         DateTimeOffset at,
         CancellationToken cancellation
     ) =>
-        (await entries.Known(feed, update, cancellation), revision) switch
+        (await entries.FindKnownEntry(feed, update, cancellation), revision) switch
         {
-            ({ } known, _) when known.Source >= version => null,
-            ({ Present: true }, { } shown) => new EntryChanged(update, version, shown),
-            ({ Present: true }, null) => new EntryLeft(update, version),
+            ({ } known, _) when known.UpdateVersion >= version => null,
+            ({ IsPresent: true }, { } shown) => new EntryChanged(update, version, shown),
+            ({ IsPresent: true }, null) => new EntryLeft(update, version),
             (_, { } shown) => new EntryJoined(update, version, shown, at, await Late(feed, update, cancellation)),
             _ => null,
         };
@@ -120,7 +120,7 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
             cancellation
         );
         return times is [{ Published: { } published, Created: var created }] && created - published > FeedSortKey.Late
-            ? await entries.StandsSince(feed, published, cancellation)
+            ? await entries.SortKeyForOldImport(feed, published, cancellation)
             : null;
     }
 }

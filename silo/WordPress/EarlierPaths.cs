@@ -13,7 +13,7 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     {
         var path = PathOf(item);
         var renamed = item
-            .OldSlugs.Select(it => WithSlug(path, OldAddresses.Normal(item.Slug), OldAddresses.Normal(it)))
+            .OldSlugs.Select(it => WithSlug(path, OldAddresses.NormalisePath(item.Slug), OldAddresses.NormalisePath(it)))
             .Append(path);
         return renamed
             .SelectMany(named => item.OldDates.Select(date => WithDate(named, date)).Append(named))
@@ -22,7 +22,7 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     }
 
     private static string PathOf(WordPressItem item) =>
-        Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? OldAddresses.Normal(link.AbsolutePath) : "";
+        Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? OldAddresses.NormalisePath(link.AbsolutePath) : "";
 
     private static string WithSlug(string path, string slug, string earlier)
     {

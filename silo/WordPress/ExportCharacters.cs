@@ -73,7 +73,7 @@ internal sealed partial class ExportCharacters : TextReader
         var kept = 0;
         foreach (var c in text)
         {
-            var meant = ControlCharacters.AsMeant(c);
+            var meant = ControlCharacters.Repair(c);
             if (meant is (>= ' ' or '\t' or '\n' or '\r') and not ('\uFFFE' or '\uFFFF'))
             {
                 text[kept++] = meant;
@@ -102,7 +102,7 @@ internal sealed partial class ExportCharacters : TextReader
 
             public override bool Fallback(byte[] bytesUnknown, int index)
             {
-                _text = string.Concat(bytesUnknown.Select(it => ControlCharacters.OfWindows(it)));
+                _text = string.Concat(bytesUnknown.Select(it => ControlCharacters.FromWindows1252(it)));
                 _place = 0;
                 return true;
             }

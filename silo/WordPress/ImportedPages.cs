@@ -28,7 +28,7 @@ internal sealed class ImportedPages(
     /// <summary>Returns where the content of a page is now; null if it could not be taken.</summary>
     public async Task<string?> Take(ImportedText text, CancellationToken cancellation)
     {
-        if (text.Clean.WithDescriptions(text.Title) is not { Length: > 0 } body)
+        if (text.Clean.WithPictureDescriptions(text.Title) is not { Length: > 0 } body)
         {
             var instead = site.Owner switch
             {

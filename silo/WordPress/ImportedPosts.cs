@@ -57,7 +57,7 @@ internal sealed class ImportedPosts(
         }
 
         var wrong = await wrongPictures.FindAndRemember(text, updates.FirstOrDefault(), cancellation);
-        var isOurs = update is null || update.History.AcceptsExport;
+        var isOurs = update is null || update.History.CanBeOverwrittenByExport;
         if (kept != id && !isOurs)
         {
             left.Add(
@@ -88,7 +88,7 @@ internal sealed class ImportedPosts(
             gallery.Count > 0
                 ? gallery
                 : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
-        var body = gallery.Count == 0 ? text.Clean.WithDescriptions(text.Title) : text.Without(figures);
+        var body = gallery.Count == 0 ? text.Clean.WithPictureDescriptions(text.Title) : text.Without(figures);
         var content = new UpdateContent([new(text.Language, text.Title, body)], Topics: [], tags, Networks: [])
         {
             Files = files,

@@ -92,7 +92,7 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     {
         if (Plain(item.Title) is { Length: > 0 } title)
         {
-            return WrittenText.Title(title);
+            return WrittenText.TruncateTitle(title);
         }
 
         if (item.Upload is { } upload)
@@ -100,7 +100,7 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
             return Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(new Uri(upload.Address).AbsolutePath));
         }
 
-        return Titles.Of(null, text, isMade: false)
+        return Titles.ChooseTitle(null, text, isMade: false)
             ?? string.Create(CultureInfo.InvariantCulture, $"Uten tittel ({item.Id})");
     }
 
@@ -108,7 +108,7 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     public string LanguageOf(WordPressItem item, string text) =>
         WrittenLanguage.Of(text, item.Terms.FirstOrDefault(it => it.Kind == "language")?.Slug ?? Export.Language);
 
-    public static string Plain(string html) => FeedHeading.OfHtml(html) ?? "";
+    public static string Plain(string html) => FeedHeading.FromHtml(html) ?? "";
 
     private static bool Is(CentreView centre, WordPressTerm category) =>
         centre.Id.Value == category.Slug

@@ -109,7 +109,7 @@ internal sealed class LeftBehind
                 (!text.Item.Fields.IsEmpty, $"its custom fields are not taken: {string.Join(", ", text.Item.Fields)}"),
                 (lacksLead, $"its leading picture (attachment {text.Item.LeadPicture}) is not in the export"),
                 (missing.Length > 0, $"these attachments of its galleries are not in the export: {missing}"),
-                (text.Clean.IsCut, "its text is too long, and the end is not taken"),
+                (text.Clean.IsTruncated, "its text is too long, and the end is not taken"),
             }
         )
         {

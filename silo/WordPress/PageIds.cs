@@ -21,7 +21,7 @@ internal static partial class PageIds
     /// <param name="digest">A text that only this page has.</param>
     public static IEnumerable<PageId> For(WordPressItem page, string path, OrganisationId? centre, string digest)
     {
-        path = OldAddresses.Normal(path);
+        path = OldAddresses.NormalisePath(path);
         var name = $"{(centre is null ? "" : $"{centre}-")}{Other().Replace(path, "-").Trim('-')}".Trim('-');
         string Ended(string end) =>
             $"{(name.Length + end.Length < Longest ? name : name[..(Longest - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart(

@@ -23,12 +23,12 @@ internal sealed record PostPicture(
     {
         var featured = post.Item.LeadPicture is { } number ? uploads.Find(number) : null;
         var inGalleries = uploads.InGalleries(post.Item, post.Text).ToArray();
-        var figures = HtmlFigures.In(post.Text.Html, post.At);
+        var figures = HtmlFigures.FindAllIn(post.Text.Html, post.At);
         var byUpload = uploads
-            .At(post.Text, figures.Select(it => it.Address))
+            .At(post.Text, figures.Select(it => it.Url))
             .Zip(figures)
             .ToLookup(it => it.First.Upload!.Address, it => it.Second);
-        var shown = uploads.ShownIn(post.Item, post.Text, post.Clean.Pictures);
+        var shown = uploads.ShownIn(post.Item, post.Text, post.Clean.PictureUrls);
         foreach (var upload in shown.Prepend(featured).OfType<WordPressItem>().DistinctBy(it => it.Upload!.Address))
         {
             var own = byUpload[upload.Upload!.Address];

@@ -55,7 +55,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     public Task LeadLists(Uri? here, CancellationToken cancellation)
     {
         var isOfNetwork =
-            site.Owner is null || OldAddresses.NormalHost(here?.IdnHost ?? "") == OldAddresses.NormalHost(site.Host);
+            site.Owner is null || OldAddresses.NormaliseHost(here?.IdnHost ?? "") == OldAddresses.NormaliseHost(site.Host);
         (string, string, string)[] front = isOfNetwork
             ? []
             : [(site.Host, site.Folder.Length > 0 ? site.Folder : OldAddresses.Front, $"/sentre/{site.Owner}")];
@@ -72,7 +72,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     public async Task<bool> LedTo(WordPressItem item, string there, CancellationToken cancellation) =>
         Uri.TryCreate(item.Link, UriKind.Absolute, out var link)
         && await grains.PageQueries.MovedTo(
-            OldAddresses.Normal(link.AbsolutePath),
+            OldAddresses.NormalisePath(link.AbsolutePath),
             link.IdnHost,
             isOnlyOfHost: false,
             cancellation
@@ -129,9 +129,9 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         Statement[] rows =
         [
             .. addresses
-                .Select(it => it with { From = OldAddresses.Normal(it.From) })
+                .Select(it => it with { From = OldAddresses.NormalisePath(it.From) })
                 .Where(it => it.From.Length > 0)
-                .Select(it => OldAddresses.Lead(it.Host, it.From, it.To)),
+                .Select(it => OldAddresses.SaveRedirectStatement(it.Host, it.From, it.To)),
         ];
         if (rows.Length > 0)
         {

@@ -187,7 +187,7 @@ internal sealed partial class Uploads
     /// <summary>The path of an upload for comparisons, without the host of a service that delivers its pictures.</summary>
     public static string PathOf(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var whole)
-            ? OldAddresses.Normal(
+            ? OldAddresses.NormalisePath(
                 Delivery().IsMatch(whole.IdnHost) ? FirstPart().Replace(whole.AbsolutePath, "") : whole.AbsolutePath
             )
             : "";
@@ -248,7 +248,7 @@ internal sealed partial class Uploads
 
         var host = Delivery().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
         return OldAddresses
-            .NormalHost(host)
+            .NormaliseHost(host)
             .Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);
     }
 

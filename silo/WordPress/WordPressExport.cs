@@ -211,7 +211,7 @@ internal sealed partial record WordPressExport(
 
     /// <summary>An export does not name its time zone. In Norway's, the post shows the day that it showed there.</summary>
     private static DateTimeOffset? LocalTime(string? text) =>
-        Time(text) is { Year: > 1 and < 9999 } time ? Oslo.InstantAt(time.DateTime).ToUniversalTime() : null;
+        Time(text) is { Year: > 1 and < 9999 } time ? Oslo.InstantOfLocalTime(time.DateTime).ToUniversalTime() : null;
 
     /// <summary>The names of fields that visitors did not see: those of WordPress itself, and descriptions for search engines.</summary>
     [GeneratedRegex("^(?:_|rank_math|seopress|$)")]

@@ -239,10 +239,10 @@ internal sealed record ImportedText(
 
     private static CleanText Cleaned(WordPressItem item, string html, Uri? at)
     {
-        var clean = CleanText.Of(html, at, null);
-        var summary = CleanText.Of(item.Excerpt, at, null);
+        var clean = CleanText.FromHtml(html, at, null);
+        var summary = CleanText.FromHtml(item.Excerpt, at, null);
 
         // Lists showed the summary instead of the beginning of the text, and do so here if it is that.
-        return summary.IsEmpty || clean.Has(summary) ? clean : CleanText.Of($"<p>{item.Excerpt}</p>\n{html}", at, null);
+        return summary.IsEmpty || clean.ContainsText(summary) ? clean : CleanText.FromHtml($"<p>{item.Excerpt}</p>\n{html}", at, null);
     }
 }

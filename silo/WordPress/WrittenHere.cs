@@ -20,20 +20,20 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
     {
         var written = concepts.Single(it => it.ResourceType == concept);
         var last = await readModel.Query(
-            TextHistory.Events("command", written.StreamOf(id), [.. written.EventTypesOfEdits], long.MaxValue, 1),
+            TextHistory.SelectEvents("command", written.StreamOf(id), [.. written.EventTypesOfEdits], long.MaxValue, 1),
             row => row.TextOrNull("command"),
             cancellation
         );
         return last.SingleOrDefault()?.StartsWith(Prefix, StringComparison.Ordinal) == true;
     }
 
-    /// <inheritdoc cref="PostMatcher.ById"/>
+    /// <inheritdoc cref="PostMatcher.CopiesByDerivedId"/>
     public Task<List<PostCopy>> UpdatesOf(OrganisationId owner, UpdateId derived, CancellationToken cancellation) =>
-        posts.ById(owner, derived, cancellation);
+        posts.CopiesByDerivedId(owner, derived, cancellation);
 
     /// <summary>True if the post came and was removed after a backup that has been restored.</summary>
     public Task<bool> IsLostAndRemoved(OriginalPost post, CancellationToken cancellation) =>
-        posts.IsLostAndRemoved(post, [.. UpdateRemovals.Endings, UpdateRemovals.WithdrawnAtSource], cancellation);
+        posts.WasRemovedBeforeRestore(post, [.. UpdateRemovals.EndingSteps, UpdateRemovals.WithdrawnAtSource], cancellation);
 
     /// <summary>The ids in WordPress that earlier imports of a site have redirected, each with the path here.</summary>
     /// <param name="host">The host of the site.</param>
@@ -44,9 +44,9 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
         CancellationToken cancellation
     )
     {
-        var begin = $"{OldAddresses.Normal(folder)}?p=";
+        var begin = $"{OldAddresses.NormalisePath(folder)}?p=";
         var known = await readModel.Query(
-            $"SELECT path, target FROM old_address WHERE host = {OldAddresses.NormalHost(host)} AND path LIKE {$"{begin}%"}",
+            $"SELECT path, target FROM old_address WHERE host = {OldAddresses.NormaliseHost(host)} AND path LIKE {$"{begin}%"}",
             row => (Path: row.Text("path"), There: row.Text("target")),
             cancellation
         );

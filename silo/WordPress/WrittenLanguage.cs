@@ -54,7 +54,7 @@ internal static partial class WrittenLanguage
             return counts[0].Key;
         }
 
-        return FeedLanguages.Of(declared) is { } tag && Languages.Known.Contains(tag) ? tag : "nb";
+        return FeedLanguages.PrimarySubtag(declared) is { } tag && Languages.Known.Contains(tag) ? tag : "nb";
     }
 
     [GeneratedRegex(@"\p{L}+")]

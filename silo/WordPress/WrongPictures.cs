@@ -45,7 +45,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         }
 
         List<PictureId> wrong = [];
-        var imported = update?.History.ExportedPictures ?? [];
+        var imported = update?.History.PicturesFromExports ?? [];
         foreach (var picture in imported.Except(shownByThisPost))
         {
             if ((await grains.Picture(picture).Get(cancellation)).Succeeded)

@@ -95,7 +95,7 @@ internal static class Fill
             [],
             []
         );
-        var (said, stored) = UpdateTexts.Of(content);
+        var (said, stored) = UpdateTexts.ToHashesAndTexts(content);
         var at = Start.AddMinutes(number);
         UpdateDrafted drafted = new(new("kbt"), said, null, at);
         UpdatePublished published = new(at);

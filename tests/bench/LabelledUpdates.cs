@@ -88,14 +88,14 @@ internal static class LabelledUpdates
         var ofText = terms.GetValueOrDefault(word) ?? (terms[word] = SearchTerms.Of("Nytt", body));
         string[] all =
         [
-            SearchLabels.Kind(ThingKind.Update),
+            SearchLabels.KindTerm(ThingKind.Update),
             SearchLabels.Public,
-            SearchLabels.Centre(new(owner)),
-            SearchLabels.Topic(topic),
-            SearchLabels.Tag(tag),
+            SearchLabels.CentreTerm(new(owner)),
+            SearchLabels.TopicTerm(topic),
+            SearchLabels.TagTerm(tag),
             ofText,
         ];
-        var key = SearchDocument.Number(at, ThingKind.Update, id);
+        var key = SearchDocument.SortNumberOf(at, ThingKind.Update, id);
         return Statement.Of(
             $"INSERT INTO seed VALUES ({(long)number}, {key}, {id}, {at}, {owner}, {tag}, {topic}, {body}, {string.Join(' ', all)})"
         );

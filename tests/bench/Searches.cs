@@ -136,8 +136,8 @@ internal static class Searches
     {
         var id = string.Create(CultureInfo.InvariantCulture, $"act-{i:00000000}");
         var dated = start.AddMinutes(i);
-        var number = SearchDocument.Number(dated, ThingKind.Activity, id);
-        var labels = $"{SearchLabels.Kind(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.Language("nb")}";
+        var number = SearchDocument.SortNumberOf(dated, ThingKind.Activity, id);
+        var labels = $"{SearchLabels.KindTerm(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.LanguageTerm("nb")}";
         var texts = JournalJson.Write(new[] { new SearchDocumentText("nb", null, title, text) });
         var noLabels = JournalJson.Write(new SearchDocumentLabels([], [], []));
         yield return Statement.Of(
@@ -154,7 +154,7 @@ internal static class Searches
     private static Statement Plain(string question, bool isSqlite) =>
         isSqlite
             ? Statement.Of(
-                $"SELECT rowid AS number, text FROM plain WHERE plain MATCH {string.Join(' ', SearchWords.Of(question).Select(it => $"\"{it.Word}\""))} ORDER BY rank LIMIT {Page}"
+                $"SELECT rowid AS number, text FROM plain WHERE plain MATCH {string.Join(' ', SearchWords.Split(question).Select(it => $"\"{it.Word}\""))} ORDER BY rank LIMIT {Page}"
             )
             : Statement.Of(
                 $"SELECT p.number AS number, p.text AS text FROM plain p, websearch_to_tsquery('norwegian', {question}) q WHERE p.vector @@ q ORDER BY ts_rank(p.vector, q) DESC LIMIT {Page}"
@@ -209,11 +209,11 @@ internal static class Searches
             return index.Find(match, range, limit, view, cancellation);
         }
 
-        public Task<ImmutableArray<string>> Among(
+        public Task<ImmutableArray<string>> MatchingIdsAmong(
             Clause match,
             ThingKind kind,
             IReadOnlyCollection<string> ids,
             CancellationToken cancellation
-        ) => index.Among(match, kind, ids, cancellation);
+        ) => index.MatchingIdsAmong(match, kind, ids, cancellation);
     }
 }

@@ -122,7 +122,7 @@ internal static class Sources
                 .Write(async session =>
                 {
                     await session.Execute([
-                        .. known.Select(it => PollRecords.Put(it.Item1, it.Item2 with { Next = due })),
+                        .. known.Select(it => PollRecords.SaveStatement(it.Item1, it.Item2 with { Next = due })),
                     ]);
                     await session.Commit();
                     return true;

@@ -34,7 +34,7 @@ internal static class UpgradeData
         ZipfWords words = new();
         var texts = Enumerable
             .Range(0, Math.Min(count, DifferentTexts))
-            .Select(number => UpdateTexts.Of(Content(words, number)))
+            .Select(number => UpdateTexts.ToHashesAndTexts(Content(words, number)))
             .ToArray();
         foreach (var numbers in Enumerable.Range(0, count).Chunk(AtOnce))
         {
@@ -85,8 +85,8 @@ internal static class UpgradeData
     {
         UpdatePublished published = new(at);
         var entries = FeedChanges
-            .Of(id, Update.None, Update.None.With(drafted).With(published), version: 2, at)
-            .Select(it => FeedChanges.Shared(it.Feed, it.Change, Caller.System, at) with { RowsForVersion = _ => [] });
+            .DeriveEvents(id, Update.None, Update.None.With(drafted).With(published), version: 2, at)
+            .Select(it => FeedChanges.ToSharedEvent(it.Feed, it.Change, Caller.System, at) with { RowsForVersion = _ => [] });
         return new(
             Stream: $"update/u:{id}",
             ExpectedVersion: 0,

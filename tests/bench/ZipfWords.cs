@@ -12,8 +12,8 @@ internal sealed class ZipfWords
     public ZipfWords()
     {
         Random random = new(1);
-        string[] forms = [.. Lexicon.Forms.Keys.Order(StringComparer.Ordinal)];
-        string[] firsts = [.. Lexicon.Firsts.Order(StringComparer.Ordinal)];
+        string[] forms = [.. Lexicon.CanonicalWordsByForm.Keys.Order(StringComparer.Ordinal)];
+        string[] firsts = [.. Lexicon.FirstParts.Order(StringComparer.Ordinal)];
         random.Shuffle(forms);
         _words =
         [

@@ -163,13 +163,13 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             new ShownResponse(
                 consultation.Value,
                 submission.Value,
-                whole is null ? null : HtmlSanitizer.OfMarkdown(whole),
+                whole is null ? null : HtmlSanitizer.RenderMarkdown(whole),
                 announced?.Value?.Content.Texts.FirstOrDefault()?.Language ?? "nb"
             )
             {
                 InShort =
                     whole is not null && Summary().Match(whole) is { Success: true } match
-                        ? HtmlSanitizer.OfMarkdown(match.Groups[1].Value)
+                        ? HtmlSanitizer.RenderMarkdown(match.Groups[1].Value)
                         : null,
             }
         );

@@ -24,6 +24,6 @@ internal static class NumberedGoals
         string[] labels = [$"{number}.", $"{number})", $"{letter}.", $"{letter})"];
         var parts = goal.Split([' ', '\t', '\u00a0'], 2, StringSplitOptions.TrimEntries);
         var isNumbered = parts.Length == 2 && labels.Contains(parts[0], StringComparer.OrdinalIgnoreCase);
-        return isNumbered ? parts[1] : ListMarker.AfterBullet(goal);
+        return isNumbered ? parts[1] : ListMarker.TextAfterBullet(goal);
     }
 }

@@ -134,7 +134,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var centres = week.Days.Centres;
         if (centres.IsEmpty)
         {
-            var near = week.Near?.Doors.Where(it => it.Distance <= Whereabouts.Reach);
+            var near = week.Near?.Doors.Where(it => it.Distance <= PlaceLocator.Reach);
             centres = [.. (near ?? await grains.DoorQueries.Now(now, cancellation)).Select(it => it.Centre)];
         }
 

@@ -54,8 +54,8 @@ internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, lo
 
     /// <summary>The doors from a place; null if the text is none in Norway.</summary>
     public DoorsFromPlace? Near(string place, DateTimeOffset now) =>
-        Whereabouts.Sought(place) is { } sought
-            ? sought.With(NearestDoors.From(sought.Place, Doors(now).Select(it => (it, PlaceOf(centres[it.Centre])))))
+        PlaceLocator.FindSoughtPlace(place) is { } sought
+            ? sought.WithCentres(NearestCentres.SortByDistanceFrom(sought.Place, Doors(now).Select(it => (it, PlaceOf(centres[it.Centre])))))
             : null;
 
     /// <summary>A centre, also a closed one; null if it is unknown.</summary>
@@ -77,6 +77,6 @@ internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, lo
 
     private static Place? PlaceOf(CentreForecast centre) =>
         centre is { Latitude: { } latitude, Longitude: { } longitude }
-            ? new(Name: "", Area: "", latitude, longitude)
+            ? new(Name: "", CountyOrMunicipality: "", latitude, longitude)
             : null;
 }

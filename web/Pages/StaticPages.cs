@@ -133,7 +133,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
             new ShownText(
                 content.Title,
                 LanguageOf(id) ?? text?.Language ?? words.Language,
-                HtmlSanitizer.OfMarkdown(content.Text.Replace("](/", $"]({at.Host}/", StringComparison.Ordinal)),
+                HtmlSanitizer.RenderMarkdown(content.Text.Replace("](/", $"]({at.Host}/", StringComparison.Ordinal)),
                 [.. centres.OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, StringComparer.Ordinal)],
                 network,
                 written.Value?.Centre,

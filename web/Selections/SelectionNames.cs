@@ -48,9 +48,9 @@ internal static class SelectionNames
                     .Regions.Where(it => at.RegionNamed(it) is null)
                     .Select(it => new UnknownName("region", it)),
                 .. selection
-                    .Counties.Where(it => Counties.Named(it).IsEmpty)
+                    .Counties.Where(it => Counties.FindByName(it).IsEmpty)
                     .Select(it => new UnknownName("county", it)),
-                .. selection.Place is { } place && SelectedArea.Of(place) is null
+                .. selection.Place is { } place && SelectedArea.FromText(place) is null
                     ? new UnknownName[] { new("place", place) }
                     : [],
             ];
@@ -87,8 +87,8 @@ internal static class SelectionNames
                 .. selection.ForWhom.Select(it => at.Words.NameOf(it)),
                 .. selection.Ways.Select(it => at.Words.NameOf(it)),
                 .. selection.IsOnline is { } isOnline ? new[] { at.Words.OnlineOrNot(isOnline) } : [],
-                .. NamesOf(SelectedArea.OfCounties(selection.Counties), near),
-                .. selection.Place is { } place ? NamesOf(SelectedArea.Of(place), near) : [],
+                .. NamesOf(SelectedArea.FromCounties(selection.Counties), near),
+                .. selection.Place is { } place ? NamesOf(SelectedArea.FromText(place), near) : [],
             ];
     }
 
@@ -101,7 +101,7 @@ internal static class SelectionNames
         ?? kind;
 
     private static IEnumerable<string> NamesOf(SelectedArea? area, string near) =>
-        area is null ? [] : [.. area.Around.Select(it => $"{near} {it.Name}"), .. area.InCounties];
+        area is null ? [] : [.. area.AroundPlaces.Select(it => $"{near} {it.Name}"), .. area.InCounties];
 
     private static string? Named<T>(string kind, Func<T, string> nameOf)
         where T : struct, Enum =>

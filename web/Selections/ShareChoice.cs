@@ -40,7 +40,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
 
     /// <summary>The other places that the typed one may mean, with their counties.</summary>
     public ImmutableArray<string> OtherPlaces =>
-        Selection.Place is { } place ? SelectedArea.Of(place)?.OnlyPlace?.Others ?? [] : [];
+        Selection.Place is { } place ? SelectedArea.FromText(place)?.OnlyPlace?.OtherCandidates ?? [] : [];
 
     /// <summary>The places that count, if more were typed; otherwise null.</summary>
     public string? FewerPlaces
@@ -48,8 +48,8 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
         get
         {
             var typed = Selection.Place;
-            var area = typed is null ? null : SelectedArea.Of(typed);
-            return area is not null && area.HasFewerThan(typed!) ? area.Name : null;
+            var area = typed is null ? null : SelectedArea.FromText(typed);
+            return area is not null && area.OmitsPartOf(typed!) ? area.Name : null;
         }
     }
 

@@ -197,7 +197,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             : null;
         var page = await renderer.Render<UpdatePage>(
             at,
-            new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
+            new ShownUpdate(entry, text, HtmlSanitizer.RenderMarkdown(text.Body), via, announced, doors)
             {
                 Networks = update.Networks,
                 MadeFrom = update.MadeFrom,

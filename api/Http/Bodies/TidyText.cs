@@ -9,14 +9,14 @@ namespace NetworkBackend.Api.Http.Bodies;
 internal static class TidyText
 {
     /// <summary>A title, with the dashes and quotation marks that older programs write as control characters.</summary>
-    public static string Title(string text) => OlderCharacters.Replaced(text);
+    public static string Title(string text) => PastedControlCharacters.Replace(text);
 
     /// <summary>A name in one line with single blanks and composed letters. Joiners inside of a word stay, because some scripts need them.</summary>
     public static string Name(string text)
     {
         StringBuilder name = new(text.Length);
         var isBlank = false;
-        foreach (var letter in OlderCharacters.Replaced(text).NormalizeLeniently(NormalizationForm.FormC))
+        foreach (var letter in PastedControlCharacters.Replace(text).NormalizeLeniently(NormalizationForm.FormC))
         {
             if (char.IsWhiteSpace(letter) || char.IsControl(letter))
             {

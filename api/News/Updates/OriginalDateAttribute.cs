@@ -23,7 +23,7 @@ internal sealed class OriginalDateAttribute : RegularExpressionAttribute
             return null;
         }
 
-        return moment.Instant ?? Oslo.InstantAt(moment.Local!.Value).ToUniversalTime();
+        return moment.Instant ?? Oslo.InstantOfLocalTime(moment.Local!.Value).ToUniversalTime();
     }
 
     public override bool IsValid(object? value) =>

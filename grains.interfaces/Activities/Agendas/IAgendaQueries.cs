@@ -116,8 +116,8 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     /// <summary>The days that the period of a selection touches. By default it begins today, and has no end.</summary>
     public static AgendaSelection Of(Selection selection, DateOnly today) =>
         new(
-            selection.From is { } from ? DayOf(from.UtcTicks) : today,
-            selection.To is { } to ? DayOf(to.UtcTicks - 1) : Latest
+            selection.From is { } from ? LocalDayOf(from.UtcTicks) : today,
+            selection.To is { } to ? LocalDayOf(to.UtcTicks - 1) : Latest
         )
         {
             Selection = selection,
@@ -133,7 +133,7 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
             WithDropped = true,
         };
 
-    private static DateOnly DayOf(long ticks)
+    private static DateOnly LocalDayOf(long ticks)
     {
         var local = TimeZoneInfo.ConvertTimeBySystemTimeZoneId(
             new DateTime(Math.Max(0, ticks), DateTimeKind.Utc),

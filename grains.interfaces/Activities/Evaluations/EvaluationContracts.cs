@@ -124,9 +124,9 @@ public sealed partial record QuestionResult(
     public bool IsHidden => Answered is null;
 
     /// <summary>The mean of a scale question; null for others or if hidden.</summary>
-    public double? Mean => IsHidden || Question.Kind != QuestionKind.Scale ? null : MeanOf(Counts);
+    public double? Mean => IsHidden || Question.Kind != QuestionKind.Scale ? null : MeanScoreFromCounts(Counts);
 
-    internal static double MeanOf(ImmutableArray<int> counts) =>
+    internal static double MeanScoreFromCounts(ImmutableArray<int> counts) =>
         Math.Round(counts.Select((count, i) => (double)count * (i + 1)).Sum() / counts.Sum(), 2);
 }
 
@@ -169,7 +169,7 @@ public sealed partial record ComparedResult(
 )
 {
     /// <summary>The mean of the scale.</summary>
-    public double Mean => QuestionResult.MeanOf(Counts);
+    public double Mean => QuestionResult.MeanScoreFromCounts(Counts);
 }
 
 /// <summary>Selects results to compare. Null matches any.</summary>

@@ -34,10 +34,10 @@ public readonly partial record struct PartId(string Value)
         new(string.Create(CultureInfo.InvariantCulture, $"{Questions}{question}{Tables}{table}"));
 
     /// <summary>The question's number; null for the minutes.</summary>
-    public int? Question => Numbers is [var question, ..] ? question : null;
+    public int? Question => QuestionAndTableNumbers is [var question, ..] ? question : null;
 
     /// <summary>The table's number; null unless the text is a table's notes.</summary>
-    public int? Table => Numbers is [_, var table] ? table : null;
+    public int? Table => QuestionAndTableNumbers is [_, var table] ? table : null;
 
     /// <inheritdoc/>
     public static bool TryFrom(string? text, out PartId id)
@@ -47,14 +47,14 @@ public readonly partial record struct PartId(string Value)
             && (
                 text == Minutes.Value
                 || (
-                    id.Numbers is { } numbers
+                    id.QuestionAndTableNumbers is { } numbers
                     && id == (numbers is [var question, var table] ? OfTable(question, table) : OfQuestion(numbers[0]))
                 )
             );
     }
 
     /// <summary>The question's number, followed by the table's number if there is one; null for other texts.</summary>
-    private int[]? Numbers
+    private int[]? QuestionAndTableNumbers
     {
         get
         {

@@ -16,33 +16,33 @@ public static partial class EmailAddress
     public static string Clean(string text)
     {
         var visible = string.Concat(text.Where(it => char.GetUnicodeCategory(it) != UnicodeCategory.Format));
-        var bare = WithoutPunctuation(visible);
-        if (Enclosed().Match(bare) is { Success: true } found)
+        var bare = TrimTrailingPunctuation(visible);
+        if (EnclosedAddressPattern().Match(bare) is { Success: true } found)
         {
             bare = found.Groups["address"].Value.Trim();
         }
 
         return bare.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-            ? WithoutPunctuation(Uri.UnescapeDataString(bare[Scheme.Length..].Split('?')[0]))
+            ? TrimTrailingPunctuation(Uri.UnescapeDataString(bare[Scheme.Length..].Split('?')[0]))
             : bare;
     }
 
     /// <summary>True if the text is a single address that can exist, and that cannot inject a mail header. Its server is not asked.</summary>
-    public static bool IsPossible(string? text) => text is { Length: <= Longest } && Possible().IsMatch(text);
+    public static bool IsPossible(string? text) => text is { Length: <= Longest } && PlausibleAddressPattern().IsMatch(text);
 
-    private static string WithoutPunctuation(string text) => text.Trim().TrimEnd(',', ';', '.').TrimEnd();
+    private static string TrimTrailingPunctuation(string text) => text.Trim().TrimEnd(',', ';', '.').TrimEnd();
 
     /// <summary>Angle brackets after an optional name, or quotation marks or parentheses around the whole text.</summary>
     [GeneratedRegex(
         """\A(?:[^<>]*<(?<address>[^<>]+)>|["'«“(](?<address>[^"«»“”()]+)["'»”)])\z""",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Enclosed();
+    private static partial Regex EnclosedAddressPattern();
 
     /// <summary>Words between single dots, and a top-level domain of two characters or more.</summary>
     [GeneratedRegex(
         """\A(?!.*[\s\p{C}<>,;:"()\\])[^@.]+(?:\.[^@.]+)*@(?:[^@.]+\.)+[^@.]{2,}\z""",
         RegexOptions.CultureInvariant | RegexOptions.Singleline
     )]
-    private static partial Regex Possible();
+    private static partial Regex PlausibleAddressPattern();
 }

@@ -7,7 +7,7 @@ public static class TaskOrder
 {
     /// <summary>Calls to participants, then invitations with the newest update first, the rest as given, and notices.</summary>
     public static ImmutableArray<WaitingTask> Sort(IEnumerable<WaitingTask> tasks) =>
-        [.. tasks.OrderBy(Rank).ThenByDescending(it => it.UpdateTime)];
+        [.. tasks.OrderBy(PriorityRank).ThenByDescending(it => it.UpdateTime)];
 
     /// <summary>True for a task that only tells of something, and needs no answer.</summary>
     public static bool IsNotice(WaitingTask task) =>
@@ -39,7 +39,7 @@ public static class TaskOrder
                 or WaitingTypes.NamedHost
                 or WaitingTypes.NamedPartner;
 
-    private static int Rank(WaitingTask task) =>
+    private static int PriorityRank(WaitingTask task) =>
         task.Type switch
         {
             WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold or WaitingTypes.RingFirst => 0,

@@ -76,9 +76,9 @@ public sealed partial record WaitingTask(
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
 
     /// <summary>A unique name, which stays the same when title or deadline change.</summary>
-    public string Name => Change is null ? $"{Type} {Subject}" : $"{Type} {Subject} {Change}";
+    public string Name => Change is null ? $"{Type} {SubjectId}" : $"{Type} {SubjectId} {Change}";
 
-    private string? Subject =>
+    private string? SubjectId =>
         Consultation?.Value
         ?? Activity?.Value
         ?? Source?.Value
@@ -120,7 +120,7 @@ public sealed partial record WaitingTask(
     public string Place =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{(Deadline ?? DateTimeOffset.MaxValue).UtcDateTime:yyyyMMddHHmmss} {WaitingTypes.All.IndexOf(Type):D2} {Subject}"
+            $"{(Deadline ?? DateTimeOffset.MaxValue).UtcDateTime:yyyyMMddHHmmss} {WaitingTypes.All.IndexOf(Type):D2} {SubjectId}"
         );
 }
 

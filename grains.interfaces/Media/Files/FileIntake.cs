@@ -95,10 +95,10 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
         CancellationToken cancellation
     )
     {
-        name = Tidied(name);
+        name = CleanFileName(name);
         if (FileKind.Of(name) is not { } kind)
         {
-            return Refused(name, FileFault.UnknownKind);
+            return RefusedFile(name, FileFault.UnknownKind);
         }
 
         FileParts parts = new(
@@ -111,13 +111,13 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
             var (length, hash, fault) = await Receive(kind, parts, next, cancellation);
             if (fault is not null)
             {
-                return Refused(name, fault.Value);
+                return RefusedFile(name, fault.Value);
             }
 
             var text = await read(
                 kind.MediaType,
                 length,
-                (to, stop) => Send(parts, length, to, stop),
+                (to, stop) => CopyPartsToStream(parts, length, to, stop),
                 time,
                 cancellation
             );
@@ -178,7 +178,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
         }
     }
 
-    private async Task Send(FileParts parts, long length, Stream to, CancellationToken cancellation)
+    private async Task CopyPartsToStream(FileParts parts, long length, Stream to, CancellationToken cancellation)
     {
         for (var number = 0; (long)number * FileParts.Size < length; number++)
         {
@@ -190,7 +190,7 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     }
 
     /// <summary>The name without a folder, which some browsers send, and in one line.</summary>
-    private static string Tidied(string name)
+    private static string CleanFileName(string name)
     {
         var last = string.Concat(name.Split('/', '\\')[^1].Select(it => char.IsControl(it) ? ' ' : it)).Trim();
         var ending = Path.GetExtension(last);
@@ -199,6 +199,6 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
             : $"{last[..(LongestName - ending.Length)].TrimEnd()}{ending}";
     }
 
-    private static ReceivedFile Refused(string name, FileFault fault) =>
+    private static ReceivedFile RefusedFile(string name, FileFault fault) =>
         new(name, Kind: null, 0, "", Parts: null, FileText.None, fault);
 }

@@ -40,10 +40,10 @@ public sealed record FileKind(string Ending, string MediaType, string Name, Immu
     /// <param name="beginning">Its first bytes, at least <see cref="Looked"/> if it has as many.</param>
     public bool Fits(ReadOnlySpan<byte> beginning) =>
         MediaType == "application/pdf"
-            ? beginning[..Math.Min(Looked, beginning.Length)].IndexOf(Beginning.AsSpan()) >= 0 && !IsMarkup(beginning)
+            ? beginning[..Math.Min(Looked, beginning.Length)].IndexOf(Beginning.AsSpan()) >= 0 && !LooksLikeWebPage(beginning)
             : beginning.StartsWith(Beginning.AsSpan());
 
     /// <summary>True for a web page, which could also have the beginning of a PDF in it.</summary>
-    private static bool IsMarkup(ReadOnlySpan<byte> beginning) =>
+    private static bool LooksLikeWebPage(ReadOnlySpan<byte> beginning) =>
         beginning.TrimStart(" \t\r\n\uFEFF"u8).StartsWith("<"u8);
 }

@@ -21,7 +21,7 @@ public static class Languages
     public static T? Choose<T>(ImmutableArray<T> texts, string? language, Func<T, string> languageOf)
         where T : class
     {
-        foreach (var wanted in Order(language))
+        foreach (var wanted in FallbackOrder(language))
         {
             foreach (var text in texts)
             {
@@ -39,7 +39,7 @@ public static class Languages
     public static ImmutableArray<T> BestFirst<T>(ImmutableArray<T> texts, string? language, Func<T, string> languageOf)
         where T : class => Choose(texts, language, languageOf) is { } best ? [best, .. texts.Remove(best)] : texts;
 
-    private static ImmutableArray<string> Order(string? language) =>
+    private static ImmutableArray<string> FallbackOrder(string? language) =>
         language switch
         {
             null => [],

@@ -16,30 +16,30 @@ public static class UpdatePermissions
     private const string Sources = "sources.write";
 
     /// <summary>True if the caller may read drafts and members' news.</summary>
-    public static bool MayReadUpdates(this Caller by) => by.Holds(Read) || by.Holds(Write) || by.Holds(Publish);
+    public static bool MayReadUpdates(this Caller by) => by.HasScope(Read) || by.HasScope(Write) || by.HasScope(Publish);
 
     /// <summary>True if the caller may read the updates that its centre is invited to co-publish.</summary>
-    public static bool MayReadInvitations(this Caller by) => by.MayReadUpdates() || by.Holds(Consents);
+    public static bool MayReadInvitations(this Caller by) => by.MayReadUpdates() || by.HasScope(Consents);
 
     /// <summary>True if the caller may read the updates that its centre's sources import.</summary>
-    public static bool MayReadImports(this Caller by) => by.MayReadUpdates() || by.Holds(Sources);
+    public static bool MayReadImports(this Caller by) => by.MayReadUpdates() || by.HasScope(Sources);
 
     /// <summary>True if the caller may publish, and change what is published.</summary>
-    public static bool MayPublishUpdates(this Caller by) => by.Holds(Publish);
+    public static bool MayPublishUpdates(this Caller by) => by.HasScope(Publish);
 
     /// <summary>True if the caller may read activities that are not public, and their texts.</summary>
-    public static bool MayReadActivities(this Caller by) => by.Holds("activities.write");
+    public static bool MayReadActivities(this Caller by) => by.HasScope("activities.write");
 
     /// <summary>True if the caller may learn who takes part in activities, beyond the people whom it registered itself.</summary>
-    public static bool MayReadRegistrations(this Caller by) => by.Holds("registrations.read");
+    public static bool MayReadRegistrations(this Caller by) => by.HasScope("registrations.read");
 
     /// <summary>True if the caller may read the joint texts in which its organisation takes part.</summary>
-    public static bool MayReadResponses(this Caller by) => by.Holds("responses.read");
+    public static bool MayReadResponses(this Caller by) => by.HasScope("responses.read");
 
     /// <summary>True if the caller may submit the joint texts that its centre leads.</summary>
-    public static bool MaySubmitResponses(this Caller by) => by.Holds("responses.submit");
+    public static bool MaySubmitResponses(this Caller by) => by.HasScope("responses.submit");
 
     /// <summary>The only place that compares scopes, so that all checks agree on what a credential without scopes may do.</summary>
-    private static bool Holds(this Caller by, string permission) =>
+    private static bool HasScope(this Caller by, string permission) =>
         by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains(permission);
 }

@@ -48,7 +48,7 @@ public static class UpdatePictures
         {
             ImmutableArray<UpdatePicture> all =
             [
-                .. pictures.Select(it => it with { Caption = Trimmed(it.Caption), Credit = Trimmed(it.Credit) }),
+                .. pictures.Select(it => it with { Caption = TrimToNull(it.Caption), Credit = TrimToNull(it.Credit) }),
             ];
             return content with
             {
@@ -71,8 +71,8 @@ public static class UpdatePictures
         }
 
         /// <summary>The content with this byline, or without any if it is blank.</summary>
-        public UpdateContent WithByline(string? byline) => content with { Byline = Trimmed(byline) };
+        public UpdateContent WithByline(string? byline) => content with { Byline = TrimToNull(byline) };
     }
 
-    private static string? Trimmed(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+    private static string? TrimToNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }

@@ -24,11 +24,11 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
 
         var culture = CultureInfo.InvariantCulture;
         var hasOffset = text.EndsWith('Z') || text[11..].AsSpan().IndexOfAny('+', '-') >= 0;
-        if (hasOffset && DateTimeOffset.TryParseExact(text, Forms("K"), culture, DateTimeStyles.None, out var instant))
+        if (hasOffset && DateTimeOffset.TryParseExact(text, FormatsWithOffset("K"), culture, DateTimeStyles.None, out var instant))
         {
             moment = new(instant.ToUniversalTime().AddTicks(-(instant.Ticks % TimeSpan.TicksPerMicrosecond)), null);
         }
-        else if (!hasOffset && DateTime.TryParseExact(text, Forms(""), culture, DateTimeStyles.None, out var local))
+        else if (!hasOffset && DateTime.TryParseExact(text, FormatsWithOffset(""), culture, DateTimeStyles.None, out var local))
         {
             moment = new(null, local.AddTicks(-(local.Ticks % TimeSpan.TicksPerMicrosecond)));
         }
@@ -43,6 +43,6 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
         return moment is not null;
     }
 
-    private static string[] Forms(string offset) =>
+    private static string[] FormatsWithOffset(string offset) =>
         [$"yyyy-MM-ddTHH:mm{offset}", $"yyyy-MM-ddTHH:mm:ss{offset}", $"yyyy-MM-ddTHH:mm:ss.FFFFFFF{offset}"];
 }

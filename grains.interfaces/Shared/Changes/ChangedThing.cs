@@ -15,18 +15,18 @@ public sealed partial record ChangedThing(string Name, string Url, params Immuta
 
     /// <summary>All types, by name.</summary>
     public static ImmutableArray<ChangedThing> All { get; } =
-    [.. Found().OrderBy(it => it.Name, StringComparer.Ordinal)];
+    [.. FindDeclaredKinds().OrderBy(it => it.Name, StringComparer.Ordinal)];
 
     /// <summary>Returns the path of a resource. It responds with 404 to callers without permission, and with 410 after deletion.</summary>
     public static string UrlOf(string resource, string id)
     {
         var parts = new Queue<string>(id.Split('/'));
-        return Placeholder().Replace(All.First(it => it.Name == resource).Url, _ => parts.Dequeue());
+        return PlaceholderPattern().Replace(All.First(it => it.Name == resource).Url, _ => parts.Dequeue());
     }
 
     [AllValues]
-    private static partial IEnumerable<ChangedThing> Found();
+    private static partial IEnumerable<ChangedThing> FindDeclaredKinds();
 
     [GeneratedRegex(@"\{\w+\}")]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderPattern();
 }

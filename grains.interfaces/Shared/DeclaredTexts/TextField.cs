@@ -35,7 +35,7 @@ public abstract class TextField(string path, TextAttribute declaration, bool isR
     /// <inheritdoc cref="TextAttribute.ErasedBy"/>
     public ErasedBy ErasedBy => declaration.ErasedBy;
 
-    internal TextAttribute Declaration => declaration;
+    internal TextAttribute DeclaringAttribute => declaration;
 
     /// <summary>Shortens a text from elsewhere, which nobody can be asked to shorten.</summary>
     public string Truncate(string text) =>
@@ -45,12 +45,12 @@ public abstract class TextField(string path, TextAttribute declaration, bool isR
 
     /// <summary>Refuses a text that is too long, unless it is the stored one.</summary>
     public Refusal? Check(string? sent, string? stored = null) =>
-        sent?.Length > MaxLength && sent != stored ? TooLong : null;
+        sent?.Length > MaxLength && sent != stored ? TooLongRefusal : null;
 
-    internal Refusal TooLong =>
+    internal Refusal TooLongRefusal =>
         new(RefusalKind.Invalid, "text.too_long", $"`{Path}` can have at most {MaxLength} characters. Shorten it.");
 
-    internal Refusal TooMany =>
+    internal Refusal TooManyItemsRefusal =>
         new(RefusalKind.Invalid, "text.too_many", $"`{Path}` can have at most {MaxItems} items. Remove some.");
 }
 
@@ -93,7 +93,7 @@ public sealed class TextField<T> : TextField
         }
 
         ImmutableArray<string> values = IsList ? [.. typed.Split('\n', Tidy).Distinct()] : [typed];
-        return Declaration.KeptIfOmitted ? _change(record, _ => values) : Set(record, values);
+        return DeclaringAttribute.KeptIfOmitted ? _change(record, _ => values) : WithValues(record, values);
     }
 
     /// <summary>The record with each of these texts replaced. Null removes one.</summary>
@@ -106,7 +106,7 @@ public sealed class TextField<T> : TextField
         });
 
     /// <summary>The record to store with these texts. An empty value becomes null.</summary>
-    internal T Set(T record, ImmutableArray<string> values) =>
+    internal T WithValues(T record, ImmutableArray<string> values) =>
         _change(record, _ => values is [] or [""] ? null : values);
 
     internal bool IsOmitted(T record) => _read(record) is null;
@@ -116,7 +116,7 @@ public sealed class TextField<T> : TextField
         where TOuter : class =>
         new(
             $"{name}.{Path}",
-            Declaration,
+            DeclaringAttribute,
             IsRequired,
             outer => get(outer) is { } part ? _read(part) : null,
             (outer, change) =>
@@ -136,7 +136,7 @@ public sealed class TextField<T> : TextField
         where TOuter : class =>
         new(
             $"{name}.{Path}",
-            Declaration,
+            DeclaringAttribute,
             IsRequired,
             outer => get(outer).IsDefault ? null : [.. get(outer).SelectMany(it => Values(it))],
             (outer, change) =>

@@ -34,7 +34,7 @@ public static class TextFields
                     )
                 )
                 {
-                    return field.TooLong;
+                    return field.TooLongRefusal;
                 }
 
                 if (
@@ -43,7 +43,7 @@ public static class TextFields
                     && stored.All(it => field.Values(it).Length < values.Length)
                 )
                 {
-                    return field.TooMany;
+                    return field.TooManyItemsRefusal;
                 }
             }
         }
@@ -55,16 +55,16 @@ public static class TextFields
     public static T KeepOmitted<T>(this ImmutableArray<TextField<T>> fields, T sent, T? stored)
         where T : class =>
         fields
-            .Where(it => it.Declaration.KeptIfOmitted)
+            .Where(it => it.DeclaringAttribute.KeptIfOmitted)
             .Aggregate(sent, (record, field) =>
-                field.Set(record, field.Values(field.IsOmitted(sent) ? stored ?? sent : sent))
+                field.WithValues(record, field.Values(field.IsOmitted(sent) ? stored ?? sent : sent))
             );
 
     /// <summary>The record after changes to single texts.</summary>
     public static T Apply<T>(this ImmutableArray<TextField<T>> fields, T stored, ImmutableArray<ChangedText> changes)
         where T : class =>
         changes.Aggregate(stored, (record, change) =>
-            fields.Single(it => it.Path == change.Path).Set(record, change.Values)
+            fields.Single(it => it.Path == change.Path).WithValues(record, change.Values)
         );
 
     /// <summary>The fields that are kept out of the event log.</summary>

@@ -37,11 +37,11 @@ public sealed record PublicList(string Name, SelectionRules Rules, FeedId? Feed 
             ["/v1/agenda"] or ["/calendars/agenda", "ics"] => Agenda,
             ["/calendars/consultations", "ics"] => Consultations,
             ["/v1/responses"] => Responses,
-            [var json] => Below("/v1/feeds/", json),
-            [var file, "rss" or "atom" or "json" or "html"] => Below("/feeds/", file),
+            [var json] => FindInFolder("/v1/feeds/", json),
+            [var file, "rss" or "atom" or "json" or "html"] => FindInFolder("/feeds/", file),
             _ => null,
         };
 
-    private static PublicList? Below(string folder, string path) =>
+    private static PublicList? FindInFolder(string folder, string path) =>
         path.StartsWith(folder, StringComparison.Ordinal) ? Named(path[folder.Length..]) : null;
 }

@@ -39,25 +39,25 @@ public sealed class SelectionReader
         this.query = query;
         Selection = new()
         {
-            Centres = Ids<OrganisationId>("centre"),
-            Members = Ids<OrganisationId>("member"),
-            Networks = Ids<NetworkId>("network"),
-            Regions = Repeated("region", Longest),
-            Place = One("place"),
-            Counties = Separated("county"),
-            ForWhom = Choices("forWhom", Enum.GetValues<ForWhom>()),
-            Ways = Choices("join", SelectionRules.Ways),
-            IsOnline = Flag("online"),
-            WithAnyTime = Flag("anyTime") is true,
-            WithPlaceholder = Flag("placeholder") is true,
-            WithoutActivities = Flag("withActivities") is false,
-            Topics = Topics(),
-            Tags = Repeated("tag", LongestTag),
-            Kinds = Known("kind", Separated("kind"), rules.Kinds),
-            Words = Words(),
-            From = Bound("from", daysLater: 0),
-            To = Bound("to", daysLater: 1),
-            Language = Language(),
+            Centres = ReadIds<OrganisationId>("centre"),
+            Members = ReadIds<OrganisationId>("member"),
+            Networks = ReadIds<NetworkId>("network"),
+            Regions = ReadRepeated("region", Longest),
+            Place = ReadSingle("place"),
+            Counties = ReadCommaSeparated("county"),
+            ForWhom = ReadChoices("forWhom", Enum.GetValues<ForWhom>()),
+            Ways = ReadChoices("join", SelectionRules.Ways),
+            IsOnline = ReadFlag("online"),
+            WithAnyTime = ReadFlag("anyTime") is true,
+            WithPlaceholder = ReadFlag("placeholder") is true,
+            WithoutActivities = ReadFlag("withActivities") is false,
+            Topics = ReadTopics(),
+            Tags = ReadRepeated("tag", LongestTag),
+            Kinds = Known("kind", ReadCommaSeparated("kind"), rules.Kinds),
+            Words = ReadSearchWords(),
+            From = ReadPeriodBound("from", daysLater: 0),
+            To = ReadPeriodBound("to", daysLater: 1),
+            Language = ReadLanguage(),
         };
     }
 
@@ -78,28 +78,28 @@ public sealed class SelectionReader
             .Select(it => it.Split('=', 2))
             .ToLookup(it => WebUtility.UrlDecode(it[0]), it => WebUtility.UrlDecode(it.ElementAtOrDefault(1) ?? ""));
 
-    private ImmutableArray<TId> Ids<TId>(string name)
+    private ImmutableArray<TId> ReadIds<TId>(string name)
         where TId : struct, IId<TId>
     {
-        var values = Separated(name);
+        var values = ReadCommaSeparated(name);
         return
-            !values.IsEmpty && Items(name).FirstOrDefault(it => !TId.TryFrom(it.ToLowerInvariant(), out _)) is { } wrong
-            ? Refuse<TId>(name, $"{Quoted(wrong)} is not an id; `/v1/{name}s` has the ids of all")
+            !values.IsEmpty && SplitAtCommas(name).FirstOrDefault(it => !TId.TryFrom(it.ToLowerInvariant(), out _)) is { } wrong
+            ? RecordError<TId>(name, $"{QuoteAndTruncate(wrong)} is not an id; `/v1/{name}s` has the ids of all")
             : [.. values.Select(it => TId.TryFrom(it, out var id) ? id : default)];
     }
 
-    private ImmutableArray<string> Topics()
+    private ImmutableArray<string> ReadTopics()
     {
-        var topics = Separated("topic");
+        var topics = ReadCommaSeparated("topic");
         return rules.TakesUnknownTopic && topics.Length == 1
             ? topics
             : Known("topic", topics, [.. RecoveryTopic.All.Select(it => it.Key)]);
     }
 
-    private ImmutableArray<T> Choices<T>(string name, IReadOnlyList<T> choices)
+    private ImmutableArray<T> ReadChoices<T>(string name, IReadOnlyList<T> choices)
         where T : struct, Enum
     {
-        var given = Separated(name);
+        var given = ReadCommaSeparated(name);
         if (given.IsEmpty)
         {
             return [];
@@ -109,14 +109,14 @@ public sealed class SelectionReader
         return [.. choices.Where(it => known.Contains(SelectionRules.NameOf(it)))];
     }
 
-    private bool? Flag(string name) =>
-        One(name) is { } text && Known(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value]
+    private bool? ReadFlag(string name) =>
+        ReadSingle(name) is { } text && Known(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value]
             ? value == "true"
             : null;
 
-    private string? Words()
+    private string? ReadSearchWords()
     {
-        var words = One("q");
+        var words = ReadSingle("q");
         if (words is null || words.Any(char.IsLetterOrDigit))
         {
             return words;
@@ -126,16 +126,16 @@ public sealed class SelectionReader
         return null;
     }
 
-    private string? Language() =>
-        One("lang") is { } language
+    private string? ReadLanguage() =>
+        ReadSingle("lang") is { } language
             ? Languages.Tag(Known("lang", [language.ToLowerInvariant()], [.. Languages.Known]).FirstOrDefault())
             : null;
 
     /// <summary>A time, or for a date the midnight in Norway so many days after its start.</summary>
-    private DateTimeOffset? Bound(string name, int daysLater)
+    private DateTimeOffset? ReadPeriodBound(string name, int daysLater)
     {
         // An unescaped plus sign arrives as a space.
-        if (One(name)?.Replace(' ', '+').ToUpperInvariant() is not { } text)
+        if (ReadSingle(name)?.Replace(' ', '+').ToUpperInvariant() is not { } text)
         {
             return null;
         }
@@ -168,13 +168,13 @@ public sealed class SelectionReader
         var hint =
             name == "topic" && rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
         return values.Except(known).FirstOrDefault() is { } wrong
-            ? Refuse<string>(name, $"must be one of {string.Join(", ", known)}, not {Quoted(wrong)}{hint}")
+            ? RecordError<string>(name, $"must be one of {string.Join(", ", known)}, not {QuoteAndTruncate(wrong)}{hint}")
             : values;
     }
 
-    private ImmutableArray<string> Separated(string name)
+    private ImmutableArray<string> ReadCommaSeparated(string name)
     {
-        var values = Checked(name, Items(name).Select(it => it.ToLowerInvariant()), Longest);
+        var values = ValidateValues(name, SplitAtCommas(name).Select(it => it.ToLowerInvariant()), Longest);
         if (!values.IsEmpty)
         {
             parts.Add($"{name}={string.Join(',', values.Select(Uri.EscapeDataString))}");
@@ -183,22 +183,22 @@ public sealed class SelectionReader
         return values;
     }
 
-    private IEnumerable<string> Items(string name) =>
+    private IEnumerable<string> SplitAtCommas(string name) =>
         query(name).SelectMany(it => (it ?? "").Split(',', StringSplitOptions.TrimEntries));
 
-    private ImmutableArray<string> Repeated(string name, int longest)
+    private ImmutableArray<string> ReadRepeated(string name, int longest)
     {
-        var values = Checked(name, query(name).Select(it => it ?? ""), longest);
+        var values = ValidateValues(name, query(name).Select(it => it ?? ""), longest);
         parts.UnionWith(values.Select(it => $"{name}={Uri.EscapeDataString(it)}"));
         return values;
     }
 
-    private string? One(string name) =>
+    private string? ReadSingle(string name) =>
         (
-            query(name).Count() > 1 ? Refuse<string>(name, "must not be repeated") : Repeated(name, Longest)
+            query(name).Count() > 1 ? RecordError<string>(name, "must not be repeated") : ReadRepeated(name, Longest)
         ).FirstOrDefault();
 
-    private ImmutableArray<string> Checked(string name, IEnumerable<string> given, int longest)
+    private ImmutableArray<string> ValidateValues(string name, IEnumerable<string> given, int longest)
     {
         ImmutableArray<string> values = [.. given.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
         var error = values switch
@@ -212,16 +212,16 @@ public sealed class SelectionReader
                 "must not contain the NUL character",
             _ => null,
         };
-        return error is null ? values : Refuse<string>(name, error);
+        return error is null ? values : RecordError<string>(name, error);
     }
 
-    private ImmutableArray<T> Refuse<T>(string name, string error)
+    private ImmutableArray<T> RecordError<T>(string name, string error)
     {
         errors[name] = error;
         return [];
     }
 
-    private static string Quoted(string value) =>
+    private static string QuoteAndTruncate(string value) =>
         value.Length <= LongestQuoted
             ? $"`{value}`"
             : $"`{string.Concat(value.EnumerateRunes().Take(LongestQuoted))}…`";

@@ -15,9 +15,9 @@ internal sealed partial record Activity
     /// the partners and the offering.
     /// </summary>
     /// <param name="again">When and where.</param>
-    public (NewActivity? Plan, Refusal? Refusal) Again(Caller by, ActivityAgain again)
+    public (NewActivity? Plan, Refusal? Refusal) PlanCopy(Caller by, ActivityAgain again)
     {
-        if (ForOrganisers(by) is { } refusal)
+        if (CheckIsOrganiser(by) is { } refusal)
         {
             return (null, refusal);
         }
@@ -30,19 +30,19 @@ internal sealed partial record Activity
             return (null, timeRefusal);
         }
 
-        var chosenEnd = ends ?? Schedule.EndFrom(starts!.Value);
+        var chosenEnd = ends ?? Schedule.EndWhenMovedTo(starts!.Value);
         if (chosenEnd is not { } end)
         {
             return (null, ActivityRefusals.NoTime);
         }
 
-        var owner = again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
+        var owner = again.Owner ?? (OwnerAndAcceptedCentres.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner);
         var profile = Facts!.Profile;
         profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
         // Members agreed to this activity only, and so did a centre that lends its house to a member.
         profile = profile with
         {
-            Partners = profile.Partners.RemoveAll(it => InvitedMembers.Accepted.Contains(it.Id)),
+            Partners = profile.Partners.RemoveAll(it => InvitedMembers.AcceptedIds.Contains(it.Id)),
         };
         if (profile.Location?.Centre is { } house && (IsOfMember || Mentions.Declined.Contains(house)))
         {
@@ -59,14 +59,14 @@ internal sealed partial record Activity
             profile,
             Format,
             new ActivityTime(new Moment(starts, Local: null), new Moment(end, Local: null), Period: null),
-            SessionsAt(starts!.Value),
+            ProgrammeMovedTo(starts!.Value),
             Organisers: [],
             new SeatPlan(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
             Rules
         )
         {
             IsUnlisted = Facts.IsUnlisted,
-            CertificateAfter = CertificateAfter,
+            CertificateAfter = DaysRequiredForCertificate,
         };
         return (plan, null);
     }

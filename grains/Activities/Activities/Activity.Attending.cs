@@ -11,32 +11,32 @@ internal sealed partial record Activity
 {
     /// <summary>Its days in Norway, if it is on several; else empty.</summary>
     [JsonIgnore]
-    public ImmutableArray<DateOnly> Days => Facts is null ? [] : PlannedDays.Of(Facts.Times, Facts.Programme);
+    public ImmutableArray<DateOnly> DaysIfMultiDay => Facts is null ? [] : PlannedDays.Of(Facts.Times, Facts.Programme);
 
     /// <summary>On how many days somebody has to be there for a certificate; null for one. It is never more than there are.</summary>
     [JsonIgnore]
-    public int? CertificateAfter =>
+    public int? DaysRequiredForCertificate =>
         Facts?.CertificateAfter switch
         {
             null => null,
             { } minDays when Times.Starts is null => minDays,
-            { } minDays => Math.Min(minDays, Math.Max(1, Days.Length)),
+            { } minDays => Math.Min(minDays, Math.Max(1, DaysIfMultiDay.Length)),
         };
 
     /// <summary>
     /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release recorded without a day counts for the
     /// first.
     /// </summary>
-    public ImmutableArray<DateOnly> DaysOf(Registration who) =>
+    public ImmutableArray<DateOnly> DaysAttendedBy(Registration who) =>
         who switch
         {
             { Days: { IsEmpty: false } days } => days,
-            { State: RegistrationState.Attended } when Days is [var first, ..] => [first],
+            { State: RegistrationState.Attended } when DaysIfMultiDay is [var first, ..] => [first],
             _ => [],
         };
 
     /// <summary>The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has one.</summary>
-    public NewRegistration AdmissionFor(OrganisationId centre, RegistrantDetails details, int party)
+    public NewRegistration NewRegistrationByCentre(OrganisationId centre, RegistrantDetails details, int party)
     {
         var mode = Seats.Of(AttendanceMode.Physical) is null ? AttendanceMode.Digital : AttendanceMode.Physical;
         var hasShare = Seats.Of(mode)?.Plan.Shares.Any(it => it.Centre == centre) == true;
@@ -46,21 +46,21 @@ internal sealed partial record Activity
     /// <summary>An iterator, so that a sign-up never pays for it.</summary>
     private IEnumerable<DateOnly> AttendedDays()
     {
-        foreach (var day in CountedDays.Concat(Seats.All.Values.SelectMany(it => DaysOf(it))))
+        foreach (var day in CountedDays.Concat(Seats.All.Values.SelectMany(it => DaysAttendedBy(it))))
         {
             yield return day;
         }
     }
 
     /// <summary>The day to tick: the given one, or the one that it is. Null for an activity of one day.</summary>
-    private DateOnly? DayOf(DateOnly? day, DateTimeOffset now) =>
-        Days is { IsEmpty: false } days ? day ?? ActivityView.DayAt(days, Oslo.Local(now).DateTime) : null;
+    private DateOnly? DayToRecordAttendance(DateOnly? day, DateTimeOffset now) =>
+        DaysIfMultiDay is { IsEmpty: false } days ? day ?? ActivityView.DayAt(days, Oslo.ToLocalTime(now).DateTime) : null;
 
     /// <summary>True if the activity is on that day.</summary>
-    private bool IsOn(DateOnly? day) =>
+    private bool TakesPlaceOn(DateOnly? day) =>
         day is not { } one
         || (
-            Days is { IsEmpty: false } days
+            DaysIfMultiDay is { IsEmpty: false } days
                 ? days.Contains(one)
                 : Times.Starts is { } starts && Oslo.DayOf(starts) == one
         );

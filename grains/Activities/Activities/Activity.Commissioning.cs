@@ -19,7 +19,7 @@ internal sealed partial record Activity
     /// <summary>Why the activity may not have these partners and organisers together; null if it may.</summary>
     /// <param name="profile">The description with the partners.</param>
     /// <param name="organisers">The owner and the centres that are invited now.</param>
-    private Refusal? ShowsNamesToService(ActivityProfile profile, IEnumerable<OrganisationId> organisers)
+    private Refusal? CheckCommissionerSeesNoNames(ActivityProfile profile, IEnumerable<OrganisationId> organisers)
     {
         var invited = Others.Where(it => it.Consent != ConsentState.Declined).Select(it => it.Id);
         OrganisationId[] readersOfNames = [.. organisers, .. With(PartnerRole.CoOrganiser, profile), .. invited];
@@ -31,7 +31,7 @@ internal sealed partial record Activity
     /// Why the services that asked for the activity may not change like this; null if they may. People sign up because a service does not see them, and speak
     /// because they know whom they speak to.
     /// </summary>
-    private Refusal? CannotChangeService(ActivityProfile profile, DateTimeOffset now)
+    private Refusal? CheckCommissionerChange(ActivityProfile profile, DateTimeOffset now)
     {
         var before = Commissioners.ToHashSet();
         var after = With(PartnerRole.Commissioner, profile).ToHashSet();

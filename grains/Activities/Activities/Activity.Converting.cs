@@ -7,30 +7,30 @@ internal sealed partial record Activity
 {
     public bool HasRepeatsToConvert { get; init; }
 
-    /// <summary>Seats them where there is room. The others wait, in the order of sign-up. Nobody else loses a seat.</summary>
-    private RepeatsConverted ConvertRepeats(DateTimeOffset now)
+    /// <summary>Gives repeated sign-ups seats where there is room. The others wait, in the order of sign-up. Nobody else loses a seat.</summary>
+    private RepeatsConverted ConvertRepeatsToRealRegistrations(DateTimeOffset now)
     {
-        if (IsForgotten || (Schedule.IsPast(now) && Halt != ActivityHalt.Postponed))
+        if (IsForgotten || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed))
         {
             return new([], now);
         }
 
         var seats = Seats;
         List<ConvertedRepeat> repeats = [];
-        foreach (var who in Seats.All.Values.Where(it => it is { IsConcealed: true, IsActive: true }))
+        foreach (var who in Seats.All.Values.Where(it => it is { IsConcealed: true, IsNeitherCancelledNorAttended: true }))
         {
             var hasRoom = seats.Of(who.Mode)?.HasRoomFor(who, Rules.MostPasses) == true;
             repeats.Add(new(who.Id, hasRoom ? RegistrationState.Registered : RegistrationState.Waitlisted));
-            seats = Converted(seats, repeats[^1], now);
+            seats = WithConvertedRepeat(seats, repeats[^1], now);
         }
 
         return new([.. repeats], now);
     }
 
-    private static Seats Converted(Seats seats, ConvertedRepeat repeat, DateTimeOffset at)
+    private static Seats WithConvertedRepeat(Seats seats, ConvertedRepeat repeat, DateTimeOffset at)
     {
-        var who = seats.Find(repeat.Registration)!;
-        return seats.Put(
+        var who = seats.FindRegistration(repeat.Registration)!;
+        return seats.WithRegistration(
             who with
             {
                 State = repeat.State,

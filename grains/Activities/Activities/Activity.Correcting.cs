@@ -13,35 +13,35 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Redactions { get; init; }
 
-    private ActivityShape Shape =>
+    private ActivityShape FormatOrHalt =>
         (Halt, Format) switch
         {
-            (ActivityHalt.Cancelled, _) => ActivityShape.Cancelled,
-            (ActivityHalt.Postponed, _) => ActivityShape.Postponed,
+            (ActivityHaltState.Cancelled, _) => ActivityShape.Cancelled,
+            (ActivityHaltState.Postponed, _) => ActivityShape.Postponed,
             (_, ActivityFormat.Digital) => ActivityShape.Digital,
             (_, ActivityFormat.Hybrid) => ActivityShape.Hybrid,
             _ => ActivityShape.Physical,
         };
 
     /// <summary>Allows the erasure of earlier texts. Its event follows once the grain has found them.</summary>
-    public Decision<ActivityEvent> Redact(Caller by, string reason)
+    public Decision<ActivityEvent> AuthoriseRedaction(Caller by, string reason)
     {
-        var refusal = ForOrganisers(by) ?? CommandTextFields.RedactionReason.Check(reason);
+        var refusal = CheckIsOrganiser(by) ?? CommandTextFields.RedactionReason.Check(reason);
         return refusal is null ? Decision.AlreadySo : refusal;
     }
 
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
-    private bool IsOnlyReason(ShapeChange change) =>
+    private bool ChangesOnlyReason(ShapeChange change) =>
         ReasonHash is not null
-        && change.To == Shape
+        && change.To == FormatOrHalt
         && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
         && !string.IsNullOrWhiteSpace(change.Reason);
 
-    private Decision<ActivityEvent> CorrectReason(string hash, DateTimeOffset now) =>
+    private Decision<ActivityEvent> CorrectReshapeReason(string hash, DateTimeOffset now) =>
         ReasonHash is null || ReasonHash == hash ? Decision.AlreadySo : new ActivityReasonCorrected(hash, now);
 
     /// <summary>What has taken place stays as it was, apart from its words and its picture.</summary>
-    private Decision<ActivityEvent> OnlyTextsOnceHeld(Decision<ActivityEvent> decision)
+    private Decision<ActivityEvent> AllowOnlyTextsOnceHeld(Decision<ActivityEvent> decision)
     {
         var isCorrection = decision.Events.All(change =>
             change is ActivityChanged changed
@@ -65,7 +65,7 @@ internal sealed partial record Activity
             Welcome = null,
         };
 
-    private Refusal? CheckLimits(ActivityFacts facts) =>
+    private Refusal? CheckTextLimits(ActivityFacts facts) =>
         ActivityProfileFields.All.Check(facts.Profile, Facts?.Profile)
         ?? ShownSessionFields.All.CheckEach(facts.Programme, Facts?.Programme ?? [])
         ?? NewActivityFields.Meeting.Check(facts.Meeting, Facts?.Meeting)

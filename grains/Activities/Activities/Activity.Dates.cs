@@ -16,10 +16,10 @@ internal sealed partial record Activity
     public ImmutableArray<DateOption> Dates { get; init; } = [];
 
     /// <summary>Replaces the proposed dates. Answers about dates that remain are kept.</summary>
-    public Decision<ActivityEvent> OfferDates(Caller by, ImmutableArray<ActivityTime> dates)
+    public Decision<ActivityEvent> ReplaceProposedDates(Caller by, ImmutableArray<ActivityTime> dates)
     {
-        var planned = dates.Select(ActivityDraft.TimesOf).ToArray();
-        if (ForOrganisers(by) is { } refusal)
+        var planned = dates.Select(ActivityInputValidation.ParseTimes).ToArray();
+        if (CheckIsOrganiser(by) is { } refusal)
         {
             return refusal;
         }
@@ -49,39 +49,39 @@ internal sealed partial record Activity
     }
 
     /// <summary>Proposes one more date. With the first, the activity's own time becomes a proposal too.</summary>
-    public Decision<ActivityEvent> AddDate(Caller by, ActivityTime date)
+    public Decision<ActivityEvent> AddProposedDate(Caller by, ActivityTime date)
     {
         // Without an end it keeps its length, as a course has to.
         if (Facts is not null && date is { Starts: { Local.Year: > 1 and < 9000 } start, Ends: null })
         {
-            var end = Schedule.EndFrom(Oslo.InstantAt(start.Local.Value));
+            var end = Schedule.EndWhenMovedTo(Oslo.InstantOfLocalTime(start.Local.Value));
             date = date with { Ends = end is null ? null : new(end, null) };
         }
 
         var earlier =
             Dates.IsEmpty && Facts?.Times is { Starts: { } starts, Ends: { } ends } ? [new(starts, ends, [])] : Dates;
-        return OfferDates(by, [.. earlier.Select(TimeOf), date]);
+        return ReplaceProposedDates(by, [.. earlier.Select(TimeOf), date]);
     }
 
     /// <summary>Gives the activity one of the proposed dates. Its programme moves with it, by local time.</summary>
-    public Decision<ActivityEvent> ChooseDate(Caller by, DateTimeOffset starts, DateTimeOffset now)
+    public Decision<ActivityEvent> ChooseProposedDate(Caller by, DateTimeOffset starts, DateTimeOffset now)
     {
         if (Dates.FirstOrDefault(it => it.Starts == starts) is not { } date)
         {
-            return ForOrganisers(by) ?? ActivityRefusals.NoTime;
+            return CheckIsOrganiser(by) ?? ActivityRefusals.NoTime;
         }
 
-        var change = ActivityChange.None with { Time = TimeOf(date), Programme = SessionsAt(date.Starts) };
-        return Change(by, basedOn: null, change, ActivityContext.Nothing, now);
+        var change = ActivityChange.None with { Time = TimeOf(date), Programme = ProgrammeMovedTo(date.Starts) };
+        return ChangeFactsSeatsAndRules(by, basedOn: null, change, ActivityContext.Empty, now);
     }
 
     /// <summary>Records which of the proposed dates suit a centre.</summary>
-    public Decision<ActivityEvent> AnswerDates(
+    public Decision<ActivityEvent> RecordSuitableDates(
         Caller by,
         OrganisationId centre,
         ImmutableArray<DateTimeOffset> suiting
     ) =>
-        ForAnswering(by, centre) switch
+        CheckCanAnswer(by, centre) switch
         {
             { } refusal => refusal,
             _ when IsPublic => ActivityRefusals.TimeIsAShape,
@@ -99,10 +99,10 @@ internal sealed partial record Activity
     private static ActivityTime TimeOf(DateOption date) =>
         new(new Moment(date.Starts, null), new Moment(date.Ends, null), Period: null);
 
-    private ImmutableArray<ProgrammeSession> SessionsAt(DateTimeOffset starts) =>
+    private ImmutableArray<ProgrammeSession> ProgrammeMovedTo(DateTimeOffset starts) =>
         [
             .. Schedule
-                .ProgrammeFrom(starts)
+                .ProgrammeWhenMovedTo(starts)
                 .Select(session => new ProgrammeSession(
                     new(session.Starts, null),
                     new(session.Ends, null),
@@ -113,7 +113,7 @@ internal sealed partial record Activity
                 )),
         ];
 
-    private ImmutableArray<DateOption> After(DatesOffered offered) =>
+    private ImmutableArray<DateOption> ApplyEvent(DatesOffered offered) =>
         [
             .. offered.Dates.Select(date => new DateOption(
                 date.Starts!.Value,
@@ -122,7 +122,7 @@ internal sealed partial record Activity
             )),
         ];
 
-    private ImmutableArray<DateOption> After(DatesAnswered answered) =>
+    private ImmutableArray<DateOption> ApplyEvent(DatesAnswered answered) =>
         [
             .. Dates.Select(date =>
                 date with

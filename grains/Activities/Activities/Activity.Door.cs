@@ -15,7 +15,7 @@ namespace NetworkBackend.Activities;
 /// <param name="Organisation">The centre for which they made it; null for operators.</param>
 /// <param name="Key">The key, if it belongs to no person.</param>
 /// <param name="Generation">The generation of the person's credentials, with which the link ends. Null counts as 0.</param>
-internal sealed record DoorKey(
+internal sealed record DoorLinkKey(
     string Id,
     PersonId? Person,
     OrganisationId? Organisation,
@@ -25,11 +25,11 @@ internal sealed record DoorKey(
 {
     /// <summary>Whoever made the link, for the audit log.</summary>
     [JsonIgnore]
-    public string MadeBy => Person?.Value ?? Key?.Value ?? "an operator";
+    public string MakerId => Person?.Value ?? Key?.Value ?? "an operator";
 
     /// <summary>Whoever made the link, with the rights that it needs.</summary>
     [JsonIgnore]
-    public Caller Maker =>
+    public Caller MakerAsCaller =>
         new(Person, Organisation, Organisation is null ? Role.Operator : Role.Editor, [], Key)
         {
             Generation = Generation ?? 0,
@@ -40,25 +40,25 @@ internal sealed record DoorKey(
 internal sealed partial record Activity
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DoorKey? Door { get; init; }
+    public DoorLinkKey? Door { get; init; }
 
     /// <summary>When a link ends: with the day after the last one. Null while there is no date, so that it works on the next one.</summary>
     [JsonIgnore]
-    public DateTimeOffset? DoorUntil =>
-        Halt == ActivityHalt.None
+    public DateTimeOffset? DoorLinkExpiresAt =>
+        Halt == ActivityHaltState.None
         && (Times.Ends ?? (Period.TryParse(Times.Period, out var period) ? period.Ends : null)) is { } ends
-            ? Oslo.EndOf(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1))
+            ? Oslo.EndOfDay(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1))
             : null;
 
     /// <summary>True while people arrive. Only then a link shows names.</summary>
-    public bool IsDoorOpen(DateTimeOffset now) =>
-        Halt == ActivityHalt.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorUntil <= now);
+    public bool IsCheckInOpen(DateTimeOffset now) =>
+        Halt == ActivityHaltState.None && Schedule.HasBegun(now + DoorsOpenBefore) && !(DoorLinkExpiresAt <= now);
 
     public Decision<ActivityEvent> MakeDoorLink(Caller by, string id, DateTimeOffset now)
     {
-        var refusal = ForOrganisers(by)
-            ?? (DoorUntil <= now ? ActivityRefusals.IsOver : null)
-            ?? new ParticipantAccess(this, by).ForNames;
+        var refusal = CheckIsOrganiser(by)
+            ?? (DoorLinkExpiresAt <= now ? ActivityRefusals.IsOver : null)
+            ?? new ParticipantAccess(this, by).NamesRefusal;
         if (refusal is not null)
         {
             return refusal;
@@ -69,7 +69,7 @@ internal sealed partial record Activity
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by)
     {
-        if (ForOrganisers(by) is { } refusal)
+        if (CheckIsOrganiser(by) is { } refusal)
         {
             return refusal;
         }
@@ -78,14 +78,14 @@ internal sealed partial record Activity
     }
 
     /// <summary>Records an attendance with a link, or reverts it, as far as whoever made the link may.</summary>
-    public Decision<ActivityEvent> TickOff(DoorKey link, RegistrationId id, bool isHere, DateTimeOffset now)
+    public Decision<ActivityEvent> SetAttendanceByDoorLink(DoorLinkKey link, RegistrationId id, bool isHere, DateTimeOffset now)
     {
-        if (Door != link || DoorUntil <= now)
+        if (Door != link || DoorLinkExpiresAt <= now)
         {
             return ActivityRefusals.NoDoorLink;
         }
 
-        var decision = isHere ? Attend(link.Maker, id, now) : TakeBackAttendance(link.Maker, id);
+        var decision = isHere ? RecordAttendance(link.MakerAsCaller, id, now) : TakeBackAttendance(link.MakerAsCaller, id);
         return decision with
         {
             Events = [.. decision.Events.Select(it => it is SeatsChanged seats ? seats with { Door = link } : it)],

@@ -12,7 +12,7 @@ namespace NetworkBackend.Activities;
 /// <summary>Edits of an activity's facts, seats and rules.</summary>
 internal sealed partial record Activity
 {
-    /// <summary>An organiser's edit. <see cref="CheckReferences"/> comes before, and <see cref="CommandChecks"/> after.</summary>
+    /// <summary>An organiser's edit. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/> after.</summary>
     public Decision<ActivityEvent> Edit(
         Caller by,
         long? basedOn,
@@ -21,10 +21,10 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var decision = Change(by, basedOn, change, context, now)
-            .UnlessRefused(CheckHouse(context.IsHouseMissing))
+        var decision = ChangeFactsSeatsAndRules(by, basedOn, change, context, now)
+            .UnlessRefused(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
-        return context.PictureAlt.AddTo(decision, now);
+        return context.PictureAltTextChange.AddTo(decision, now);
     }
 
     /// <summary>The same together with the format, state and schedule. If participants are told of those, it needs a reason.</summary>
@@ -36,21 +36,21 @@ internal sealed partial record Activity
         ShapeChange shape,
         string reasonHash,
         ActivityContext context,
-        CommandChecks checks,
+        OrganiserCommandChecks checks,
         DateTimeOffset now
     )
     {
-        var saved = Save(by, basedOn, change, shape, reasonHash, context, now);
-        var withNotices = checks.Apply(this, saved, now).Events;
+        var saved = EditAndReshape(by, basedOn, change, shape, reasonHash, context, now);
+        var withNotices = checks.EnforceAndAddNotifications(this, saved, now).Events;
         var decision = saved
-            .UnlessRefused(LacksReason(withNotices, shape.Reason))
-            .UnlessRefused(CheckHouse(context.IsHouseMissing))
+            .UnlessRefused(CheckReasonIsGiven(withNotices, shape.Reason))
+            .UnlessRefused(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, change.InviteMembers, context));
-        return (context.PictureAlt.AddTo(decision, now), withNotices);
+        return (context.PictureAltTextChange.AddTo(decision, now), withNotices);
     }
 
     /// <summary>Changes facts, seats and rules: the step that edits, previews and changes of shape share.</summary>
-    public Decision<ActivityEvent> Change(
+    public Decision<ActivityEvent> ChangeFactsSeatsAndRules(
         Caller by,
         long? basedOn,
         ActivityChange change,
@@ -58,7 +58,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var refusal = ForOrganisers(by) ?? Stale(basedOn);
+        var refusal = CheckIsOrganiser(by) ?? CheckRevision(basedOn);
         if (refusal is not null)
         {
             return refusal;
@@ -69,26 +69,26 @@ internal sealed partial record Activity
             return ActivityRefusals.IsOver;
         }
 
-        var invited = (change.Organisers ?? []).Distinct().Except(Others.Parties).ToImmutableArray();
+        var invited = (change.Organisers ?? []).Distinct().Except(Others.AcceptedOrInvitedIds).ToImmutableArray();
         if (invited.Contains(Owner))
         {
             return ActivityRefusals.OwnerInvited;
         }
 
-        if (context.Check() is { } missing)
+        if (context.CheckNamedEntitiesExist() is { } missing)
         {
             return missing;
         }
 
-        var edited = FactsAfter(change, context.Surroundings, now);
+        var edited = MergeFacts(change, context.Venues, now);
         if (!edited.Succeeded)
         {
             return edited.Refusal;
         }
 
         var (seats, seatsRefusal) = change.Pools is { } pools
-            ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares)
-            : (Planned, null);
+            ? ActivityInputValidation.ParseSeats(pools, CurrentSeatPlan, change.KeptShares)
+            : (CurrentSeatPlan, null);
         if (seats is null)
         {
             return seatsRefusal!;
@@ -98,8 +98,8 @@ internal sealed partial record Activity
         var rules = change.RuleFields?.Applied(Rules) ?? change.Rules ?? Rules;
         var invalid = CheckChangedFacts(change, facts, invited, now)
             ?? CheckChangedSeats(seats, rules, facts.Times, invited)
-            ?? AnnounceActivity.OutOfScope(by, this, facts)
-            ?? CheckLimits(facts);
+            ?? AnnounceActivityMessage.CheckPublishScope(by, this, facts)
+            ?? CheckTextLimits(facts);
         if (invalid is not null)
         {
             return invalid;
@@ -107,25 +107,25 @@ internal sealed partial record Activity
 
         if (change is { Time: null, Programme: not null })
         {
-            facts = facts with { Times = Schedule.TimesWith(facts.Programme, now) };
+            facts = facts with { Times = Schedule.TimesAfterProgrammeEdit(facts.Programme, now) };
         }
 
         // Only an edit can enter a period again.
         var entersPeriod = Times.Starts is null && change.Time is not null;
-        return OnlyTextsOnceHeld(Changes(facts, seats, rules, invited, now))
-            .Then(events => With(events).Advance(by, change.Then, now))
-            .Then(_ => ConfirmSchedule(entersPeriod, now));
+        return AllowOnlyTextsOnceHeld(ToChangeEvents(facts, seats, rules, invited, now))
+            .Then(events => With(events).AdvancePhase(by, change.Then, now))
+            .Then(_ => ConfirmScheduleAfterRestore(entersPeriod, now));
     }
 
     /// <summary>Merges an edit into the facts. Omitted fields keep their values.</summary>
-    private Outcome<ActivityFacts> FactsAfter(ActivityChange change, VenueLookup surroundings, DateTimeOffset now)
+    private Outcome<ActivityFacts> MergeFacts(ActivityChange change, VenueLookup surroundings, DateTimeOffset now)
     {
-        var profile = surroundings.Relocated(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
+        var profile = surroundings.ReconcilePlaceAndVenue(Facts!.Profile, change.ProfileFrom(Facts.Profile) ?? Facts.Profile);
         var keepsSchedule = change.Time is null && change.Programme is null;
         var (facts, factsRefusal) = keepsSchedule
-            ? (Facts with { Profile = profile }, ActivityDraft.Check(profile))
-            : ActivityDraft.FactsOf(profile, change.Time, Times, change.Programme, Facts.Programme);
-        var (meeting, meetingRefusal) = ActivityDraft.MeetingOf(change.Meeting, Facts.Meeting);
+            ? (Facts with { Profile = profile }, ActivityInputValidation.Check(profile))
+            : ActivityInputValidation.ParseFacts(profile, change.Time, Times, change.Programme, Facts.Programme);
+        var (meeting, meetingRefusal) = ActivityInputValidation.ParseMeetingLink(change.Meeting, Facts.Meeting);
         var refusal = factsRefusal ?? meetingRefusal;
         if (refusal is not null)
         {
@@ -141,7 +141,7 @@ internal sealed partial record Activity
             CertificateAfter = change.CertificateAfter == 0 ? null : change.CertificateAfter ?? Facts.CertificateAfter,
             Welcome = change.Welcome is "" ? null : change.Welcome ?? Facts.Welcome,
             MovedFrom = Facts.MovedFrom,
-            SignUpUntil = deadlineFollowsStart ? Schedule.SignUpUntilFrom(facts.Times.Starts, now) : deadline,
+            SignUpUntil = deadlineFollowsStart ? Schedule.SignUpUntilWhenMovedTo(facts.Times.Starts, now) : deadline,
         };
     }
 
@@ -155,11 +155,11 @@ internal sealed partial record Activity
         // A stored value that the edit leaves alone must not block it.
         var newCertificateAfter = change.CertificateAfter is null ? null : facts.CertificateAfter;
         var newWelcome = change.Welcome is null ? null : facts.Welcome;
-        var refusal = ActivityDraft.Check(newCertificateAfter, facts)
-            ?? ActivityDraft.CheckLine(newWelcome)
-            ?? ShowsNamesToService(facts.Profile, [Owner, .. invited])
-            ?? CannotChangeService(facts.Profile, now)
-            ?? Schedule.DropsAttendedDay(facts, now);
+        var refusal = ActivityInputValidation.Check(newCertificateAfter, facts)
+            ?? ActivityInputValidation.CheckSingleLine(newWelcome)
+            ?? CheckCommissionerSeesNoNames(facts.Profile, [Owner, .. invited])
+            ?? CheckCommissionerChange(facts.Profile, now)
+            ?? Schedule.CheckKeepsAttendedDays(facts, now);
         if (refusal is not null)
         {
             return refusal;
@@ -185,28 +185,28 @@ internal sealed partial record Activity
         var keepsNamesLonger = rules.RetentionDays > Rules.RetentionDays && !Seats.All.IsEmpty;
         if (keepsNamesLonger)
         {
-            return ActivityRefusals.KeptLonger(Rules.RetentionDays);
+            return ActivityRefusals.RetentionTooLong(Rules.RetentionDays);
         }
 
-        var invalid = ActivityDraft.Check(seats, Format, [.. Parties, .. invited, .. Sharers], times)
-            ?? ActivityDraft.Check(rules);
+        var invalid = ActivityInputValidation.Check(seats, Format, [.. OrganisersAndInvitees, .. invited, .. CentresWithShares], times)
+            ?? ActivityInputValidation.Check(rules);
         if (invalid is not null)
         {
             return invalid;
         }
 
-        return IsPublic && TakesSeats(seats) ? ActivityRefusals.FewerSeats : null;
+        return IsPublic && WouldTakeSeatsAway(seats) ? ActivityRefusals.FewerSeats : null;
     }
 
     /// <summary>True if there would be fewer seats than people who have them. Then a change of the format shows first whom it concerns.</summary>
-    private bool TakesSeats(PlannedSeats seats)
+    private bool WouldTakeSeatsAway(PlannedSeats seats)
     {
-        var replanned = Seats.Planned(seats.Physical, seats.Digital);
-        return (IsFewer(seats.Physical, Seats.Physical?.Plan) && replanned.Physical!.IsOverfull)
-            || (IsFewer(seats.Digital, Seats.Digital?.Plan) && replanned.Digital!.IsOverfull);
+        var replanned = Seats.WithPoolPlans(seats.Physical, seats.Digital);
+        return (MayReduceSeats(seats.Physical, Seats.Physical?.Plan) && replanned.Physical!.IsOverfull)
+            || (MayReduceSeats(seats.Digital, Seats.Digital?.Plan) && replanned.Digital!.IsOverfull);
     }
 
-    private static bool IsFewer(PoolPlan? after, PoolPlan? before)
+    private static bool MayReduceSeats(PoolPlan? after, PoolPlan? before)
     {
         if (after is null || before is null)
         {
@@ -221,7 +221,7 @@ internal sealed partial record Activity
         (one, other) => string.CompareOrdinal(one.Centre.Value, other.Centre.Value)
     );
 
-    private Decision<ActivityEvent> Changes(
+    private Decision<ActivityEvent> ToChangeEvents(
         ActivityFacts facts,
         PlannedSeats seats,
         SeatRules rules,
@@ -233,7 +233,7 @@ internal sealed partial record Activity
         if (!facts.Equals(Facts) || rules != Rules)
         {
             events.Add(new ActivityChanged(facts, rules, now));
-            events.AddRange(Changes(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Nothing(Seats), now)));
+            events.AddRange(ToChangeEvents(Seats, With(events).WithOffersUntilNextDay(SeatAllocation.Unchanged(Seats), now)));
         }
 
         if (!invite.IsEmpty)
@@ -241,13 +241,13 @@ internal sealed partial record Activity
             events.Add(new OrganisersInvited(invite));
         }
 
-        if (seats != Planned)
+        if (seats != CurrentSeatPlan)
         {
             events.Add(new SeatsPlanned(seats, now));
         }
 
         // Seats reserved for a large party become available when it may be skipped more often.
-        if (seats != Planned || rules.MostPasses != Rules.MostPasses)
+        if (seats != CurrentSeatPlan || rules.MostPasses != Rules.MostPasses)
         {
             events.AddRange(With(events).FillFreeSeats(SeatCause.MoreSeats, now));
         }

@@ -36,8 +36,8 @@ internal sealed partial record Activity
         return new ActivityNetworkRemoved(removal.Network, removal.Reason!.Trim(), now);
     }
 
-    public Decision<ActivityEvent> AcknowledgeRemoval(Caller by, NetworkId network, ImmutableArray<string> reasons) =>
-        ForAnswering(by, Owner) switch
+    public Decision<ActivityEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, ImmutableArray<string> reasons) =>
+        CheckCanAnswer(by, Owner) switch
         {
             { } refusal => refusal,
             _ when reasons.IsEmpty || !Removals.Any(it => it.Network == network && it.Reason is not null) =>
@@ -46,7 +46,7 @@ internal sealed partial record Activity
         };
 
     /// <summary>Its removals. An unread reason is a text of its event, so it has an empty hash here.</summary>
-    public ImmutableArray<RemovedNetwork> RemovalTasks() =>
+    public ImmutableArray<RemovedNetwork> RemovalsForTasks() =>
         [
             .. Removals.Select(removal => new RemovedNetwork(
                 removal.Network,
@@ -57,7 +57,7 @@ internal sealed partial record Activity
     /// <summary>Checks what a decision leads to, because several commands publish, and several change the place.</summary>
     /// <param name="by">The caller. Operators may record activities of former members, and of networks that have ended.</param>
     /// <param name="open">The networks that the caller may name.</param>
-    public Decision<ActivityEvent> WithinNetwork(
+    public Decision<ActivityEvent> EnforceNetworkRules(
         Decision<ActivityEvent> decision,
         Caller by,
         ImmutableArray<NetworkId> open
@@ -74,10 +74,10 @@ internal sealed partial record Activity
             return NetworkRefusals.Removed;
         }
 
-        return decision.UnlessRefused(after.IsOfMember ? CheckMember(after, by, open) : CheckCentre(after, by, open));
+        return decision.UnlessRefused(after.IsOfMember ? CheckNetworkForMember(after, by, open) : CheckNetworkForCentre(after, by, open));
     }
 
-    private Refusal? CheckCentre(Activity after, Caller by, ImmutableArray<NetworkId> open) =>
+    private Refusal? CheckNetworkForCentre(Activity after, Caller by, ImmutableArray<NetworkId> open) =>
         after.Facts!.Profile.Network switch
         {
             { } network when network != Facts?.Profile.Network && !by.IsOperator && !open.Contains(network) =>
@@ -85,13 +85,13 @@ internal sealed partial record Activity
             _ => null,
         };
 
-    private Activity WithoutReasonOf(NetworkId network) =>
+    private Activity WithoutRemovalReason(NetworkId network) =>
         this with
         {
             Removals = [.. Removals.Select(it => it.Network == network ? it with { Reason = null } : it)],
         };
 
-    private Refusal? CheckMember(Activity after, Caller by, ImmutableArray<NetworkId> open)
+    private Refusal? CheckNetworkForMember(Activity after, Caller by, ImmutableArray<NetworkId> open)
     {
         var profile = after.Facts!.Profile;
         var isNew = Facts is null || after.IsPublic != IsPublic;
@@ -102,7 +102,7 @@ internal sealed partial record Activity
         }
 
         // A draft may name the house of a centre that is still being asked.
-        var hosts = after.IsPublic ? after.Others.Accepted : after.Others.Parties;
+        var hosts = after.IsPublic ? after.Others.AcceptedIds : after.Others.AcceptedOrInvitedIds;
         var hasNewPlace = isNew || profile.Location != Facts!.Profile.Location;
         if (hasNewPlace && profile.Location?.Centre is { } house && !hosts.Contains(house))
         {
@@ -112,8 +112,8 @@ internal sealed partial record Activity
         return profile.Offering is null ? null : MemberActivityRefusals.HasOffering;
     }
 
-    private Activity After(ActivityNetworkRemoved removed) =>
-        Revised(removed.At) with
+    private Activity ApplyEvent(ActivityNetworkRemoved removed) =>
+        WithNextRevision(removed.At) with
         {
             Facts = Facts! with { Profile = Facts.Profile with { Network = null } },
             Removals = Removals.Add(new(removed.Network, removed.Reason)),

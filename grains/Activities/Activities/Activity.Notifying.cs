@@ -11,8 +11,8 @@ namespace NetworkBackend.Activities;
 /// <summary>One comparison decides who is told of a change: the coming days before it, and after it.</summary>
 internal sealed partial record Activity
 {
-    /// <summary>Adds to an organiser's decision whom it tells.</summary>
-    public Decision<ActivityEvent> WithNotices(
+    /// <summary>Adds to an organiser's decision whom to notify.</summary>
+    public Decision<ActivityEvent> WithChangeNotifications(
         Decision<ActivityEvent> decision,
         Caller by,
         VenueLookup surroundings,
@@ -28,67 +28,67 @@ internal sealed partial record Activity
         var events = decision
             .Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { IsCompared = true } : it)
             .ToList();
-        var before = PlacedIn(surroundings);
+        var before = ToPlacedActivity(surroundings);
         var after = With(events);
         var keepsPlace =
             (after.Facts!.Profile.Place, after.Facts.Profile.Location)
             == (Facts!.Profile.Place, Facts.Profile.Location);
-        if (before.Place.House is { } house && keepsPlace && !after.Organisers.Contains(house))
+        if (before.DisplayedPlace.House is { } house && keepsPlace && !after.OwnerAndAcceptedCentres.Contains(house))
         {
             // Addresses are matched only with those of organisers, so the house is stored when its centre leaves.
-            events.AddRange(after.MoveTo(house, Facts.Profile.Place, now));
+            events.AddRange(after.MoveToVenue(house, Facts.Profile.Place, now));
         }
 
-        var difference = ScheduleComparison.Of(before, With(events).PlacedIn(surroundings), now, isPlaceCorrection);
-        return decision with { Events = [.. events, .. Notices(events, difference, by.Organisation, now)] };
+        var difference = ScheduleComparison.Compare(before, With(events).ToPlacedActivity(surroundings), now, isPlaceCorrection);
+        return decision with { Events = [.. events, .. NotificationEvents(events, difference, by.Organisation, now)] };
     }
 
-    /// <summary>Refuses a change of shape that would tell participants, but not why.</summary>
-    private static Refusal? LacksReason(ImmutableArray<ActivityEvent> events, string reason)
+    /// <summary>Refuses a change of shape that would notify participants without a reason.</summary>
+    private static Refusal? CheckReasonIsGiven(ImmutableArray<ActivityEvent> events, string reason)
     {
         var isNeeded = events.Any(it => it is ActivityReshaped) && events.Any(it => it is ParticipantsNotified);
         return isNeeded && reason.Length == 0 ? ActivityRefusals.NoReason : null;
     }
 
-    /// <summary>Follows a change to a house or an offering.</summary>
-    public Decision<ActivityEvent> Follow(WatchedChange change, VenueLookup current, DateTimeOffset now)
+    /// <summary>Applies a change of a centre's venue or of an offering to the activity.</summary>
+    public Decision<ActivityEvent> OnVenueOrOfferingChanged(WatchedChange change, VenueLookup current, DateTimeOffset now)
     {
         if (Phase is ActivityPhase.Unknown or >= ActivityPhase.Held)
         {
             return Decision.AlreadySo;
         }
 
-        var earlier = current.With(change, change.Before);
-        var later = current.With(change, change.After);
-        var before = PlacedIn(earlier);
+        var earlier = current.WithOneSideOfChange(change, change.Before);
+        var later = current.WithOneSideOfChange(change, change.After);
+        var before = ToPlacedActivity(earlier);
         List<ActivityEvent> events = [];
-        if (before.HasAddressOf(earlier.House(change.Centre)) && !before.HasAddressOf(later.House(change.Centre)))
+        if (before.HasAddressOf(earlier.FindCentre(change.Centre)) && !before.HasAddressOf(later.FindCentre(change.Centre)))
         {
             var place = Facts!.Profile.Place!;
             var moved = change.After?.Address is { } address
-                ? Premises.WithAddress(place, change.Before!.Address!, address)
+                ? CentrePremisesMatching.ReplaceAddress(place, change.Before!.Address!, address)
                 : place;
-            events.AddRange(MoveTo(change.Centre, moved, now));
+            events.AddRange(MoveToVenue(change.Centre, moved, now));
         }
 
-        var after = With(events).PlacedIn(later);
-        var difference = ScheduleComparison.Of(before, after, now);
+        var after = With(events).ToPlacedActivity(later);
+        var difference = ScheduleComparison.Compare(before, after, now);
         if (change.IsCorrection)
         {
             difference = difference with { Aspects = difference.Aspects & ~ScheduleAspects.Place };
         }
 
-        if (IsPublic && difference.Aspects == ScheduleAspects.None && events.Count == 0 && before.Place != after.Place)
+        if (IsPublic && difference.Aspects == ScheduleAspects.None && events.Count == 0 && before.DisplayedPlace != after.DisplayedPlace)
         {
             // Nobody is told of a new spelling, but calendars take it only with a higher sequence number.
             events.Add(new ScheduleChanged(Told: [], Revision + 1, Sequence + 1, now, IsCorrection: true));
         }
 
-        return events.Concat(IsPublic ? Notices(events, difference, change.Centre, now) : []).ToImmutableArray();
+        return events.Concat(IsPublic ? NotificationEvents(events, difference, change.Centre, now) : []).ToImmutableArray();
     }
 
-    /// <summary>Says whether a day takes place although its house is closed.</summary>
-    public Decision<ActivityEvent> GoOn(
+    /// <summary>Says whether a day takes place although its venue is closed.</summary>
+    public Decision<ActivityEvent> OverruleClosing(
         Caller by,
         DateOnly day,
         bool goesOn,
@@ -96,7 +96,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        if (ForOrganisers(by) is { } refusal)
+        if (CheckIsOrganiser(by) is { } refusal)
         {
             return refusal;
         }
@@ -110,36 +110,36 @@ internal sealed partial record Activity
         }
 
         // Only a closing that staff can have seen is overruled.
-        var placed = PlacedIn(surroundings);
+        var placed = ToPlacedActivity(surroundings);
         var cause = ActivityOccurrences.Of(placed, now).FirstOrDefault(it => it.Day == day)?.Cause;
-        return cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours && placed.Host is { } house
+        return cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours && placed.VenueCentre is { } house
             ? new ClosingOverruled(new(house.Id, day), GoesOn: true, now)
             : Decision.AlreadySo;
     }
 
     /// <summary>The follow-ups that still matter. A duplicate needs two registrations that both go on.</summary>
-    public ImmutableArray<ParticipantFollowUp> OpenAmong(IEnumerable<ParticipantFollowUp> stored, DateTimeOffset now)
+    public ImmutableArray<ParticipantFollowUp> OpenFollowUps(IEnumerable<ParticipantFollowUp> stored, DateTimeOffset now)
     {
-        var isOver = Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHalt.Postponed);
+        var isOver = Phase >= ActivityPhase.Held || (Schedule.IsPast(now) && Halt != ActivityHaltState.Postponed);
         return
         [
             .. from followUp in stored
-            let who = Seats.Find(followUp.Id)
-            where who is { TakesPart: true }
+            let who = Seats.FindRegistration(followUp.Id)
+            where who is { IsSeatedOrWaiting: true }
 
             // A postponed activity can be cancelled after its date, while people wait for a new one.
             let isLateNews = followUp.Kind == FollowUpKind.Change && who.Changed?.At > Times.Ends
             where !isOver || isLateNews
             orderby who.Order
             group followUp by (followUp.Kind, Person: who.DuplicateOf ?? who.Id) into same
-            where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHalt.Cancelled)
+            where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHaltState.Cancelled)
             from followUp in same
             select followUp,
         ];
     }
 
     public Decision<ActivityEvent> CompleteFollowUp(Caller by, ParticipantFollowUp followUp, int changesSeen) =>
-        (ForOrganisers(by), Seats.Find(followUp.Id)) switch
+        (CheckIsOrganiser(by), Seats.FindRegistration(followUp.Id)) switch
         {
             ({ } refusal, _) => refusal,
             (_, null) => ActivityRefusals.NoRegistration,
@@ -148,16 +148,16 @@ internal sealed partial record Activity
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
 
-    private PlacedActivity PlacedIn(VenueLookup surroundings) =>
-        surroundings.Placed(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
+    private PlacedActivity ToPlacedActivity(VenueLookup surroundings) =>
+        surroundings.Locate(ActivityViews.Of(id: default, this, reason: null, Caller.Public));
 
-    private ActivityEvent[] MoveTo(OrganisationId house, string? place, DateTimeOffset now)
+    private ActivityEvent[] MoveToVenue(OrganisationId house, string? place, DateTimeOffset now)
     {
         var profile = Facts!.Profile with { Location = Location.At(house), Place = place };
         return profile == Facts.Profile ? [] : [new ActivityChanged(Facts with { Profile = profile }, Rules, now)];
     }
 
-    private List<ActivityEvent> Notices(
+    private List<ActivityEvent> NotificationEvents(
         List<ActivityEvent> events,
         ScheduleDifference difference,
         OrganisationId? author,
@@ -172,7 +172,7 @@ internal sealed partial record Activity
         {
             notices.Add(
                 new ScheduleChanged(
-                    [.. after.NamedOrganisers.Where(it => it != author)],
+                    [.. after.PubliclyShownOrganisers.Where(it => it != author)],
                     Math.Max(after.Revision, Revision + 1),
                     Sequence + 1,
                     now
@@ -185,8 +185,8 @@ internal sealed partial record Activity
 
         notices.AddRange(
             from who in after.Seats.All.Values
-            where who.TakesPart
-            group who.Id by AspectsFor(who, aspects) into same
+            where who.IsSeatedOrWaiting
+            group who.Id by ChangedAspectsFor(who, aspects) into same
             where same.Key != ScheduleAspects.None
             from some in same.Chunk(MaxChangesPerEvent)
             select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days }
@@ -195,20 +195,20 @@ internal sealed partial record Activity
     }
 
     /// <summary>The place means nothing to somebody who is online. Seats that change for other causes have notices of their own.</summary>
-    private ScheduleAspects AspectsFor(Registration after, ScheduleAspects aspects)
+    private ScheduleAspects ChangedAspectsFor(Registration after, ScheduleAspects aspects)
     {
-        var before = Seats.Find(after.Id)!;
+        var before = Seats.FindRegistration(after.Id)!;
         var own = after.Mode == AttendanceMode.Digital ? aspects & ~ScheduleAspects.Place : aspects;
         var isOnlyAsked = own == ScheduleAspects.None && before.ChooseUntil != after.ChooseUntil;
         var hasOtherSeat = after.Cause == SeatCause.Reshaped && (before.State != after.State || isOnlyAsked);
         return hasOtherSeat ? own | ScheduleAspects.Seat : own;
     }
 
-    private static Seats Notified(Seats seats, RegistrationId id, ParticipantsNotified notice)
+    private static Seats WithNotification(Seats seats, RegistrationId id, ParticipantsNotified notice)
     {
-        var who = seats.Find(id)!;
+        var who = seats.FindRegistration(id)!;
         var count = (who.Changed?.Count ?? 0) + 1;
         var aspects = (who.Changed?.Aspects ?? ScheduleAspects.None) | notice.Aspects;
-        return seats.Put(who with { Changed = new(count, aspects, notice.At, notice.HasReason) });
+        return seats.WithRegistration(who with { Changed = new(count, aspects, notice.At, notice.HasReason) });
     }
 }

@@ -16,7 +16,7 @@ namespace NetworkBackend.Activities;
 internal sealed partial record Activity
 {
     /// <summary>The first rules of a proposal or an edit. They also refuse a repeated command, so they precede the decision.</summary>
-    public static Refusal? CheckReferences(ActivityReferences references) =>
+    public static Refusal? CheckReferences(ActivityReferenceLookups references) =>
         references switch
         {
             { IsPictureMissing: true } => ActivityRefusals.NoSuchPicture,
@@ -24,7 +24,7 @@ internal sealed partial record Activity
             _ => null,
         };
 
-    /// <summary>Creates the activity. <see cref="CheckReferences"/> comes before, and <see cref="CommandChecks"/> after.</summary>
+    /// <summary>Creates the activity. <see cref="CheckReferences"/> comes before, and <see cref="OrganiserCommandChecks"/> after.</summary>
     public Decision<ActivityEvent> Propose(Caller by, NewActivity activity, ActivityContext context, DateTimeOffset now)
     {
         if (CheckProposer(by, activity, context) is { } refusal)
@@ -33,24 +33,24 @@ internal sealed partial record Activity
         }
 
         var profile = ActivityProfileFields.All.KeepOmitted(activity.Profile, stored: null);
-        var (facts, factsRefusal) = ActivityDraft.FactsOf(profile, activity.Time, activity.Programme);
+        var (facts, factsRefusal) = ActivityInputValidation.ParseFacts(profile, activity.Time, activity.Programme);
         if (facts is null)
         {
             return factsRefusal!;
         }
 
-        var (seats, seatsRefusal) = ActivityDraft.SeatsOf(activity.Pools);
+        var (seats, seatsRefusal) = ActivityInputValidation.ParseSeats(activity.Pools);
         if (seats is null)
         {
             return seatsRefusal!;
         }
 
-        var (meeting, meetingRefusal) = ActivityDraft.MeetingOf(activity.Meeting, was: null);
+        var (meeting, meetingRefusal) = ActivityInputValidation.ParseMeetingLink(activity.Meeting, was: null);
         var invalid = meetingRefusal
-            ?? ActivityDraft.Check(seats, activity.Format, [activity.Owner, .. activity.Organisers], facts.Times)
-            ?? ActivityDraft.Check(activity.Rules)
-            ?? ActivityDraft.Check(activity.CertificateAfter, facts)
-            ?? ActivityDraft.CheckLine(activity.Welcome);
+            ?? ActivityInputValidation.Check(seats, activity.Format, [activity.Owner, .. activity.Organisers], facts.Times)
+            ?? ActivityInputValidation.Check(activity.Rules)
+            ?? ActivityInputValidation.Check(activity.CertificateAfter, facts)
+            ?? ActivityInputValidation.CheckSingleLine(activity.Welcome);
         if (invalid is not null)
         {
             return invalid;
@@ -80,14 +80,14 @@ internal sealed partial record Activity
         }
 
         decision = decision
-            .UnlessRefused(CheckLimits(facts))
-            .Then(events => With(events).Advance(by, activity.Then, now))
-            .UnlessRefused(CheckHouse(context.IsHouseMissing))
+            .UnlessRefused(CheckTextLimits(facts))
+            .Then(events => With(events).AdvancePhase(by, activity.Then, now))
+            .UnlessRefused(CheckVenueExists(context.IsVenueMissing))
             .Then(events => InviteMembers(events, activity.InviteMembers, context));
-        return context.PictureAlt.AddTo(decision, now);
+        return context.PictureAltTextChange.AddTo(decision, now);
     }
 
-    private static Refusal? CheckHouse(bool isMissing) => isMissing ? ActivityRefusals.NoSuchHouse : null;
+    private static Refusal? CheckVenueExists(bool isMissing) => isMissing ? ActivityRefusals.NoSuchHouse : null;
 
     private Refusal? CheckProposer(Caller by, NewActivity activity, ActivityContext context)
     {
@@ -106,24 +106,24 @@ internal sealed partial record Activity
             return ActivityRefusals.OwnerInvited;
         }
 
-        return context.Check() ?? ShowsNamesToService(activity.Profile, [activity.Owner, .. activity.Organisers]);
+        return context.CheckNamedEntitiesExist() ?? CheckCommissionerSeesNoNames(activity.Profile, [activity.Owner, .. activity.Organisers]);
     }
 
     /// <summary>
     /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity must be invited again first. For an
     /// organiser it means that it has seen a change of format or schedule, and stays.
     /// </summary>
-    public Decision<ActivityEvent> Accept(Caller by, OrganisationId centre) =>
-        ForAnswering(by, centre) switch
+    public Decision<ActivityEvent> AcceptCoOrganising(Caller by, OrganisationId centre) =>
+        CheckCanAnswer(by, centre) switch
         {
             { } refusal => refusal,
-            _ when Unaware.Contains(centre) && NamedOrganisers.Contains(centre) => new ReshapingSeen(centre),
-            _ => OrganiserList.Accept(centre),
+            _ when Unaware.Contains(centre) && PubliclyShownOrganisers.Contains(centre) => new ReshapingSeen(centre),
+            _ => OrganiserList.AcceptInvitation(centre),
         };
 
     /// <summary>Records that an organiser has seen a change of format or schedule, unless there is a newer revision.</summary>
-    public Decision<ActivityEvent> Acknowledge(Caller by, OrganisationId centre, long revision) =>
-        ForAnswering(by, centre) switch
+    public Decision<ActivityEvent> AcknowledgeReshape(Caller by, OrganisationId centre, long revision) =>
+        CheckCanAnswer(by, centre) switch
         {
             { } refusal => refusal,
             _ when revision == Revision && Unaware.Contains(centre) => new ReshapingSeen(centre),
@@ -132,11 +132,11 @@ internal sealed partial record Activity
         };
 
     /// <summary>Declines the invitation, or withdraws from an activity that the centre had accepted.</summary>
-    public Decision<ActivityEvent> Leave(Caller by, OrganisationId centre) =>
-        ForAnswering(by, centre) ?? OrganiserList.Leave(centre, hasDoorLink: Door is not null);
+    public Decision<ActivityEvent> DeclineOrWithdraw(Caller by, OrganisationId centre) =>
+        CheckCanAnswer(by, centre) ?? OrganiserList.DeclineOrWithdraw(centre, hasDoorLink: Door is not null);
 
-    /// <summary>Says yes or no in all of an organisation's roles: as organiser, partner and host.</summary>
-    public Decision<ActivityEvent> Answer(
+    /// <summary>Accepts or declines in all of an organisation's roles: as organiser, partner and host.</summary>
+    public Decision<ActivityEvent> AnswerInAllRoles(
         Caller by,
         OrganisationId organisation,
         bool agrees,
@@ -145,37 +145,37 @@ internal sealed partial record Activity
     )
     {
         var hasNoInvitation = ConsentOf(organisation) is null or ConsentState.Withdrawn;
-        if (hasNoInvitation && Mentions.MayAnswer(organisation, Mentioned))
+        if (hasNoInvitation && Mentions.IsNamedOrFormerHost(organisation, MentionedOrganisations))
         {
-            return AnswerMention(by, organisation, agrees, now);
+            return AnswerAsPartnerOrHost(by, organisation, agrees, now);
         }
 
-        var answer = agrees ? Accept(by, organisation) : Leave(by, organisation);
-        return OrganiserList.AsMember(answer, organisation, now).Then(AsPartnerOrHost);
+        var answer = agrees ? AcceptCoOrganising(by, organisation) : DeclineOrWithdraw(by, organisation);
+        return OrganiserList.ToMemberAnswer(answer, organisation, now).Then(AsPartnerOrHost);
 
         Decision<ActivityEvent> AsPartnerOrHost(ImmutableArray<ActivityEvent> events)
         {
             MentionAnswered mention = new(organisation, agrees, now);
             var after = With(events);
             var isPartner = after.OrganiserList.Partners.Any(it => it.Id == organisation);
-            var isHost = after.With(mention).PlacedIn(houses).Place.House == organisation;
-            var isNew = !Mentions.HasAnswered(organisation, agrees);
+            var isHost = after.With(mention).ToPlacedActivity(houses).DisplayedPlace.House == organisation;
+            var isNew = !Mentions.HasGivenSameAnswer(organisation, agrees);
             return isNew && (agrees || isPartner || isHost) ? mention : Decision.AlreadySo;
         }
     }
 
-    /// <summary>The same only as partner and host.</summary>
-    public Decision<ActivityEvent> AnswerMention(
+    /// <summary>Accepts or declines being named as partner or host.</summary>
+    public Decision<ActivityEvent> AnswerAsPartnerOrHost(
         Caller by,
         OrganisationId organisation,
         bool agrees,
         DateTimeOffset now
     ) =>
-        (CheckVisible(by) ?? ForEditorsOf(by, organisation)) switch
+        (CheckVisible(by) ?? CheckIsEditorOf(by, organisation)) switch
         {
             { } refusal => refusal,
-            _ when !Mentions.MayAnswer(organisation, Mentioned) => ActivityRefusals.NotInvited,
-            _ when Mentions.HasAnswered(organisation, agrees) => Decision.AlreadySo,
+            _ when !Mentions.IsNamedOrFormerHost(organisation, MentionedOrganisations) => ActivityRefusals.NotInvited,
+            _ when Mentions.HasGivenSameAnswer(organisation, agrees) => Decision.AlreadySo,
             _ => new MentionAnswered(organisation, agrees, now),
         };
 
@@ -184,59 +184,59 @@ internal sealed partial record Activity
         ImmutableArray<ActivityEvent> events,
         ImmutableArray<OrganisationId> invited,
         ActivityContext context
-    ) => invited.IsEmpty ? Decision.AlreadySo : With(events).OrganiserList.Invite(invited, context.Members);
+    ) => invited.IsEmpty ? Decision.AlreadySo : With(events).OrganiserList.InviteMembers(invited, context.NamedMemberOrganisations);
 
     /// <summary>
     /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the caller may not publish updates.
     /// </summary>
     public Decision<ActivityEvent> Confirm(Caller by, long? basedOn, DateTimeOffset now, bool isQuiet = false) =>
-        (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
+        (CheckIsOrganiser(by) ?? CheckRevision(basedOn), Phase, Halt) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, not ActivityPhase.Proposed, _) => ActivityRefusals.NotProposed,
-            (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
-            _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDays => ActivityRefusals.NeedsTimes,
+            (_, _, not ActivityHaltState.None) => ActivityRefusals.IsHalted,
+            _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDaysWithoutHours => ActivityRefusals.NeedsTimes,
             _ => new ActivityConfirmed(now) { IsQuiet = isQuiet || Facts!.IsUnlisted || !by.MayPublishUpdates() },
         };
 
-    public Decision<ActivityEvent> Open(Caller by, long? basedOn, DateTimeOffset now) =>
-        (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
+    public Decision<ActivityEvent> OpenRegistration(Caller by, long? basedOn, DateTimeOffset now) =>
+        (CheckIsOrganiser(by) ?? CheckRevision(basedOn), Phase, Halt) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
             (_, not (ActivityPhase.Confirmed or ActivityPhase.Open), _) => ActivityRefusals.IsOver,
-            (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
+            (_, _, not ActivityHaltState.None) => ActivityRefusals.IsHalted,
             (_, ActivityPhase.Open, _) => Decision.AlreadySo,
             _ when Times.Starts is null => ActivityRefusals.NeedsTimes,
-            _ when Schedule.NextStart(now) is null => ActivityRefusals.AlreadyBegun,
+            _ when Schedule.NextDayStart(now) is null => ActivityRefusals.AlreadyBegun,
             _ => new RegistrationOpened(now),
         };
 
-    public Decision<ActivityEvent> Hold(
+    public Decision<ActivityEvent> MarkAsHeld(
         Caller by,
         long? basedOn,
         DateTimeOffset now,
         HeadCount? counted = null,
         bool asksParticipants = false
     ) =>
-        (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
+        (CheckIsOrganiser(by) ?? CheckRevision(basedOn), Phase, Halt) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
             (_, ActivityPhase.Held or ActivityPhase.Reported, _) when counted is null || counted == Counted =>
                 Decision.AlreadySo,
-            (_, < ActivityPhase.Held, not ActivityHalt.None) => ActivityRefusals.IsHalted,
+            (_, < ActivityPhase.Held, not ActivityHaltState.None) => ActivityRefusals.IsHalted,
             (_, < ActivityPhase.Held, _) when !Schedule.HasBegun(now) => ActivityRefusals.NotYetOver,
             _ when (counted?.Physical is not null && Seats.Physical is null)
                     || (counted?.Digital is not null && Seats.Digital is null) => ActivityRefusals.NoSuchMode,
-            (_, < ActivityPhase.Held, _) when Schedule.NextStart(now) is not null => counted is null
+            (_, < ActivityPhase.Held, _) when Schedule.NextDayStart(now) is not null => counted is null
                 ? Decision.AlreadySo
                 : Count(counted, now),
             _ => new ActivityHeld(now) { Counted = counted, AsksParticipants = asksParticipants },
         };
 
-    public Decision<ActivityEvent> Report(Caller by, long? basedOn, DateTimeOffset now) =>
-        (ForOrganisers(by) ?? Stale(basedOn), Phase) switch
+    public Decision<ActivityEvent> MarkAsReported(Caller by, long? basedOn, DateTimeOffset now) =>
+        (CheckIsOrganiser(by) ?? CheckRevision(basedOn), Phase) switch
         {
             ({ } refusal, _) => refusal,
             (_, ActivityPhase.Reported) => Decision.AlreadySo,
@@ -245,7 +245,7 @@ internal sealed partial record Activity
         };
 
     /// <summary>Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.</summary>
-    public Decision<ActivityEvent> WithoutClosed(
+    public Decision<ActivityEvent> WithdrawClosedOrganisers(
         Decision<ActivityEvent> decision,
         ImmutableArray<OrganisationId> closed
     )
@@ -255,12 +255,12 @@ internal sealed partial record Activity
             return decision;
         }
 
-        var withdrawals = Others.Accepted.Intersect(closed).SelectMany(it => Leave(Caller.System, it).Events);
+        var withdrawals = Others.AcceptedIds.Intersect(closed).SelectMany(it => DeclineOrWithdraw(Caller.System, it).Events);
         return decision with { Events = [.. withdrawals, .. decision.Events] };
     }
 
     /// <summary>The organisations that begin or join something with an event. A partner that gets another role joins anew.</summary>
-    public IEnumerable<OrganisationId> Joining(ActivityEvent change) =>
+    public IEnumerable<OrganisationId> OrganisationsJoining(ActivityEvent change) =>
         change switch
         {
             ActivityProposed proposed => proposed
@@ -279,38 +279,38 @@ internal sealed partial record Activity
 
     private Decision<ActivityEvent> Count(HeadCount counted, DateTimeOffset now)
     {
-        ActivityCounted count = new(counted, DayOf(day: null, now) ?? Oslo.DayOf(now), now);
+        ActivityCounted count = new(counted, DayToRecordAttendance(day: null, now) ?? Oslo.DayOf(now), now);
         var isKnown = counted == Counted && With(count).CountedDays.SequenceEqual(CountedDays);
         return isKnown ? Decision.AlreadySo : count;
     }
 
-    private Decision<ActivityEvent> Advance(Caller by, ActivityStep step, DateTimeOffset now) =>
+    private Decision<ActivityEvent> AdvancePhase(Caller by, ActivityStep step, DateTimeOffset now) =>
         (step, Phase) switch
         {
             (ActivityStep.Confirm or ActivityStep.Open, ActivityPhase.Proposed) => Confirm(by, basedOn: null, now)
-                .Then(events => With(events).Advance(by, step, now)),
-            (ActivityStep.Open, _) => Open(by, basedOn: null, now),
+                .Then(events => With(events).AdvancePhase(by, step, now)),
+            (ActivityStep.Open, _) => OpenRegistration(by, basedOn: null, now),
             _ => Decision.AlreadySo,
         };
 
-    private PlannedSeats Planned => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SharesUntil);
+    private PlannedSeats CurrentSeatPlan => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SharesUntil);
 
     /// <summary>The centres with a share of seats, also those that are no longer organisers: an existing share must not block other changes.</summary>
-    private IEnumerable<OrganisationId> Sharers =>
-        new[] { Seats.Physical, Seats.Digital }.OfType<Pool>().SelectMany(it => it.Plan.Shares).Select(it => it.Centre);
+    private IEnumerable<OrganisationId> CentresWithShares =>
+        new[] { Seats.Physical, Seats.Digital }.OfType<SeatPool>().SelectMany(it => it.Plan.Shares).Select(it => it.Centre);
 
     private ConsentState? ConsentOf(OrganisationId centre) => OrganiserList.ConsentOf(centre);
 
-    private Refusal? Stale(long? basedOn) =>
-        basedOn is { } revision && revision != Revision ? ActivityRefusals.Stale(Revision) : null;
+    private Refusal? CheckRevision(long? basedOn) =>
+        basedOn is { } revision && revision != Revision ? ActivityRefusals.StaleRevision(Revision) : null;
 
     /// <summary>An invited centre may answer again, also after it declined and can no longer see the activity.</summary>
-    private Refusal? ForAnswering(Caller by, OrganisationId centre) =>
+    private Refusal? CheckCanAnswer(Caller by, OrganisationId centre) =>
         (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : CheckVisible(by))
-        ?? ForEditorsOf(by, centre)
+        ?? CheckIsEditorOf(by, centre)
         ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
 
-    private static Refusal? ForEditorsOf(Caller by, OrganisationId organisation)
+    private static Refusal? CheckIsEditorOf(Caller by, OrganisationId organisation)
     {
         if (by.Organisation != organisation && !by.IsOperator)
         {

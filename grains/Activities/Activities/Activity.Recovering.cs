@@ -9,82 +9,82 @@ namespace NetworkBackend.Activities;
 internal sealed partial record Activity
 {
     /// <summary>Repeats a cancellation. It was made in time, also if the activity has begun since.</summary>
-    public Decision<ActivityEvent> CancelAgain(RegistrationId id, SeatCause cause, DateTimeOffset now) =>
-        Seats.Find(id) is { State: not RegistrationState.Cancelled } who ? Ended(who, cause, now) : Decision.AlreadySo;
+    public Decision<ActivityEvent> RepeatCancellation(RegistrationId id, SeatCause cause, DateTimeOffset now) =>
+        Seats.FindRegistration(id) is { State: not RegistrationState.Cancelled } who ? EndRegistration(who, cause, now) : Decision.AlreadySo;
 
     /// <summary>Repeats that a centre or a member left, or declined.</summary>
-    public Decision<ActivityEvent> LeaveAgain(OrganisationId organiser, DateTimeOffset now) =>
-        OrganiserList.AsMember(Leave(Caller.System, organiser), organiser, now);
+    public Decision<ActivityEvent> RepeatLeaving(OrganisationId organiser, DateTimeOffset now) =>
+        OrganiserList.ToMemberAnswer(DeclineOrWithdraw(Caller.System, organiser), organiser, now);
 
     /// <summary>Drops a day of a course. Participants were told the first time, so they are asked nothing.</summary>
-    public Decision<ActivityEvent> CancelDayAgain(DateOnly day, DateTimeOffset now) =>
-        Schedule.Without(day, now).Value is { } facts ? new ActivityChanged(facts, Rules, now) : Decision.AlreadySo;
+    public Decision<ActivityEvent> RepeatDayCancellation(DateOnly day, DateTimeOffset now) =>
+        Schedule.WithoutDay(day, now).Value is { } facts ? new ActivityChanged(facts, Rules, now) : Decision.AlreadySo;
 
     /// <summary>Stands in for a change of time or place, of which the log has only the activity's id.</summary>
-    public Decision<ActivityEvent> LoseSchedule(DateTimeOffset now) =>
+    public Decision<ActivityEvent> MarkScheduleLost(DateTimeOffset now) =>
         IsPublic && Phase < ActivityPhase.Held && !Doubts.IsScheduleLost ? new ScheduleLost(now) : Decision.AlreadySo;
 
     /// <summary>Begins the times to answer again that ran out while the server was down.</summary>
     /// <param name="resumed">The end of the downtime.</param>
     /// <param name="renewed">The ends of the times that began again before. These run out.</param>
-    public Decision<ActivityEvent> RenewAnswers(
+    public Decision<ActivityEvent> RestartAnswerDeadlines(
         DateTimeOffset resumed,
         IReadOnlyCollection<(RegistrationId, DateTimeOffset?)> renewed,
         DateTimeOffset now
     )
     {
-        if (!IsTaking(now))
+        if (!IsAllocatingSeats(now))
         {
             return Decision.AlreadySo;
         }
 
-        var given = SeatAllocation.Nothing(Seats);
+        var given = SeatAllocation.Unchanged(Seats);
         foreach (
-            var who in Seats.EndedBy(resumed).Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil)))
+            var who in Seats.ExpiredBy(resumed).Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil)))
         )
         {
-            given = given.Put(
+            given = given.WithChangedRegistration(
                 who with
                 {
                     OfferUntil =
-                        who.OfferUntil <= resumed ? AllocatorAt(now).OfferUntil ?? ChooseBy(now) : who.OfferUntil,
-                    ChooseUntil = who.ChooseUntil <= resumed ? ChooseBy(now) : who.ChooseUntil,
+                        who.OfferUntil <= resumed ? SeatAllocatorAt(now).OfferExpiresAt ?? ChoiceDeadline(now) : who.OfferUntil,
+                    ChooseUntil = who.ChooseUntil <= resumed ? ChoiceDeadline(now) : who.ChooseUntil,
                 }
             );
         }
 
-        return Recorded(given);
+        return ToSeatDecision(given);
     }
 
     /// <summary>Begins the offers again that run out before their e-mail has left.</summary>
-    public Decision<ActivityEvent> RenewOffers(IReadOnlyCollection<RegistrationId> unsent, DateTimeOffset now)
+    public Decision<ActivityEvent> RestartUnsentOffers(IReadOnlyCollection<RegistrationId> unsent, DateTimeOffset now)
     {
-        var expiring = Seats.EndedBy(now).Where(it => it.OfferUntil is null || !unsent.Contains(it.Id));
-        return RenewAnswers(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
+        var expiring = Seats.ExpiredBy(now).Where(it => it.OfferUntil is null || !unsent.Contains(it.Id));
+        return RestartAnswerDeadlines(now, [.. expiring.Select(it => (it.Id, it.OfferUntil ?? it.ChooseUntil))], now);
     }
 
     /// <summary>When an offer would expire if its time to answer began now, but no sooner than it does. Null without an offer, and after the start.</summary>
     public DateTimeOffset? RestartedOfferDeadline(RegistrationId id, DateTimeOffset now)
     {
-        if (!IsTaking(now) || Seats.Find(id) is not { State: RegistrationState.Offered } who)
+        if (!IsAllocatingSeats(now) || Seats.FindRegistration(id) is not { State: RegistrationState.Offered } who)
         {
             return null;
         }
 
-        var restarted = AllocatorAt(now).OfferUntil;
+        var restarted = SeatAllocatorAt(now).OfferExpiresAt;
         return restarted > who.OfferUntil ? restarted : who.OfferUntil;
     }
 
     /// <summary>Gives an offer the deadline that its delayed e-mail has stated.</summary>
-    public Decision<ActivityEvent> ExtendOffer(MailedOffer offer, DateTimeOffset now)
+    public Decision<ActivityEvent> ExtendSeatOffer(MailedOffer offer, DateTimeOffset now)
     {
-        if (!IsTaking(now) || Seats.Find(offer.Registration) is not { State: RegistrationState.Offered } who)
+        if (!IsAllocatingSeats(now) || Seats.FindRegistration(offer.Registration) is not { State: RegistrationState.Offered } who)
         {
             return Decision.AlreadySo;
         }
 
         // The activity may have been moved to an earlier time while the e-mail was being sent.
-        var until = Earlier(offer.Until, Schedule.NextStart(now));
+        var until = Earlier(offer.Until, Schedule.NextDayStart(now));
         if (until <= who.OfferUntil)
         {
             return Decision.AlreadySo;
@@ -94,7 +94,7 @@ internal sealed partial record Activity
         return new SeatsChanged([extended]) { IsMailed = true };
     }
 
-    private Decision<ActivityEvent> ConfirmSchedule(bool isEntered, DateTimeOffset now) =>
+    private Decision<ActivityEvent> ConfirmScheduleAfterRestore(bool isEntered, DateTimeOffset now) =>
         Doubts.IsScheduleLost && isEntered ? new ScheduleConfirmed(now) : Decision.AlreadySo;
 
     /// <summary>The same time and place count too, because the lost change may have been taken back.</summary>

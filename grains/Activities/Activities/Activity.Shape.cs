@@ -24,7 +24,7 @@ internal sealed partial record Activity
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="surroundings">The houses, if the place may change.</param>
     /// <param name="isHouseMissing">True if a newly named house does not exist.</param>
-    public Decision<ActivityEvent> Reshape(
+    public Decision<ActivityEvent> ChangeFormatOrSchedule(
         Caller by,
         long? basedOn,
         ShapeChange change,
@@ -34,7 +34,7 @@ internal sealed partial record Activity
         bool isHouseMissing = false
     )
     {
-        var refused = ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(change);
+        var refused = CheckIsOrganiser(by) ?? CheckRevision(basedOn) ?? CheckShapeInput(change);
         if (refused is not null)
         {
             return refused;
@@ -48,17 +48,17 @@ internal sealed partial record Activity
         var hasOtherPlace = profile != Facts.Profile;
         var hasOtherMeeting = change.Meeting is { } meeting && meeting != (Facts.Meeting ?? "");
         var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
-        var context = ActivityContext.Nothing with { Surroundings = surroundings ?? VenueLookup.None };
-        var edited = hasOtherPlace || hasOtherMeeting ? Change(by, basedOn, edit, context, now) : Decision.AlreadySo;
+        var context = ActivityContext.Empty with { Venues = surroundings ?? VenueLookup.None };
+        var edited = hasOtherPlace || hasOtherMeeting ? ChangeFactsSeatsAndRules(by, basedOn, edit, context, now) : Decision.AlreadySo;
         var reshaped =
-            !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
-                ? edited.Then(_ => CorrectReason(reasonHash, now))
+            !hasOtherPlace && ChangesOnlyReason(change) && reasonHash != ReasonHash
+                ? edited.Then(_ => CorrectReshapeReason(reasonHash, now))
                 : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
-        return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now)).UnlessRefused(CheckHouse(isHouseMissing));
+        return reshaped.Then(_ => ConfirmScheduleAfterRestore(HasTimeAndPlace(change), now)).UnlessRefused(CheckVenueExists(isHouseMissing));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
-    public Decision<ActivityEvent> Save(
+    public Decision<ActivityEvent> EditAndReshape(
         Caller by,
         long? basedOn,
         ActivityChange change,
@@ -68,7 +68,7 @@ internal sealed partial record Activity
         DateTimeOffset now
     )
     {
-        var refusal = ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(shape);
+        var refusal = CheckIsOrganiser(by) ?? CheckRevision(basedOn) ?? CheckShapeInput(shape);
         if (refusal is not null)
         {
             return refusal;
@@ -77,46 +77,46 @@ internal sealed partial record Activity
         if (shape.Location is not null)
         {
             // Staff have said whose house it is, so that is not inferred from the address.
-            context = context with { Surroundings = VenueLookup.None };
+            context = context with { Venues = VenueLookup.None };
         }
 
         var profile = change.ProfileFrom(Facts!.Profile) ?? Facts.Profile;
         var hasOtherPlace =
             !change.IsPlaceCorrection
             && (profile.Place, profile.Location) != (Facts.Profile.Place, Facts.Profile.Location);
-        var seats = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares).Seats : null;
+        var seats = change.Pools is { } pools ? ActivityInputValidation.ParseSeats(pools, CurrentSeatPlan, change.KeptShares).Seats : null;
 
         // The new seats are tried out below, before they are checked, and a pool has one share per centre.
-        if (ActivityDraft.RepeatsACentre(seats?.Physical) || ActivityDraft.RepeatsACentre(seats?.Digital))
+        if (ActivityInputValidation.HasDuplicateShare(seats?.Physical) || ActivityInputValidation.HasDuplicateShare(seats?.Digital))
         {
             return ActivityRefusals.InvalidShares;
         }
 
-        var needsComingDay = Phase == ActivityPhase.Open && shape.To != Shape;
-        var schedule = ScheduleWith(shape, change.Time is null ? change.Programme : null, needsComingDay, now);
+        var needsComingDay = Phase == ActivityPhase.Open && shape.To != FormatOrHalt;
+        var schedule = ScheduleAfterChange(shape, change.Time is null ? change.Programme : null, needsComingDay, now);
         var hasOtherDays =
             schedule.Value is { } facts
-            && !PlannedDays.Meetings(facts.Times, facts.Programme).SequenceEqual(Schedule.Meetings);
-        var isExplained = shape.Reason.Length > 0 && Phase < ActivityPhase.Held && Halt == ActivityHalt.None;
+            && !PlannedDays.MeetingDays(facts.Times, facts.Programme).SequenceEqual(Schedule.MeetingDays);
+        var isExplained = shape.Reason.Length > 0 && Phase < ActivityPhase.Held && Halt == ActivityHaltState.None;
         var isExplainedMove = isExplained && (hasOtherPlace || hasOtherDays);
         var setsTimes = shape is not { Starts: null, Ends: null, Days.IsEmpty: true, AddedDay: null };
         var programmeMovesTimes = change.Programme is not null && schedule.Value?.Times != Times;
-        var reshapes = shape.To != Shape || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
+        var reshapes = shape.To != FormatOrHalt || setsTimes || programmeMovesTimes || TakesSeatsAway() || isExplainedMove;
         if (!reshapes)
         {
-            var edited = Change(by, basedOn, change, context, now).Then(FollowAccess);
+            var edited = ChangeFactsSeatsAndRules(by, basedOn, change, context, now).Then(FollowAccess);
             var keepsReason = shape.Reason.Length == 0 && !change.RemovesReason;
-            return keepsReason ? edited : edited.Then(_ => CorrectReason(reasonHash, now));
+            return keepsReason ? edited : edited.Then(_ => CorrectReshapeReason(reasonHash, now));
         }
 
         shape = shape with { Physical = change.Pools?.Physical, Digital = change.Pools?.Digital };
-        return ChangeShape(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
+        return DecideReshapeEvents(by, shape, schedule, reasonHash, hasOtherPlace, now, seats?.SharesUntil)
             .Then(events => With(events).ChangeAfterShape(by, change, context, now))
-            .Then(events => With(events).ConfirmSchedule(HasTimeAndPlace(shape), now))
-            .Then(events => change.RemovesReason ? With(events).CorrectReason(reasonHash, now) : Decision.AlreadySo)
+            .Then(events => With(events).ConfirmScheduleAfterRestore(HasTimeAndPlace(shape), now))
+            .Then(events => change.RemovesReason ? With(events).CorrectReshapeReason(reasonHash, now) : Decision.AlreadySo)
             .Then(FollowAccess);
 
-        bool TakesSeatsAway() => IsPublic && seats is not null && TakesSeats(seats);
+        bool TakesSeatsAway() => IsPublic && seats is not null && WouldTakeSeatsAway(seats);
 
         Decision<ActivityEvent> FollowAccess(ImmutableArray<ActivityEvent> events)
         {
@@ -126,7 +126,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>The days of a course follow its start, and must stay within the calendar.</summary>
-    private static Refusal? CheckInput(ShapeChange change)
+    private static Refusal? CheckShapeInput(ShapeChange change)
     {
         var ofDays = change.Days.SelectMany(it => new[] { it.Starts, it.Ends });
         Moment?[] times = [change.Starts, change.Ends, change.AddedDay?.Starts, .. ofDays];
@@ -151,7 +151,7 @@ internal sealed partial record Activity
     )
     {
         var rest = change with { Pools = null, Programme = change.Time is null ? null : change.Programme };
-        var edited = Change(by, basedOn: null, rest, context, now);
+        var edited = ChangeFactsSeatsAndRules(by, basedOn: null, rest, context, now);
         if (edited.Refusal is not null || change.Programme is null || edited.Events.Any(it => it is ActivityChanged))
         {
             return edited;
@@ -162,7 +162,7 @@ internal sealed partial record Activity
     }
 
     /// <summary>A new programme has to fit the new times, and the old one need not.</summary>
-    private Outcome<ActivityFacts> ScheduleWith(
+    private Outcome<ActivityFacts> ScheduleAfterChange(
         ShapeChange shape,
         ImmutableArray<ProgrammeSession>? programme,
         bool needsComingDay,
@@ -171,28 +171,28 @@ internal sealed partial record Activity
     {
         if (programme is null)
         {
-            return Schedule.Rescheduled(shape, needsComingDay, now);
+            return Schedule.FactsAfterRescheduling(shape, needsComingDay, now);
         }
 
-        if (Schedule.Meetings.Length > 1 && shape is { Starts: null, Ends: null })
+        if (Schedule.MeetingDays.Length > 1 && shape is { Starts: null, Ends: null })
         {
-            var course = Schedule.Replanned(programme.Value, shape, needsComingDay, now);
+            var course = Schedule.FactsWithNewProgramme(programme.Value, shape, needsComingDay, now);
             return course.Refusal
-                ?? Schedule.DropsAttendedDay(course.Value!, now)
-                ?? CheckLimits(course.Value!)
+                ?? Schedule.CheckKeepsAttendedDays(course.Value!, now)
+                ?? CheckTextLimits(course.Value!)
                 ?? course;
         }
 
         var withoutProgramme = Schedule with { Facts = Facts! with { Programme = [] } };
-        var moved = withoutProgramme.Rescheduled(shape, needsComingDay, now);
+        var moved = withoutProgramme.FactsAfterRescheduling(shape, needsComingDay, now);
         if (!moved.Succeeded)
         {
             return moved;
         }
 
-        var (planned, refusal) = ActivityDraft.FactsOf(Facts.Profile, time: null, moved.Value.Times, programme, []);
+        var (planned, refusal) = ActivityInputValidation.ParseFacts(Facts.Profile, time: null, moved.Value.Times, programme, []);
         var facts = moved.Value with { Programme = planned?.Programme ?? [] };
-        refusal ??= Schedule.DropsAttendedDay(facts, now) ?? CheckLimits(facts);
+        refusal ??= Schedule.CheckKeepsAttendedDays(facts, now) ?? CheckTextLimits(facts);
         return refusal is null ? facts : refusal;
     }
 
@@ -209,11 +209,11 @@ internal sealed partial record Activity
             return ActivityRefusals.NoReason;
         }
 
-        var schedule = Schedule.Rescheduled(change, needsComingDay: Phase == ActivityPhase.Open, now);
-        return ChangeShape(by, change, schedule, reasonHash, hasOtherPlace, now);
+        var schedule = Schedule.FactsAfterRescheduling(change, needsComingDay: Phase == ActivityPhase.Open, now);
+        return DecideReshapeEvents(by, change, schedule, reasonHash, hasOtherPlace, now);
     }
 
-    private Decision<ActivityEvent> ChangeShape(
+    private Decision<ActivityEvent> DecideReshapeEvents(
         Caller by,
         ShapeChange change,
         Outcome<ActivityFacts> schedule,
@@ -232,7 +232,7 @@ internal sealed partial record Activity
             ActivityShape.Hybrid => ActivityFormat.Hybrid,
             _ => Format,
         };
-        var (seats, unplanned) = NewSeats(change, format, halts, SharesEnd(times, now) ?? newSharesUntil);
+        var (seats, unplanned) = SeatPlanAfterChange(change, format, halts, SharesReleaseTime(times, now) ?? newSharesUntil);
         if (Phase >= ActivityPhase.Held)
         {
             return ActivityRefusals.IsOver;
@@ -240,8 +240,8 @@ internal sealed partial record Activity
 
         var refusal = schedule.Refusal
             ?? unplanned
-            ?? UnseatsWhoAttended(seats!)
-            ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
+            ?? CheckAttendeesKeepSeats(seats!)
+            ?? (halts ? null : ActivityInputValidation.Check(seats!, format, [.. OwnerAndAcceptedCentres, .. CentresWithShares], times!));
         if (refusal is not null)
         {
             return refusal;
@@ -263,29 +263,29 @@ internal sealed partial record Activity
             SignUpUntil = schedule.Value.SignUpUntil,
         };
         var isSameShape = Halt == With(reshaped).Halt && format == Format && !isRescheduled && !hasOtherPlace;
-        reshaped = reshaped with { Told = isSameShape ? null : OrganisersBesides(by) };
-        if (isSameShape && seats == Planned)
+        reshaped = reshaped with { Told = isSameShape ? null : OrganisersOtherThanCaller(by) };
+        if (isSameShape && seats == CurrentSeatPlan)
         {
-            return change.Reason.Length == 0 ? Decision.AlreadySo : CorrectReason(reasonHash, now);
+            return change.Reason.Length == 0 ? Decision.AlreadySo : CorrectReshapeReason(reasonHash, now);
         }
 
-        return Consequences(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
+        return SeatEventsAfterReshape(With(reshaped), seats!, moved, now).Prepend(reshaped).ToImmutableArray();
     }
 
-    private ImmutableArray<OrganisationId>? OrganisersBesides(Caller by) =>
-        NamedOrganisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others
+    private ImmutableArray<OrganisationId>? OrganisersOtherThanCaller(Caller by) =>
+        PubliclyShownOrganisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others
             ? others
             : null;
 
     /// <summary>The events that follow from the change. Registrations that keep their state are not included.</summary>
-    private IEnumerable<ActivityEvent> Consequences(
+    private IEnumerable<ActivityEvent> SeatEventsAfterReshape(
         Activity reshaped,
         PlannedSeats seats,
         bool moved,
         DateTimeOffset now
     )
     {
-        if (seats != Planned)
+        if (seats != CurrentSeatPlan)
         {
             SeatsPlanned planned = new(seats, now);
             reshaped = reshaped.With(planned);
@@ -294,35 +294,35 @@ internal sealed partial record Activity
 
         // An activity that was not postponed in time has kept its seats for the attendance counts. They are released once it is resumed.
         var known = reshaped.IsForgotten
-            ? WithoutRegistrants(SeatAllocation.Nothing(reshaped.Seats))
-            : SeatAllocation.Nothing(reshaped.Seats);
+            ? CancelAllAsErased(SeatAllocation.Unchanged(reshaped.Seats))
+            : SeatAllocation.Unchanged(reshaped.Seats);
         var asksAgain = Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release;
-        var isHalted = reshaped.Halt != ActivityHalt.None;
-        var allocation = isHalted ? Halted(known) : reshaped.Rehoused(known, moved, asksAgain, now);
-        foreach (var change in Changes(reshaped.Seats, allocation))
+        var isHalted = reshaped.Halt != ActivityHaltState.None;
+        var allocation = isHalted ? SuspendOffersAndChoices(known) : reshaped.ReallocateSeats(known, moved, asksAgain, now);
+        foreach (var change in ToChangeEvents(reshaped.Seats, allocation))
         {
             yield return change;
         }
 
         // An activity that was over at the upgrade has kept its concealed repeats, and can get a new date.
-        if ((reshaped with { Seats = allocation.Seats }).ConvertRepeats(now) is { Repeats.IsEmpty: false } converted)
+        if ((reshaped with { Seats = allocation.ResultingSeats }).ConvertRepeatsToRealRegistrations(now) is { Repeats.IsEmpty: false } converted)
         {
             yield return converted;
         }
     }
 
     /// <summary>Puts offered seats back on the waiting list and ends all pending choices.</summary>
-    private static SeatAllocation Halted(SeatAllocation allocation) =>
+    private static SeatAllocation SuspendOffersAndChoices(SeatAllocation allocation) =>
         allocation
-            .Seats.All.Values.Where(it =>
-                it.State == RegistrationState.Offered || (it.IsActive && it.ChooseUntil is not null)
+            .ResultingSeats.All.Values.Where(it =>
+                it.State == RegistrationState.Offered || (it.IsNeitherCancelledNorAttended && it.ChooseUntil is not null)
             )
             .Aggregate(allocation, (current, who) =>
-                current.Put(
+                current.WithChangedRegistration(
                     who with
                     {
                         State =
-                            who.HasSeats && who.State != RegistrationState.Offered
+                            who.IsShownAsSeated && who.State != RegistrationState.Offered
                                 ? who.State
                                 : RegistrationState.Waitlisted,
                         OfferUntil = null,
@@ -339,26 +339,26 @@ internal sealed partial record Activity
     /// <param name="allocation">The changes so far.</param>
     /// <param name="moved">True if the date changed.</param>
     /// <param name="asksAgain">True if not choosing now costs the seat, and did not when registrants were first asked.</param>
-    private SeatAllocation Rehoused(SeatAllocation allocation, bool moved, bool asksAgain, DateTimeOffset now)
+    private SeatAllocation ReallocateSeats(SeatAllocation allocation, bool moved, bool asksAgain, DateTimeOffset now)
     {
-        var allocator = AllocatorAt(now);
-        var until = ChooseBy(now);
-        var attended = allocation.Seats.All.Values.Where(it =>
+        var allocator = SeatAllocatorAt(now);
+        var until = ChoiceDeadline(now);
+        var attended = allocation.ResultingSeats.All.Values.Where(it =>
             it.State == RegistrationState.Attended || it.LeftAfterAttending
         );
         foreach (var who in attended.Where(it => Seats.Of(it.Mode) is null))
         {
             var cause = who.Cause == SeatCause.Erased ? who.Cause : SeatCause.Reshaped;
-            allocation = allocation.Put(who with { Mode = OtherThan(who.Mode), Cause = cause });
+            allocation = allocation.WithChangedRegistration(who with { Mode = OppositeMode(who.Mode), Cause = cause });
         }
 
-        foreach (var who in allocation.Seats.All.Values.Where(it => it.IsActive && Seats.Of(it.Mode) is null))
+        foreach (var who in allocation.ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended && Seats.Of(it.Mode) is null))
         {
-            allocation = allocator.Come(
+            allocation = allocator.MoveInFromOtherMode(
                 allocation,
                 who with
                 {
-                    Mode = OtherThan(who.Mode),
+                    Mode = OppositeMode(who.Mode),
                     OfferUntil = null,
                     ChooseUntil = until,
                     Cause = SeatCause.Reshaped,
@@ -368,56 +368,56 @@ internal sealed partial record Activity
 
         var displaced = Enum.GetValues<AttendanceMode>()
             .Aggregate(allocation, (current, mode) =>
-                Seating.SeatAllocator.TakeBack(current, mode, SeatCause.Reshaped)
+                Seating.SeatAllocator.TakeBackOverbookedSeats(current, mode, SeatCause.Reshaped)
             );
         var asked = displaced
-            .Changed[allocation.Changed.Length..]
-            .Aggregate(displaced, (current, who) => current.Put(who with { ChooseUntil = until }));
-        var reminded = moved || asksAgain ? Reminded(asked, until, it => moved || it.ChooseUntil is not null) : asked;
+            .ChangedRegistrations[allocation.ChangedRegistrations.Length..]
+            .Aggregate(displaced, (current, who) => current.WithChangedRegistration(who with { ChooseUntil = until }));
+        var reminded = moved || asksAgain ? AskToChoose(asked, until, it => moved || it.ChooseUntil is not null) : asked;
         reminded = WithOffersUntilNextDay(reminded, now);
-        return IsTaking(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
+        return IsAllocatingSeats(now) ? allocator.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
 
     /// <summary>Asks the matching registrants to choose until the given time.</summary>
-    private static SeatAllocation Reminded(
+    private static SeatAllocation AskToChoose(
         SeatAllocation allocation,
         DateTimeOffset until,
         Func<Registration, bool> isIncluded
     ) =>
         allocation
-            .Seats.All.Values.Where(it => it.IsActive && isIncluded(it) && it.ChooseUntil != until)
+            .ResultingSeats.All.Values.Where(it => it.IsNeitherCancelledNorAttended && isIncluded(it) && it.ChooseUntil != until)
             .Aggregate(allocation, (current, who) =>
-                current.Put(who with { ChooseUntil = until, Cause = SeatCause.Reshaped })
+                current.WithChangedRegistration(who with { ChooseUntil = until, Cause = SeatCause.Reshaped })
             );
 
-    private static AttendanceMode OtherThan(AttendanceMode mode) =>
+    private static AttendanceMode OppositeMode(AttendanceMode mode) =>
         mode == AttendanceMode.Physical ? AttendanceMode.Digital : AttendanceMode.Physical;
 
-    private Refusal? UnseatsWhoAttended(PlannedSeats seats)
+    private Refusal? CheckAttendeesKeepSeats(PlannedSeats seats)
     {
         PoolPlan? PlanOf(AttendanceMode mode) => mode == AttendanceMode.Physical ? seats.Physical : seats.Digital;
         var byMode = Seats
-            .All.Values.Where(it => it is { State: RegistrationState.Attended, HoldsSeats: true })
-            .GroupBy(it => PlanOf(it.Mode) is null ? OtherThan(it.Mode) : it.Mode, it => it.Party);
-        var isTooFew = seats != Planned && byMode.Any(it => it.Sum() > PlanOf(it.Key)?.Capacity);
+            .All.Values.Where(it => it is { State: RegistrationState.Attended, BlocksSeatsForOthers: true })
+            .GroupBy(it => PlanOf(it.Mode) is null ? OppositeMode(it.Mode) : it.Mode, it => it.Party);
+        var isTooFew = seats != CurrentSeatPlan && byMode.Any(it => it.Sum() > PlanOf(it.Key)?.Capacity);
         return isTooFew ? ActivityRefusals.FewerSeatsThanAttend : null;
     }
 
     /// <summary>
     /// When the reserved seats are released after a change of the start time: as long before it as planned. If that is over, halfway to the start.
     /// </summary>
-    private DateTimeOffset? SharesEnd(PlannedTime? times, DateTimeOffset now)
+    private DateTimeOffset? SharesReleaseTime(PlannedTime? times, DateTimeOffset now)
     {
         if (SharesUntil is not { } until || Times.Starts is not { } from || times?.Starts is not { } to || to == from)
         {
             return SharesUntil;
         }
 
-        var moved = Oslo.Moved(until, from, to);
+        var moved = Oslo.ShiftByLocalDifference(until, from, to);
         return moved > now ? moved : now.AddSeconds(Math.Floor((to - now).TotalSeconds / 2));
     }
 
-    private (PlannedSeats? Seats, Refusal? Refusal) NewSeats(
+    private (PlannedSeats? Seats, Refusal? Refusal) SeatPlanAfterChange(
         ShapeChange change,
         ActivityFormat format,
         bool halts,
@@ -429,7 +429,7 @@ internal sealed partial record Activity
         if (halts)
         {
             return change is { Physical: null, Digital: null }
-                ? (Planned, null)
+                ? (CurrentSeatPlan, null)
                 : (null, ActivityRefusals.SeatsOfNothing);
         }
 

@@ -22,7 +22,7 @@ internal sealed partial record Activity
         NewRegistration registration,
         ImmutableArray<RegistrationId> earlier,
         DateTimeOffset now,
-        FirstRegistration? repeats = null
+        EarlierRegistrationOfPerson? repeats = null
     )
     {
         Registration requested = new(
@@ -39,7 +39,7 @@ internal sealed partial record Activity
             ?? CheckNotRegistered(earlier, now)
             ?? CheckSignUpIsOpen(by, now)
             ?? CheckRequestedSeats(by, requested)
-            ?? CheckDetails(registration.Details);
+            ?? CheckRegistrantTextLimits(registration.Details);
         if (refusal is not null)
         {
             return refusal;
@@ -57,7 +57,7 @@ internal sealed partial record Activity
         };
     }
 
-    private static Refusal? CheckDetails(RegistrantDetails? details) =>
+    private static Refusal? CheckRegistrantTextLimits(RegistrantDetails? details) =>
         details is null ? null : RegistrantDetailsFields.All.Check(details);
 
     private Refusal? CheckWhoRegisters(Caller by, NewRegistration registration)
@@ -75,7 +75,7 @@ internal sealed partial record Activity
 
     private Refusal? CheckNotRegistered(ImmutableArray<RegistrationId> earlier, DateTimeOffset now)
     {
-        var isRegistered = earlier.Any(id => Seats.Find(id) is { } registration && IsExpected(registration, now));
+        var isRegistered = earlier.Any(id => Seats.FindRegistration(id) is { } registration && IsExpectedToAttend(registration, now));
         return isRegistered ? ActivityRefusals.AlreadyRegistered : null;
     }
 
@@ -129,18 +129,18 @@ internal sealed partial record Activity
         return mayUseShare ? null : ActivityRefusals.ShareOfOthers;
     }
 
-    private bool IsPartyTooLarge(Pool pool, Registration registration) =>
+    private bool IsPartyTooLarge(SeatPool pool, Registration registration) =>
         registration.Party > Rules.LargestParty || !pool.CanEverFit(registration);
 
-    private bool EditsForOrganiser(Caller by) => ForOrganisers(by) is null;
+    private bool EditsForOrganiser(Caller by) => CheckIsOrganiser(by) is null;
 
     /// <summary>True while registration is open, which is when seats are given.</summary>
     [JsonIgnore]
-    public bool IsRegistrationOpen => Phase == ActivityPhase.Open && Halt == ActivityHalt.None;
+    public bool IsRegistrationOpen => Phase == ActivityPhase.Open && Halt == ActivityHaltState.None;
 
-    private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpCloses(Facts!);
+    private bool TakesSignUps(DateTimeOffset now) => IsRegistrationOpen && now < PlannedDays.SignUpClosesAt(Facts!);
 }
 
-/// <summary>The registration that somebody has already who is registered again.</summary>
+/// <summary>The registration that a person already has when they are registered again.</summary>
 /// <param name="IsKnownToCaller">True if whoever registers them again may know of it. Only then does the new one take no seat.</param>
-internal sealed record FirstRegistration(RegistrationId Id, bool IsKnownToCaller);
+internal sealed record EarlierRegistrationOfPerson(RegistrationId Id, bool IsKnownToCaller);

@@ -24,7 +24,7 @@ internal enum ActivityPhase
 }
 
 /// <summary>Whether an activity is postponed or cancelled.</summary>
-internal enum ActivityHalt
+internal enum ActivityHaltState
 {
     None,
     Postponed,
@@ -36,10 +36,10 @@ internal sealed partial record Activity
 {
     public static Activity None { get; } = new();
 
-    public static ImmutableArray<string> Languages { get; } = ["nb", "nn", "se", "en"];
+    public static ImmutableArray<string> SupportedLanguages { get; } = ["nb", "nn", "se", "en"];
 
     public ActivityPhase Phase { get; init; }
-    public ActivityHalt Halt { get; init; }
+    public ActivityHaltState Halt { get; init; }
     public OrganisationId Owner { get; init; }
     public ActivityFacts? Facts { get; init; }
     public ActivityFormat Format { get; init; }
@@ -56,17 +56,17 @@ internal sealed partial record Activity
     /// </summary>
     public ImmutableArray<CentreConsent> InvitedMembers { get; init; } = [];
 
-    /// <summary>The same with the owner, if that is a member.</summary>
+    /// <summary>The invited member organisations with their answers, and the owner if it is a member organisation.</summary>
     [JsonIgnore]
-    public ImmutableArray<CentreConsent> MemberConsents => InvitedMembers.WithOwner(Owner, IsOfMember);
+    public ImmutableArray<CentreConsent> MemberConsentsIncludingOwner => InvitedMembers.WithOwnerIfMember(Owner, IsOfMember);
 
     /// <summary>The centres among its organisers.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Centres => IsOfMember ? Others.Accepted : Organisers;
+    public IEnumerable<OrganisationId> OrganisingCentres => IsOfMember ? Others.AcceptedIds : OwnerAndAcceptedCentres;
 
     /// <summary>All that readers see as its organisers, the owner first.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> NamedOrganisers => Organisers.Concat(InvitedMembers.Accepted);
+    public IEnumerable<OrganisationId> PubliclyShownOrganisers => OwnerAndAcceptedCentres.Concat(InvitedMembers.AcceptedIds);
 
     public Mentions Mentions { get; init; } = Mentions.None;
 
@@ -75,11 +75,11 @@ internal sealed partial record Activity
 
     /// <summary>Its host and its partners, as far as they are not invited. None for a draft.</summary>
     [JsonIgnore]
-    public IEnumerable<NamedOrganisation> Mentioned => OrganiserList.Mentioned(House, Mentions);
+    public IEnumerable<NamedOrganisation> MentionedOrganisations => OrganiserList.MentionedOrganisations(VenueCentre, Mentions);
 
-    /// <summary>The centre whose house it names, unless it is only online.</summary>
+    /// <summary>The centre whose premises it names, unless it is only online.</summary>
     [JsonIgnore]
-    public OrganisationId? House => Format == ActivityFormat.Digital ? null : Facts?.Profile.Location?.Centre;
+    public OrganisationId? VenueCentre => Format == ActivityFormat.Digital ? null : Facts?.Profile.Location?.Centre;
 
     public Seats Seats { get; init; } = Seats.None;
     public DateTimeOffset? SharesUntil { get; init; }
@@ -90,7 +90,7 @@ internal sealed partial record Activity
     public ImmutableArray<PastFormatChange> Shapes { get; init; } = [];
 
     /// <summary>What the last format or schedule change altered; null if the activity has not changed since it became public.</summary>
-    public Reshaping? Reshaping { get; init; }
+    public ReshapeEffects? Reshaping { get; init; }
 
     /// <summary>True once the activity was public before its end. From then on the organisers' feeds include it.</summary>
     public bool IsAnnounced { get; init; }
@@ -135,11 +135,11 @@ internal sealed partial record Activity
         (Phase, Halt) switch
         {
             (ActivityPhase.Unknown, _) => ActivityState.Unknown,
-            (_, ActivityHalt.Postponed) => ActivityState.Postponed,
-            (_, ActivityHalt.Cancelled) => ActivityState.Cancelled,
+            (_, ActivityHaltState.Postponed) => ActivityState.Postponed,
+            (_, ActivityHaltState.Cancelled) => ActivityState.Cancelled,
             (ActivityPhase.Proposed, _) => ActivityState.Proposed,
             (ActivityPhase.Confirmed, _) => ActivityState.Confirmed,
-            (ActivityPhase.Open, _) => HasSeat ? ActivityState.Open : ActivityState.Full,
+            (ActivityPhase.Open, _) => HasFreeSeat ? ActivityState.Open : ActivityState.Full,
             (ActivityPhase.Held, _) => ActivityState.Held,
             _ => ActivityState.Reported,
         };
@@ -157,36 +157,36 @@ internal sealed partial record Activity
 
     /// <summary>Its days. Only an activity that exists has any.</summary>
     [JsonIgnore]
-    public Schedule Schedule => new(Facts!, History, IsPublic, IsHalted: Halt != ActivityHalt.None, AttendedDays());
+    public Schedule Schedule => new(Facts!, History, IsPublic, IsPostponedOrCancelled: Halt != ActivityHaltState.None, AttendedDays());
 
     /// <summary>The owner, and the centres that accepted.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Organisers => Others.Accepted.Prepend(Owner);
+    public IEnumerable<OrganisationId> OwnerAndAcceptedCentres => Others.AcceptedIds.Prepend(Owner);
 
     /// <summary>The organisers and the centres with a pending invitation.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Parties => OrganiserList.Parties;
+    public IEnumerable<OrganisationId> OrganisersAndInvitees => OrganiserList.OrganisersAndInvitees;
 
     /// <summary>True for callers who see more than the public: staff of the organisers and of invited centres.</summary>
-    public bool Concerns(Caller by) => Phase != ActivityPhase.Unknown && Parties.Any(by.MayReadFor);
+    public bool IsOrganiserOrInvitee(Caller by) => Phase != ActivityPhase.Unknown && OrganisersAndInvitees.Any(by.MayReadFor);
 
     /// <summary>Why the caller cannot see the activity; null if they can.</summary>
-    public Refusal? CheckVisible(Caller by) => IsPublic || Concerns(by) ? null : ActivityRefusals.NotFound;
+    public Refusal? CheckVisible(Caller by) => IsPublic || IsOrganiserOrInvitee(by) ? null : ActivityRefusals.NotFound;
 
     /// <summary>Why the caller may not manage the activity; null if they may.</summary>
-    public Refusal? ForOrganisers(Caller by)
+    public Refusal? CheckIsOrganiser(Caller by)
     {
         if (CheckVisible(by) is { } hidden)
         {
             return hidden;
         }
 
-        if (Organisers.Any(by.MayEditFor))
+        if (OwnerAndAcceptedCentres.Any(by.MayEditFor))
         {
             return null;
         }
 
-        return Organisers.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor : ActivityRefusals.NotAnOrganiser;
+        return OwnerAndAcceptedCentres.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor : ActivityRefusals.NotAnOrganiser;
     }
 
     /// <summary>True for editors of a partner that co-organises the activity.</summary>
@@ -194,42 +194,42 @@ internal sealed partial record Activity
         Facts?.Profile.Partners.Any(it => it.Role == PartnerRole.CoOrganiser && by.MayEditFor(it.Id)) == true;
 
     /// <summary>The activity's state as the caller sees it, given their registrations.</summary>
-    public ActivityStanding StandingOf(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
+    public ActivityStanding StatusForCaller(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
     {
         static bool IsParticipant(Registration? registration) =>
             registration?.State is RegistrationState.Registered or RegistrationState.Attended
             || registration is { LeftAfterAttending: true };
 
-        var seat = IsCommissioner(by) ? null : registrations.Select(Seats.Find).FirstOrDefault(IsParticipant)?.Id;
+        var seat = IsCommissioner(by) ? null : registrations.Select(Seats.FindRegistration).FirstOrDefault(IsParticipant)?.Id;
         return new(
             State,
-            Halt == ActivityHalt.None && Schedule.HasBegun(now),
-            Organisers.Any(by.MayReadFor),
-            ForOrganisers(by),
+            Halt == ActivityHaltState.None && Schedule.HasBegun(now),
+            OwnerAndAcceptedCentres.Any(by.MayReadFor),
+            CheckIsOrganiser(by),
             seat,
             Facts!.Profile.Language,
-            ActivityRows.Dated(Times),
+            ActivityRows.SortDate(Times),
             IsPublic
         )
         {
             IsUnlisted = Facts.IsUnlisted,
             IsCommissioned = Commissioners.Any(),
             OtherSignUps = seat is { } own
-                ? [.. Seats.OfSamePerson(own).Select(it => it.Id).Where(it => it != own)]
+                ? [.. Seats.RegistrationsOfSamePerson(own).Select(it => it.Id).Where(it => it != own)]
                 : [],
         };
     }
 
     /// <summary>Records a message to the participants. Each one is new, also with the same text.</summary>
     /// <param name="rawText">The text before it was normalised, to which the limit applies; null if it is the same.</param>
-    public Decision<ActivityEvent> SendMessage(
+    public Decision<ActivityEvent> SendMessageToParticipants(
         Caller by,
         string text,
         string textHash,
         DateTimeOffset now,
         string? rawText = null
     ) =>
-        ForOrganisers(by) switch
+        CheckIsOrganiser(by) switch
         {
             { } refusal => refusal,
             _ when !IsPublic => ActivityRefusals.NotConfirmed,
@@ -240,7 +240,7 @@ internal sealed partial record Activity
 
     /// <summary>Records that an organiser sees a seat link, each time.</summary>
     public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) =>
-        ForOrganisers(by) is { } refusal ? refusal : new PrivateLinkShown(id);
+        CheckIsOrganiser(by) is { } refusal ? refusal : new PrivateLinkShown(id);
 
     public Activity With(ActivityEvent change) =>
         change switch
@@ -254,87 +254,87 @@ internal sealed partial record Activity
                 Format = proposed.Format,
                 Rules = proposed.Rules,
                 SharesUntil = proposed.Seats.SharesUntil,
-                Seats = Seats.None.Planned(proposed.Seats.Physical, proposed.Seats.Digital),
+                Seats = Seats.None.WithPoolPlans(proposed.Seats.Physical, proposed.Seats.Digital),
                 Created = proposed.At,
                 Changed = proposed.At,
                 Revision = 1,
             },
             ActivityChanged changed => (
-                Revised(changed.At) with
+                WithNextRevision(changed.At) with
                 {
                     Facts = changed.Facts,
                     Rules = changed.Rules,
-                    Sequence = IsPublic && Moves(changed.Facts) ? Sequence + 1 : Sequence,
-                    InvitedMembers = OrganiserList.MembersWith(changed.Facts.Profile),
+                    Sequence = IsPublic && ChangesTimeOrPlace(changed.Facts) ? Sequence + 1 : Sequence,
+                    InvitedMembers = OrganiserList.MemberConsentsAfterEdit(changed.Facts.Profile),
                     TimesUnlisted =
                         IsAnnounced && IsListed && changed.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
-                    History = Schedule.HistoryAfter(changed.Facts.Times, changed.Facts.Programme, Format, changed.At),
+                    History = Schedule.CourseHistoryAfterChange(changed.Facts.Times, changed.Facts.Programme, Format, changed.At),
                 }
-            ).Announced(changed.At),
-            OrganisersInvited invited => this with { Others = Others.Invite(invited.Centres), Revision = Revision + 1 },
+            ).MarkAnnouncedIfEligible(changed.At),
+            OrganisersInvited invited => this with { Others = Others.WithInvited(invited.Centres), Revision = Revision + 1 },
             MembersInvited invited => this with
             {
-                InvitedMembers = InvitedMembers.Invite(invited.Members, areMembers: true),
+                InvitedMembers = InvitedMembers.WithInvited(invited.Members, areMembers: true),
                 Revision = Revision + 1,
             },
-            MemberAnswered answered => After(answered),
-            OrganisationsNamed named => this with { Mentions = Mentions.Told(named.Organisations, named.Change) },
+            MemberAnswered answered => ApplyEvent(answered),
+            OrganisationsNamed named => this with { Mentions = Mentions.WithNotified(named.Organisations, named.Change) },
             OrganisersTold told => this with { Unaware = [.. Unaware.Union(told.Organisers)] },
-            MentionAnswered answered => After(answered),
-            ActivityNetworkRemoved removed => After(removed),
+            MentionAnswered answered => ApplyEvent(answered),
+            ActivityNetworkRemoved removed => ApplyEvent(removed),
             RemovalSeen => this with { HasUnreadRemoval = false },
-            OrganiserAccepted accepted => Answered(accepted.Centre, ConsentState.Accepted),
-            OrganiserDeclined declined => Answered(declined.Centre, ConsentState.Declined),
-            OrganiserWithdrew withdrew => Answered(withdrew.Centre, ConsentState.Withdrawn),
-            DatesOffered offered => this with { Dates = After(offered), Revision = Revision + 1 },
-            DatesAnswered answered => this with { Dates = After(answered), Revision = Revision + 1 },
+            OrganiserAccepted accepted => WithOrganiserAnswer(accepted.Centre, ConsentState.Accepted),
+            OrganiserDeclined declined => WithOrganiserAnswer(declined.Centre, ConsentState.Declined),
+            OrganiserWithdrew withdrew => WithOrganiserAnswer(withdrew.Centre, ConsentState.Withdrawn),
+            DatesOffered offered => this with { Dates = ApplyEvent(offered), Revision = Revision + 1 },
+            DatesAnswered answered => this with { Dates = ApplyEvent(answered), Revision = Revision + 1 },
             ActivityConfirmed confirmed => (
-                Revised(confirmed.At) with
+                WithNextRevision(confirmed.At) with
                 {
                     Phase = ActivityPhase.Confirmed,
                     IsQuiet = confirmed.IsQuiet,
                 }
-            ).Announced(confirmed.At),
-            RegistrationOpened opened => Revised(opened.At) with { Phase = ActivityPhase.Open },
-            RegistrationClosed closed => Revised(closed.At) with { Phase = ActivityPhase.Confirmed },
-            ActivityHeld held => Revised(held.At) with
+            ).MarkAnnouncedIfEligible(confirmed.At),
+            RegistrationOpened opened => WithNextRevision(opened.At) with { Phase = ActivityPhase.Open },
+            RegistrationClosed closed => WithNextRevision(closed.At) with { Phase = ActivityPhase.Confirmed },
+            ActivityHeld held => WithNextRevision(held.At) with
             {
                 Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held,
                 Counted = held.Counted ?? Counted,
                 AsksParticipants = AsksParticipants || held.AsksParticipants,
             },
-            ActivityCounted counted => Revised(counted.At) with
+            ActivityCounted counted => WithNextRevision(counted.At) with
             {
                 Counted = counted.Counted,
                 CountedDays = counted.Counted is { Physical: > 0 } or { Digital: > 0 }
                     ? [.. CountedDays.Union([counted.Day])]
                     : CountedDays.Remove(counted.Day),
             },
-            ClosingOverruled { GoesOn: true } overruled => Revised(
+            ClosingOverruled { GoesOn: true } overruled => WithNextRevision(
                 overruled.At,
                 Doubts with
                 {
                     Overruled = Doubts.Overruled.Add(overruled.Closing),
                 }
             ),
-            ClosingOverruled overruled => Revised(
+            ClosingOverruled overruled => WithNextRevision(
                 overruled.At,
                 Doubts with
                 {
                     Overruled = Doubts.Overruled.Remove(overruled.Closing),
                 }
             ),
-            ScheduleLost lost => Revised(lost.At, Doubts with { IsScheduleLost = true }),
-            ScheduleConfirmed confirmed => Revised(confirmed.At, Doubts with { IsScheduleLost = false }),
-            ActivityReported reported => Revised(reported.At) with { Phase = ActivityPhase.Reported },
+            ScheduleLost lost => WithNextRevision(lost.At, Doubts with { IsScheduleLost = true }),
+            ScheduleConfirmed confirmed => WithNextRevision(confirmed.At, Doubts with { IsScheduleLost = false }),
+            ActivityReported reported => WithNextRevision(reported.At) with { Phase = ActivityPhase.Reported },
             ActivityReshaped reshaped => (
-                Revised(reshaped.At) with
+                WithNextRevision(reshaped.At) with
                 {
                     Halt = reshaped.To switch
                     {
-                        ActivityShape.Postponed => ActivityHalt.Postponed,
-                        ActivityShape.Cancelled => ActivityHalt.Cancelled,
-                        _ => ActivityHalt.None,
+                        ActivityShape.Postponed => ActivityHaltState.Postponed,
+                        ActivityShape.Cancelled => ActivityHaltState.Cancelled,
+                        _ => ActivityHaltState.None,
                     },
                     Format = reshaped.Format,
                     ReasonHash = reshaped.ReasonHash,
@@ -342,39 +342,39 @@ internal sealed partial record Activity
                     {
                         Times = reshaped.Times,
                         Programme = reshaped.Programme,
-                        MovedFrom = Schedule.MovedFromAfter(reshaped.Times, reshaped.Programme),
+                        MovedFrom = Schedule.OriginalStartAfterMove(reshaped.Times, reshaped.Programme),
                         SignUpUntil = reshaped.SignUpUntil ?? Facts.SignUpUntil,
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     Unanswered = reshaped.Unanswered,
                     Shapes = IsPublic ? Shapes.Add(new(reshaped.To, reshaped.At, reshaped.ReasonHash)) : Shapes,
-                    Reshaping = IsPublic ? Reshaping.Of(this, reshaped) : null,
+                    Reshaping = IsPublic ? ReshapeEffects.Of(this, reshaped) : null,
                     Unaware = reshaped.Told ?? Unaware,
-                    History = Schedule.HistoryAfter(reshaped.Times, reshaped.Programme, Format, reshaped.At),
+                    History = Schedule.CourseHistoryAfterChange(reshaped.Times, reshaped.Programme, Format, reshaped.At),
                 }
-            ).Announced(reshaped.At),
-            ActivityReasonCorrected corrected => Revised(corrected.At) with
+            ).MarkAnnouncedIfEligible(reshaped.At),
+            ActivityReasonCorrected corrected => WithNextRevision(corrected.At) with
             {
                 ReasonHash = corrected.ReasonHash,
                 Shapes = Shapes is [.. var earlier, var last]
                     ? [.. earlier, last with { ReasonHash = corrected.ReasonHash }]
                     : Shapes,
             },
-            ActivityRedacted { Network: { } network } => WithoutReasonOf(network),
+            ActivityRedacted { Network: { } network } => WithoutRemovalReason(network),
             ActivityRedacted => this with
             {
                 Redactions = Redactions + 1,
                 Removals = [.. Removals.Select(it => it with { Reason = null })],
             },
             ReshapingSeen seen => this with { Unaware = Unaware.Remove(seen.Centre) },
-            SeatsPlanned planned => Revised(planned.At) with
+            SeatsPlanned planned => WithNextRevision(planned.At) with
             {
-                Seats = Seats.Planned(planned.Seats.Physical, planned.Seats.Digital),
+                Seats = Seats.WithPoolPlans(planned.Seats.Physical, planned.Seats.Digital),
                 SharesUntil = planned.Seats.SharesUntil,
             },
             SharesReleased => this with
             {
-                Seats = Seats.Planned(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital)),
+                Seats = Seats.WithPoolPlans(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital)),
                 SharesUntil = null,
                 Revision = Revision + 1,
             },
@@ -382,7 +382,7 @@ internal sealed partial record Activity
             {
                 IsForgotten = false,
                 HasRepeatsToConvert = HasRepeatsToConvert || registered.IsConcealed,
-                Seats = Seats.Put(
+                Seats = Seats.WithRegistration(
                     new(
                         registered.Registration,
                         Seats.NextOrder,
@@ -396,11 +396,11 @@ internal sealed partial record Activity
                         RepeatOf = registered.RepeatOf,
                         IsConcealed = registered.IsConcealed,
                         EnteredWith = registered.EnteredWith,
-                        DuplicateOf = registered.DuplicateOf is { } same ? Seats.Find(same)?.DuplicateOf ?? same : null,
+                        DuplicateOf = registered.DuplicateOf is { } same ? Seats.FindRegistration(same)?.DuplicateOf ?? same : null,
                     }
                 ),
             },
-            SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, After) },
+            SeatsChanged changed => this with { Seats = changed.Changes.Aggregate(Seats, ApplyEvent) },
             ScheduleChanged changed => this with
             {
                 Unaware = [.. Unaware.Union(changed.Told)],
@@ -410,11 +410,11 @@ internal sealed partial record Activity
             },
             ParticipantsNotified notified => this with
             {
-                Seats = notified.Registrations.Aggregate(Seats, (seats, id) => Notified(seats, id, notified)),
+                Seats = notified.Registrations.Aggregate(Seats, (seats, id) => WithNotification(seats, id, notified)),
             },
             RepeatsConverted converted => this with
             {
-                Seats = converted.Repeats.Aggregate(Seats, (seats, repeat) => Converted(seats, repeat, converted.At)),
+                Seats = converted.Repeats.Aggregate(Seats, (seats, repeat) => WithConvertedRepeat(seats, repeat, converted.At)),
                 HasRepeatsToConvert = false,
             },
             RegistrantsForgotten => this with { IsForgotten = true },
@@ -423,33 +423,33 @@ internal sealed partial record Activity
             _ => this,
         };
 
-    private Activity After(MemberAnswered answer)
+    private Activity ApplyEvent(MemberAnswered answer)
     {
         ActivityPartner coOrganiser = new(answer.Member, PartnerRole.CoOrganiser);
         var others = Facts!.Profile.Partners.RemoveAll(it => it == coOrganiser);
         var partners = answer.Consent == ConsentState.Accepted ? others.Add(coOrganiser) : others;
-        return Revised(answer.At) with
+        return WithNextRevision(answer.At) with
         {
-            InvitedMembers = InvitedMembers.Answer(answer.Member, answer.Consent),
+            InvitedMembers = InvitedMembers.WithAnswer(answer.Member, answer.Consent),
             Facts = Facts with { Profile = Facts.Profile with { Partners = partners } },
         };
     }
 
-    private Activity After(MentionAnswered answer)
+    private Activity ApplyEvent(MentionAnswered answer)
     {
-        var answered = Mentions.IsChangedBy(answer.Organisation, answer.Agrees) ? Revised(answer.At, Doubts) : this;
-        var profile = Facts!.Profile with { Partners = OrganiserList.PartnersAfter(answer) };
+        var answered = Mentions.IsVisiblyChangedBy(answer.Organisation, answer.Agrees) ? WithNextRevision(answer.At, Doubts) : this;
+        var profile = Facts!.Profile with { Partners = OrganiserList.PartnersAfterAnswer(answer) };
         return answered with
         {
-            Mentions = Mentions.Answer(answer.Organisation, answer.Agrees),
+            Mentions = Mentions.WithAnswer(answer.Organisation, answer.Agrees),
             Facts = Facts with { Profile = profile },
         };
     }
 
-    private static Seats After(Seats seats, SeatChange change)
+    private static Seats ApplyEvent(Seats seats, SeatChange change)
     {
-        var before = seats.Find(change.Registration)!;
-        return seats.Put(
+        var before = seats.FindRegistration(change.Registration)!;
+        return seats.WithRegistration(
             before with
             {
                 Order = change.Goes ? seats.NextOrder : before.Order,
@@ -465,26 +465,26 @@ internal sealed partial record Activity
         );
     }
 
-    private static PoolPlan? WithoutShares(Pool? pool) => pool is null ? null : pool.Plan with { Shares = [] };
+    private static PoolPlan? WithoutShares(SeatPool? pool) => pool is null ? null : pool.Plan with { Shares = [] };
 
-    private bool Moves(ActivityFacts facts) => facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
+    private bool ChangesTimeOrPlace(ActivityFacts facts) => facts.Times != Times || facts.Profile.Place != Facts!.Profile.Place;
 
-    private Activity Announced(DateTimeOffset at) =>
+    private Activity MarkAnnouncedIfEligible(DateTimeOffset at) =>
         IsAnnounced || IsQuiet || !IsPublic || Schedule.IsPast(at) ? this : this with { IsAnnounced = true };
 
-    private Activity Revised(DateTimeOffset at) => this with { Revision = Revision + 1, Changed = at };
+    private Activity WithNextRevision(DateTimeOffset at) => this with { Revision = Revision + 1, Changed = at };
 
-    private Activity Revised(DateTimeOffset at, ActivityDoubts doubts) =>
-        Revised(at) with
+    private Activity WithNextRevision(DateTimeOffset at, ActivityDoubts doubts) =>
+        WithNextRevision(at) with
         {
             Doubts = doubts,
             Sequence = IsPublic ? Sequence + 1 : Sequence,
         };
 
-    private Activity Answered(OrganisationId centre, ConsentState consent) =>
+    private Activity WithOrganiserAnswer(OrganisationId centre, ConsentState consent) =>
         this with
         {
-            Others = Others.Answer(centre, consent),
+            Others = Others.WithAnswer(centre, consent),
             Unaware = Unaware.Remove(centre),
             Revision = Revision + 1,
         };
@@ -501,11 +501,11 @@ internal sealed record PastFormatChange(ActivityShape To, DateTimeOffset At, str
 /// <param name="HasOtherFormat">The format changed.</param>
 /// <param name="IsMoved">The date changed.</param>
 /// <param name="HasOtherPlace">The place changed.</param>
-internal sealed record Reshaping(bool IsResumed, bool HasOtherFormat, bool IsMoved, bool HasOtherPlace = false)
+internal sealed record ReshapeEffects(bool IsResumed, bool HasOtherFormat, bool IsMoved, bool HasOtherPlace = false)
 {
-    public static Reshaping Of(Activity before, ActivityReshaped change) =>
+    public static ReshapeEffects Of(Activity before, ActivityReshaped change) =>
         new(
-            IsResumed: before.Halt != ActivityHalt.None,
+            IsResumed: before.Halt != ActivityHaltState.None,
             HasOtherFormat: change.Format != before.Format,
             IsMoved: change.Times != before.Times
                 || !change

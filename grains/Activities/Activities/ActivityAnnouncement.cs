@@ -41,7 +41,7 @@ internal static partial class ActivityAnnouncement
     /// <param name="reason">The reason for the last format or schedule change.</param>
     /// <param name="house">The name of the centre in whose house it is.</param>
     /// <param name="inDoubt">The coming days on which people should ring first.</param>
-    public static UpdateText Of(
+    public static UpdateText Compose(
         Activity activity,
         IReadOnlyList<string> organisers,
         string? reason,
@@ -55,49 +55,49 @@ internal static partial class ActivityAnnouncement
             house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
         var heading = activity.Halt switch
         {
-            ActivityHalt.Cancelled => $"{words.Cancelled}: {profile.Title}",
-            ActivityHalt.Postponed => $"{words.Postponed}: {profile.Title}",
+            ActivityHaltState.Cancelled => $"{words.Cancelled}: {profile.Title}",
+            ActivityHaltState.Postponed => $"{words.Postponed}: {profile.Title}",
             _ => profile.Title,
         };
-        var time = activity.Halt == ActivityHalt.Postponed ? null : words.TimeOf(activity.Times);
+        var time = activity.Halt == ActivityHaltState.Postponed ? null : words.FormatTimes(activity.Times);
         var organisersLabel = organisers.Count == 1 ? words.Organiser : words.Organisers;
-        var signUp = activity.IsRegistrationOpen ? words.IsOpenUntil(activity.Facts.SignUpUntil) : null;
-        var summary = (profile.Summary ?? "").Split('\n').Select(Line);
+        var signUp = activity.IsRegistrationOpen ? words.SignUpDeadlineSentence(activity.Facts.SignUpUntil) : null;
+        var summary = (profile.Summary ?? "").Split('\n').Select(EscapeMarkdown);
         var link = profile.Url is { } url ? $"{words.More}: <{new Uri(url).AbsoluteUri}>" : null;
         string?[] paragraphs =
         [
-            Labelled(words.RingFirst, words.Days(inDoubt ?? [])),
-            Different(activity, words),
-            activity.Reshaping is null ? null : Labelled(words.Reason, reason),
-            $"{words.Kind(profile.Kind)}.",
-            Labelled(words.When, time),
-            Labelled(words.CourseDays, DaysOf(activity, words)),
-            Labelled(words.Where, Place(activity.Format, place, words)),
-            Labelled(organisersLabel, words.Enumerate(organisers)),
-            Labelled(words.Price, profile.Price),
+            LabelledLine(words.RingFirst, words.FormatDays(inDoubt ?? [])),
+            DescribeChange(activity, words),
+            activity.Reshaping is null ? null : LabelledLine(words.Reason, reason),
+            $"{words.KindName(profile.Kind)}.",
+            LabelledLine(words.When, time),
+            LabelledLine(words.CourseDays, DescribeCourseDays(activity, words)),
+            LabelledLine(words.Where, DescribePlace(activity.Format, place, words)),
+            LabelledLine(organisersLabel, words.JoinWithAnd(organisers)),
+            LabelledLine(words.Price, profile.Price),
             signUp,
             .. summary,
             link,
         ];
         return new(
             profile.Language,
-            WrittenText.Title(heading),
+            WrittenText.TruncateTitle(heading),
             $"{string.Join("\n\n", paragraphs.Where(it => !string.IsNullOrEmpty(it)))}\n"
         );
     }
 
-    private static string? Different(Activity activity, AnnouncementWords words) =>
+    private static string? DescribeChange(Activity activity, AnnouncementWords words) =>
         activity switch
         {
             { Reshaping: null } => null,
-            { Halt: ActivityHalt.Cancelled } => words.IsCancelled,
-            { Halt: ActivityHalt.Postponed } => words.IsPostponed,
+            { Halt: ActivityHaltState.Cancelled } => words.IsCancelled,
+            { Halt: ActivityHaltState.Postponed } => words.IsPostponed,
             { Reshaping: var reshaping } => string.Join(
                 " ",
                 new[]
                 {
                     reshaping.IsResumed ? words.IsResumed : null,
-                    reshaping.HasOtherFormat ? words.Became(activity.Format) : null,
+                    reshaping.HasOtherFormat ? words.NewFormatSentence(activity.Format) : null,
                     reshaping.IsMoved ? words.IsMoved : null,
                     reshaping.HasOtherPlace ? words.HasOtherPlace : null,
                     reshaping is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false }
@@ -108,40 +108,40 @@ internal static partial class ActivityAnnouncement
         };
 
     /// <summary>A course's start and end stay the same if a day between them moves.</summary>
-    private static string? DaysOf(Activity activity, AnnouncementWords words)
+    private static string? DescribeCourseDays(Activity activity, AnnouncementWords words)
     {
-        var days = activity.Schedule.Meetings;
-        if (days.Length < 2 || activity.Halt != ActivityHalt.None)
+        var days = activity.Schedule.MeetingDays;
+        if (days.Length < 2 || activity.Halt != ActivityHaltState.None)
         {
             return null;
         }
 
-        return string.Join("; ", days.Select(it => words.TimeOf(new(it.Starts, it.Ends, Period: null))));
+        return string.Join("; ", days.Select(it => words.FormatTimes(new(it.Starts, it.Ends, Period: null))));
     }
 
-    private static string? Place(ActivityFormat format, string? place, AnnouncementWords words) =>
+    private static string? DescribePlace(ActivityFormat format, string? place, AnnouncementWords words) =>
         format switch
         {
             ActivityFormat.Digital => words.Online,
-            ActivityFormat.Hybrid => place is null ? words.Both : words.Enumerate([place, words.Online]),
+            ActivityFormat.Hybrid => place is null ? words.Both : words.JoinWithAnd([place, words.Online]),
             _ => place,
         };
 
     /// <summary>One line of text, escaped for Markdown, that ends with a punctuation mark.</summary>
-    private static string? Labelled(string label, string? text)
+    private static string? LabelledLine(string label, string? text)
     {
         if (string.IsNullOrWhiteSpace(text))
         {
             return null;
         }
 
-        var line = Spaces().Replace(text, " ").Trim();
+        var line = WhitespacePattern().Replace(text, " ").Trim();
         var hasPunctuation = line[^1] is '.' or '!' or '?';
-        return hasPunctuation ? Line($"{label}: {line}") : Line($"{label}: {line}.");
+        return hasPunctuation ? EscapeMarkdown($"{label}: {line}") : EscapeMarkdown($"{label}: {line}.");
     }
 
-    private static string Line(string text) => string.Join('\n', MarkdownInlines.Lines([new Words(text)]));
+    private static string EscapeMarkdown(string text) => string.Join('\n', MarkdownInlines.RenderLines([new TextInline(text)]));
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex Spaces();
+    private static partial Regex WhitespacePattern();
 }

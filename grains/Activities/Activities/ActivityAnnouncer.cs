@@ -17,23 +17,23 @@ internal sealed class ActivityAnnouncer(
 ) : ISingleton
 {
     /// <summary>Delivers the message of a version, with the activity as it is now.</summary>
-    public async Task Announce(
+    public async Task DeliverAnnouncement(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         long version,
-        AnnounceActivity message
+        AnnounceActivityMessage message
     )
     {
         var activity = journal.DurableState.State;
-        var text = await TextOf(journal.Stream, activity, await DaysInDoubt(id, activity));
+        var text = await ComposeText(journal.Stream, activity, await DaysInDoubt(id, activity));
         Announcement wanted = new(activity.Owner, text)
         {
             State = UpdateState.Published,
-            Labels = await AllowedLabels(activity),
-            Dropped = message.Dropped ?? await FormerLabels(journal),
+            Labels = await LoadLabelsOwnerMayUse(activity),
+            Dropped = message.Dropped ?? await LoadDroppedLabels(journal),
             RemovedFrom = [.. activity.Removals.Select(it => it.Network)],
-            Parties = [.. activity.NamedOrganisers],
-            Members = [.. activity.NamedOrganisers.Except(activity.Centres)],
+            Parties = [.. activity.PubliclyShownOrganisers],
+            Members = [.. activity.PubliclyShownOrganisers.Except(activity.OrganisingCentres)],
             Joined = message.Joined,
             Left = message.Left,
             ReplacesEdits = true,
@@ -44,18 +44,18 @@ internal sealed class ActivityAnnouncer(
         var reason = new AnnouncementWords(text.Language).IsUnlisted;
         foreach (var earlier in ActivityAnnouncement.IdsFor(id, activity).SkipLast(1))
         {
-            await Send(id, earlier, $"{version}", wanted with { State = UpdateState.Withdrawn, Reason = reason });
-            wanted = await Inherit(wanted, earlier);
+            await SendToUpdate(id, earlier, $"{version}", wanted with { State = UpdateState.Withdrawn, Reason = reason });
+            wanted = await InheritWithdrawals(wanted, earlier);
         }
 
         if (activity.IsListed)
         {
-            await Send(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{version}", wanted);
+            await SendToUpdate(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{version}", wanted);
         }
     }
 
     /// <summary>Renews only the text. An edit stays, unless changed days mean that people have to ring first.</summary>
-    public async Task Reword(ActivityId id, IJournal<Activity, ActivityEvent> journal, bool haveDaysChanged)
+    public async Task RefreshText(ActivityId id, IJournal<Activity, ActivityEvent> journal, bool haveDaysChanged)
     {
         var activity = journal.DurableState.State;
         if (!activity.IsAnnounced || !activity.IsListed)
@@ -64,34 +64,34 @@ internal sealed class ActivityAnnouncer(
         }
 
         var inDoubt = await DaysInDoubt(id, activity);
-        Announcement wanted = new(activity.Owner, await TextOf(journal.Stream, activity, inDoubt))
+        Announcement wanted = new(activity.Owner, await ComposeText(journal.Stream, activity, inDoubt))
         {
             ReplacesEdits = haveDaysChanged && inDoubt.Length > 0,
         };
 
         // Names change without a new version of the activity, and a repetition changes nothing.
-        await Send(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{Guid.NewGuid():N}", wanted);
+        await SendToUpdate(id, ActivityAnnouncement.IdFor(id, activity.TimesUnlisted), $"{Guid.NewGuid():N}", wanted);
     }
 
-    private static async Task<SourceLabels> FormerLabels(IJournal<Activity, ActivityEvent> journal)
+    private static async Task<SourceLabels> LoadDroppedLabels(IJournal<Activity, ActivityEvent> journal)
     {
         var labels = SourceLabels.None;
         await foreach (var (_, activity) in journal.ReadHistory(CancellationToken.None))
         {
-            labels = labels.Union(AnnounceActivity.LabelsOf(activity));
+            labels = labels.Union(AnnounceActivityMessage.LabelsOf(activity));
         }
 
-        return labels.Except(AnnounceActivity.LabelsOf(journal.DurableState.State));
+        return labels.Except(AnnounceActivityMessage.LabelsOf(journal.DurableState.State));
     }
 
-    private Task Send(ActivityId id, UpdateId update, string occasion, Announcement wanted)
+    private Task SendToUpdate(ActivityId id, UpdateId update, string occasion, Announcement wanted)
     {
-        var command = AnnouncementLog.CommandOf(id.Value, $"{occasion}:{update}");
+        var command = AnnouncementLog.CommandForSource(id.Value, $"{occasion}:{update}");
         return grains.Update(update).Follow(command, wanted, CancellationToken.None);
     }
 
-    /// <summary>A no to an earlier announcement also holds for the next one.</summary>
-    private async Task<Announcement> Inherit(Announcement wanted, UpdateId earlier)
+    /// <summary>A withdrawal from an earlier announcement also holds for the next one.</summary>
+    private async Task<Announcement> InheritWithdrawals(Announcement wanted, UpdateId earlier)
     {
         if (await log.IsWithdrawnByStaff(earlier, CancellationToken.None))
         {
@@ -108,27 +108,27 @@ internal sealed class ActivityAnnouncer(
     }
 
     /// <summary>An announcement enters a network only if its owner may publish there.</summary>
-    private async Task<SourceLabels> AllowedLabels(Activity activity)
+    private async Task<SourceLabels> LoadLabelsOwnerMayUse(Activity activity)
     {
-        var labels = AnnounceActivity.LabelsOf(activity);
+        var labels = AnnounceActivityMessage.LabelsOf(activity);
         if (activity.IsOfMember || labels.Networks.IsEmpty)
         {
             return labels;
         }
 
         var standings = await grains.NetworkQueries.Standings(labels.Networks, activity.Owner, CancellationToken.None);
-        var open = standings.Where(it => PostingRule.Of(it, isCentre: true, isNews: true) == Posting.Allowed);
+        var open = standings.Where(it => PostingRule.PermissionFor(it, isCentre: true, isNews: true) == PostingPermission.Allowed);
         return labels with { Networks = [.. open.Select(it => it.Id)] };
     }
 
     private async Task<DateOnly[]> DaysInDoubt(ActivityId id, Activity activity)
     {
-        var sources = await agenda.Current(CancellationToken.None);
-        var placed = sources.Placed(ActivityViews.Of(id, activity, reason: null, Caller.Public));
-        return [.. ActivityOccurrences.InDoubt(placed, clock.Now()).Select(it => it.Day)];
+        var sources = await agenda.CurrentDirectory(CancellationToken.None);
+        var placed = sources.Locate(ActivityViews.Of(id, activity, reason: null, Caller.Public));
+        return [.. ActivityOccurrences.DaysInDoubt(placed, clock.Now()).Select(it => it.Day)];
     }
 
-    private async Task<UpdateText> TextOf(string stream, Activity activity, DateOnly[] inDoubt)
+    private async Task<UpdateText> ComposeText(string stream, Activity activity, DateOnly[] inDoubt)
     {
         string? reason = null;
         if (activity is { Reshaping: not null, ReasonHash: { } hash })
@@ -142,7 +142,7 @@ internal sealed class ActivityAnnouncer(
             house = (await grains.NamesOf([centre], CancellationToken.None))[0];
         }
 
-        var organisers = await grains.NamesOf(activity.NamedOrganisers, CancellationToken.None);
-        return ActivityAnnouncement.Of(activity, organisers, reason, house, inDoubt);
+        var organisers = await grains.NamesOf(activity.PubliclyShownOrganisers, CancellationToken.None);
+        return ActivityAnnouncement.Compose(activity, organisers, reason, house, inDoubt);
     }
 }

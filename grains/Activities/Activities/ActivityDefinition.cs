@@ -66,12 +66,12 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         {
             ActivityProposed proposed => $"proposed the activity {id} for {proposed.Owner}",
             ActivityChanged => $"changed the details of the activity {id}",
-            OrganisersInvited invited => $"invited {Actor.And(invited.Centres)} to co-organise the activity {id}",
+            OrganisersInvited invited => $"invited {Actor.JoinWithAnd(invited.Centres)} to co-organise the activity {id}",
             OrganiserAccepted accepted => $"accepted for {accepted.Centre} to co-organise the activity {id}",
             OrganiserDeclined declined => $"declined for {declined.Centre} to co-organise the activity {id}",
             OrganiserWithdrew withdrew => $"withdrew {withdrew.Centre} as organiser of the activity {id}",
             MembersInvited invited =>
-                $"invited {Actor.And(invited.Members)} to co-organise the activity {id} as partners",
+                $"invited {Actor.JoinWithAnd(invited.Members)} to co-organise the activity {id} as partners",
             MemberAnswered { Consent: ConsentState.Accepted } answered => AuditSentence(
                 id,
                 new OrganiserAccepted(answered.Member)
@@ -83,11 +83,11 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             MemberAnswered answered => $"withdrew {answered.Member} as partner of the activity {id}",
             ActivityNetworkRemoved removed => $"removed the activity {id} from the network {removed.Network}",
             RemovalSeen => $"read why the activity {id} was removed from its network",
-            OrganisersTold told => $"told {Actor.And(told.Organisers)} of a change to the activity {id}",
+            OrganisersTold told => $"told {Actor.JoinWithAnd(told.Organisers)} of a change to the activity {id}",
             OrganisationsNamed { Change: not null } named =>
-                $"told {Actor.And(named.Organisations)} of a change to the activity {id} in its house",
+                $"told {Actor.JoinWithAnd(named.Organisations)} of a change to the activity {id} in its house",
             OrganisationsNamed named =>
-                $"named {Actor.And(named.Organisations)} as partner or host of the activity {id}",
+                $"named {Actor.JoinWithAnd(named.Organisations)} as partner or host of the activity {id}",
             MentionAnswered { Agrees: true } answered =>
                 $"agreed for {answered.Organisation} to be named by the activity {id}",
             MentionAnswered answered => $"declined for {answered.Organisation} to be named by the activity {id}",
@@ -114,7 +114,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
                 $"put {registered.Registration} on the waiting list of the activity {id}",
             Registered registered => $"registered {registered.Registration} for the activity {id}",
             SeatsChanged { Door: { } door, Changes: [var seatChange] } =>
-                $"{(seatChange.State == RegistrationState.Attended ? "recorded" : "took back")} the attendance of {seatChange.Registration} at the activity {id}, with the link for the door that {door.MadeBy} made",
+                $"{(seatChange.State == RegistrationState.Attended ? "recorded" : "took back")} the attendance of {seatChange.Registration} at the activity {id}, with the link for the door that {door.MakerId} made",
             SeatsChanged { Changes: [var seatChange] } =>
                 $"changed the registration {seatChange.Registration} for the activity {id}",
             SeatsChanged changed => $"changed {changed.Changes.Length} registrations for the activity {id}",
@@ -164,39 +164,39 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Activity, ActivityEvent> happened) =>
         happened.Change switch
         {
-            OrganiserDeclined declined => happened.After.Parties.Append(declined.Centre),
-            OrganiserWithdrew withdrew => happened.After.Parties.Append(withdrew.Centre),
+            OrganiserDeclined declined => happened.After.OrganisersAndInvitees.Append(declined.Centre),
+            OrganiserWithdrew withdrew => happened.After.OrganisersAndInvitees.Append(withdrew.Centre),
             Registered
             or SeatsChanged
             or DoorLinkMade
             or DoorLinkWithdrawn
             or PrivateLinkShown
-            or PrivateLinkReplaced => happened.After.Organisers,
-            ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
-            MemberAnswered answered => happened.After.Parties.Union([answered.Member]),
+            or PrivateLinkReplaced => happened.After.OwnerAndAcceptedCentres,
+            ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.OwnerAndAcceptedCentres,
+            MemberAnswered answered => happened.After.OrganisersAndInvitees.Union([answered.Member]),
             ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [happened.After.Owner],
-            _ => happened.After.Parties,
+            _ => happened.After.OrganisersAndInvitees,
         };
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Activity, ActivityEvent> happened) =>
         [
-            .. ActivityRows.Of(happened),
-            .. ActivityRows.Notices(happened),
-            .. AttendanceRows.Of(happened),
+            .. ActivityRows.StatementsFor(happened),
+            .. ActivityRows.NoticeStatements(happened),
+            .. AttendanceRows.StatementsFor(happened),
             .. happened
-                .After.RemovalTasks()
-                .Rows($"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
+                .After.RemovalsForTasks()
+                .OwnerTaskRows($"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
             .. FollowUpRows.Of(happened),
-            .. ActivityNotices.Of(happened),
-            .. Change(happened),
-            .. PictureUses.Rows(GrainTypeName, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
-            .. SearchDocument.Rows(
+            .. ActivityNotices.StatementsFor(happened),
+            .. PublicChangeStatements(happened),
+            .. PictureUses.StatementsFor(GrainTypeName, happened.Id, PictureAndAudienceOf(happened.Before), PictureAndAudienceOf(happened.After)),
+            .. SearchDocument.RowsForChange(
                 $"activity/a:{happened.Id}",
                 happened.Id,
                 SearchDocumentOf(happened.Before),
                 SearchDocumentOf(happened.After)
             ),
-            .. Deadlines.Of($"activity/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
+            .. Deadlines.RowsForChange($"activity/a:{happened.Id}", happened.Before.NextAutomaticChangeAt, happened.After.NextAutomaticChangeAt),
         ];
 
     /// <summary>Sign-ups come by the thousand, and must not depend on other gateways.</summary>
@@ -208,7 +208,7 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public bool HasOutbox => true;
 
-    public string? OutboxMessageFor(Activity before, Activity after) => ActivityOutbox.MessageFor(before, after);
+    public string? OutboxMessageFor(Activity before, Activity after) => ActivityOutbox.OutboxMessageForChange(before, after);
 
     private static SearchDocument? SearchDocumentOf(Activity activity)
     {
@@ -222,29 +222,29 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             Kind = ThingKind.Activity,
             Dated = activity.Times.Starts,
             Known = activity.Created,
-            Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchedTexts(activity.Facts)))],
-            Centres = [.. activity.Centres],
-            Members = [.. activity.MemberConsents.Members],
+            Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchableTexts(activity.Facts)))],
+            Centres = [.. activity.OrganisingCentres],
+            Members = [.. activity.MemberConsentsIncludingOwner.ParticipatingMemberIds],
             Networks = profile.Network is { } network ? [network] : [],
             Topics = profile.Topics,
             Tags = profile.Tags ?? [],
         };
     }
 
-    private static IEnumerable<string> SearchedTexts(ActivityFacts facts) =>
+    private static IEnumerable<string> SearchableTexts(ActivityFacts facts) =>
         [
             .. ActivityProfileFields.All.Searched(facts.Profile, ActivityProfileFields.Title),
             .. facts.Programme.SelectMany(it => ShownSessionFields.All.Searched(it)),
         ];
 
     /// <summary>The public change events: what the activity is, its state, and whether it is full. Never that somebody registered.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Activity, ActivityEvent> applied)
+    private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
         if (applied is { Before.IsListed: true, After.IsListed: false })
         {
             return
             [
-                PublicChanges.Of(
+                PublicChanges.InsertPublic(
                     "activity.changed",
                     "activity",
                     applied.Id,
@@ -277,9 +277,9 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         };
         return type is null || !applied.After.IsListed
             ? []
-            : [PublicChanges.Of(type, "activity", applied.Id, applied.After.Revision, applied.At)];
+            : [PublicChanges.InsertPublic(type, "activity", applied.Id, applied.After.Revision, applied.At)];
     }
 
-    private static (PictureId?, PictureAudience) PictureOf(Activity activity) =>
+    private static (PictureId?, PictureAudience) PictureAndAudienceOf(Activity activity) =>
         (activity.Facts?.Profile.Picture, activity.IsPublic ? PictureAudience.Everybody : PictureAudience.Staff);
 }

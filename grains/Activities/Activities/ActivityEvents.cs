@@ -262,7 +262,7 @@ internal sealed record SeatsChanged(ImmutableArray<SeatChange> Changes) : Activi
 {
     /// <summary>The link with which somebody at the door did it; null for everybody else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public DoorKey? Door { get; init; }
+    public DoorLinkKey? Door { get; init; }
 
     /// <summary>True if an e-mail has already stated the change, so that it needs no notification.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -287,7 +287,7 @@ internal sealed record ActivityRedacted(ImmutableArray<string> Hashes, string Re
 internal sealed record ActivityMessageSent(string TextHash, DateTimeOffset At) : ActivityEvent;
 
 /// <summary>An organiser made a link for the door. It replaces the one before.</summary>
-internal sealed record DoorLinkMade(DoorKey Key) : ActivityEvent;
+internal sealed record DoorLinkMade(DoorLinkKey Key) : ActivityEvent;
 
 /// <summary>The link for the door was withdrawn.</summary>
 internal sealed record DoorLinkWithdrawn : ActivityEvent;

@@ -7,17 +7,17 @@ namespace NetworkBackend.Activities;
 internal static class ActivityFiles
 {
     /// <summary>Renders the file on the thread pool, so that the calling grain can serve others meanwhile.</summary>
-    public static async Task<ActivityFile> Of(
+    public static async Task<ActivityFile> Render(
         DocumentModel sheet,
         ActivityFileFormat format,
         CancellationToken cancellation
     )
     {
-        var content = await Task.Run(() => ExportFile.Of(sheet, Word(format)), cancellation);
+        var content = await Task.Run(() => ExportFile.Render(sheet, ToExportFormat(format)), cancellation);
         return new(format, ImmutableCollectionsMarshal.AsImmutableArray(content));
     }
 
-    private static ExportFormat Word(ActivityFileFormat format) =>
+    private static ExportFormat ToExportFormat(ActivityFileFormat format) =>
         format switch
         {
             ActivityFileFormat.Markdown => ExportFormat.Markdown,

@@ -11,7 +11,7 @@ internal sealed partial class ActivityGrain
     public async Task<Outcome<NewActivity>> Again(Caller by, ActivityAgain again, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        var (plan, refusal) = Journal.DurableState.State.Again(by, again);
+        var (plan, refusal) = Journal.DurableState.State.PlanCopy(by, again);
         if (plan is null)
         {
             return refusal!;
@@ -23,13 +23,13 @@ internal sealed partial class ActivityGrain
             Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) },
         };
 
-        if (plan.Profile.Network is { } network && !await GrainFactory.MayName(by, plan.Owner, [network], cancellation))
+        if (plan.Profile.Network is { } network && !await GrainFactory.MayAddNetworks(by, plan.Owner, [network], cancellation))
         {
             plan = plan with { Profile = plan.Profile with { Network = null } };
         }
 
         // Pictures belong to a centre, which may have deleted it.
-        if (PictureOf(plan.Profile.Picture) is { } id)
+        if (PictureOrNull(plan.Profile.Picture) is { } id)
         {
             var picture = await GrainFactory.Picture(id).Get(cancellation);
             if (picture.Value?.Owner != plan.Owner)

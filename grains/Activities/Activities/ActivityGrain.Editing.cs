@@ -34,26 +34,26 @@ internal sealed partial class ActivityGrain
         CancellationToken cancellation
     )
     {
-        var (written, refusal) = NormalisedText.Of(shape.Reason);
+        var (written, refusal) = NormalisedText.Normalise(shape.Reason);
         if (written is null)
         {
             return refusal!;
         }
 
-        var reason = WrittenText.Of("", written.Text.Trim());
+        var reason = WrittenText.ToStored("", written.Text.Trim());
         shape = shape with { Reason = reason.Body };
 
         // An empty reason is not stored, so it reads as none.
         var extras = reason.Body.Length == 0 ? AppendExtras.None : AppendExtras.None with { Texts = [reason] };
         ImmutableArray<ActivityEvent> recorded = [];
         var saved = await RecordEdit(command, change, Decide, extras, cancellation);
-        return await saved.Then(async it => it with { Told = await AffectedIn(recorded, cancellation) });
+        return await saved.Then(async it => it with { Told = await AffectedParticipants(recorded, cancellation) });
 
         Decision<ActivityEvent> Decide(
             Activity activity,
             ActivityChange edit,
             ActivityContext context,
-            CommandChecks checks
+            OrganiserCommandChecks checks
         )
         {
             (var decision, recorded) = activity.EditWithShape(
@@ -74,14 +74,14 @@ internal sealed partial class ActivityGrain
     private async Task<Outcome<ActivityView>> RecordEdit(
         Command command,
         ActivityChange change,
-        Func<Activity, ActivityChange, ActivityContext, CommandChecks, Decision<ActivityEvent>> decide,
+        Func<Activity, ActivityChange, ActivityContext, OrganiserCommandChecks, Decision<ActivityEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     )
     {
         var picture = change.Fields?.Picture ?? change.Profile?.Picture;
         var offering = change.Fields?.Offering ?? change.Profile?.Offering;
-        var references = await LoadReferences(command.By, picture, offering, cancellation);
+        var references = await LookUpPictureAndOffering(command.By, picture, offering, cancellation);
         if (Activity.CheckReferences(references) is { } refusal)
         {
             return refusal;
@@ -92,7 +92,7 @@ internal sealed partial class ActivityGrain
         {
             profile = profile with
             {
-                Picture = PictureOf(profile.Picture ?? stored?.Picture),
+                Picture = PictureOrNull(profile.Picture ?? stored?.Picture),
                 Questions = profile.QuestionsAfter(stored?.Questions),
             };
             change = change with { Profile = profile };
@@ -100,19 +100,19 @@ internal sealed partial class ActivityGrain
 
         var (context, checks) = await LoadEditContext(command.By, change, stored, cancellation);
         var outcome = change.ErasesEarlier
-            ? await EraseEarlier(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
+            ? await EraseEarlierTexts(command, checks, Decide, ErasedTexts.AfterCorrection, cancellation, extras.Texts)
             : await DispatchAndView(
-                await RecordChecked(command, checks, Decide, extras, cancellation),
+                await RecordWithCommandChecks(command, checks, Decide, extras, cancellation),
                 command.By,
                 cancellation
             );
-        await context.PictureAlt.Announce(outcome.Succeeded);
+        await context.PictureAltTextChange.AnnounceIfSaved(outcome.Succeeded);
         return outcome;
 
         Decision<ActivityEvent> Decide(Activity activity) => decide(activity, change, context, checks);
     }
 
-    private async Task<(ActivityContext Context, CommandChecks Checks)> LoadProposalContext(
+    private async Task<(ActivityContext Context, OrganiserCommandChecks Checks)> LoadProposalContext(
         Caller by,
         NewActivity activity,
         CancellationToken cancellation
@@ -120,23 +120,23 @@ internal sealed partial class ActivityGrain
     {
         var profile = activity.Profile;
         var owner = activity.Owner;
-        var context = await ContextFor(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
+        var context = await LoadContext(profile, [.. activity.Organisers, owner], activity.Programme, cancellation);
         var members = await GrainFactory.MembersAmong([owner, .. activity.InviteMembers], cancellation);
         var openNetworks = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
         context = context with
         {
-            NotCentres = context.NotCentres.RemoveAll(it => it == owner && members.Contains(it)),
+            OrganisersThatAreNotCentres = context.OrganisersThatAreNotCentres.RemoveAll(it => it == owner && members.Contains(it)),
             IsOfMember = members.Contains(owner),
-            Members = members,
-            PictureAlt = await AltTextChange.Find(GrainFactory, by, profile.Picture, activity.PictureAlt, cancellation),
-            IsHouseMissing = await IsHouseMissing(profile.Location, cancellation),
+            NamedMemberOrganisations = members,
+            PictureAltTextChange = await AltTextChange.Prepare(GrainFactory, by, profile.Picture, activity.PictureAlt, cancellation),
+            IsVenueMissing = await IsVenueMissing(profile.Location, cancellation),
         };
         var partners = profile.Partners.Select(it => it.Id);
-        var checks = await ChecksFor(by, [owner, .. activity.Organisers, .. partners], cancellation);
-        return (context, checks with { OpenNetworks = openNetworks });
+        var checks = await LoadChecks(by, [owner, .. activity.Organisers, .. partners], cancellation);
+        return (context, checks with { NetworksCallerMayName = openNetworks });
     }
 
-    private async Task<(ActivityContext Context, CommandChecks Checks)> LoadEditContext(
+    private async Task<(ActivityContext Context, OrganiserCommandChecks Checks)> LoadEditContext(
         Caller by,
         ActivityChange change,
         ActivityProfile? stored,
@@ -144,21 +144,21 @@ internal sealed partial class ActivityGrain
     )
     {
         var profile = change.ProfileFrom(stored);
-        var context = await ContextFor(profile, change.Organisers ?? [], change.Programme ?? [], cancellation);
+        var context = await LoadContext(profile, change.Organisers ?? [], change.Programme ?? [], cancellation);
         var partners = (profile?.Partners ?? []).Select(it => it.Id);
-        var checks = await ChecksFor(by, [.. change.Organisers ?? [], .. partners], cancellation);
+        var checks = await LoadChecks(by, [.. change.Organisers ?? [], .. partners], cancellation);
         var picture = (profile ?? stored)?.Picture;
         context = context with
         {
-            Surroundings = checks.Surroundings,
-            IsHouseMissing = await IsHouseMissing(profile?.Location, cancellation),
-            Members = await GrainFactory.MembersAmong(change.InviteMembers, cancellation),
-            PictureAlt = await AltTextChange.Find(GrainFactory, by, picture, change.PictureAlt, cancellation),
+            Venues = checks.Venues,
+            IsVenueMissing = await IsVenueMissing(profile?.Location, cancellation),
+            NamedMemberOrganisations = await GrainFactory.MembersAmong(change.InviteMembers, cancellation),
+            PictureAltTextChange = await AltTextChange.Prepare(GrainFactory, by, picture, change.PictureAlt, cancellation),
         };
         return (context, checks with { IsPlaceCorrection = change.IsPlaceCorrection });
     }
 
-    private async Task<ActivityContext> ContextFor(
+    private async Task<ActivityContext> LoadContext(
         ActivityProfile? profile,
         IReadOnlyCollection<OrganisationId> centres,
         IReadOnlyCollection<ProgrammeSession> programme,
@@ -177,17 +177,17 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>An empty id removes the picture.</summary>
-    private static PictureId? PictureOf(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
+    private static PictureId? PictureOrNull(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
 
     /// <summary>Says which new picture or offering does not exist, or is not for the caller.</summary>
-    private async Task<ActivityReferences> LoadReferences(
+    private async Task<ActivityReferenceLookups> LookUpPictureAndOffering(
         Caller by,
         PictureId? picture,
         OfferingId? offering,
         CancellationToken cancellation
     )
     {
-        if (PictureOf(picture) is { } pictureId && pictureId != Journal.DurableState.State.Facts?.Profile.Picture)
+        if (PictureOrNull(picture) is { } pictureId && pictureId != Journal.DurableState.State.Facts?.Profile.Picture)
         {
             var found = await GrainFactory.Picture(pictureId).Get(cancellation);
             if (found.Value is null || !by.MayEditFor(found.Value.Owner))

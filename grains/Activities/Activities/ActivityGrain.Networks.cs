@@ -25,18 +25,18 @@ internal sealed partial class ActivityGrain
                 AppendExtras.None,
                 cancellation
             );
-            await DispatchSoon(outcome, cancellation);
+            await DispatchOutboxWithBriefWait(outcome, cancellation);
             return outcome;
         }
     }
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
     {
-        ImmutableArray<string> hashes = [.. await RemovalReasons(network, cancellation)];
+        ImmutableArray<string> hashes = [.. await RemovalReasonHashes(network, cancellation)];
         var outcome = await Record(
             command,
-            it => it.AcknowledgeRemoval(command.By, network, hashes),
-            ErasedTexts.Of(Journal.Stream, hashes),
+            it => it.AcknowledgeNetworkRemoval(command.By, network, hashes),
+            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes),
             cancellation
         );
         return outcome.Refusal;
@@ -64,7 +64,7 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>The hashes of the coordinators' reasons: of one network, or of all.</summary>
-    private async Task<List<string>> RemovalReasons(NetworkId? network, CancellationToken cancellation)
+    private async Task<List<string>> RemovalReasonHashes(NetworkId? network, CancellationToken cancellation)
     {
         List<string> hashes = [];
         await foreach (var (recorded, after) in Journal.ReadHistory(cancellation))

@@ -17,20 +17,20 @@ internal sealed partial class ActivityGrain
     )
     {
         DeactivateSoonIfUnknown();
-        var checks = await ChecksFor(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
+        var checks = await LoadChecks(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
         var activity = Journal.DurableState.State;
-        var context = ActivityContext.Nothing with { Surroundings = checks.Surroundings };
+        var context = ActivityContext.Empty with { Venues = checks.Venues };
         var edit = shape is null
-            ? activity.Change(by, basedOn: null, change, context, Clock.Now())
-            : activity.Save(by, basedOn: null, change, shape, reasonHash: "", context, Clock.Now());
-        var decision = checks.Apply(activity, edit, Clock.Now());
+            ? activity.ChangeFactsSeatsAndRules(by, basedOn: null, change, context, Clock.Now())
+            : activity.EditAndReshape(by, basedOn: null, change, shape, reasonHash: "", context, Clock.Now());
+        var decision = checks.EnforceAndAddNotifications(activity, edit, Clock.Now());
         if (decision.Refusal is not null)
         {
             return decision.Refusal;
         }
 
         var preview = ShapeOutcomeOf(activity, activity.With(decision.Events), shape?.Reason ?? "", by, isDryRun: true);
-        return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
+        return preview with { Affected = await AffectedParticipants(decision.Events, cancellation) };
     }
 
     public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(
@@ -41,33 +41,33 @@ internal sealed partial class ActivityGrain
 
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
     {
-        var surroundings = await CurrentSurroundings(cancellation);
+        var surroundings = await LoadVenueLookup(cancellation);
         var outcome = await Record(
             command,
-            it => it.Follow(change, surroundings, Clock.Now()),
+            it => it.OnVenueOrOfferingChanged(change, surroundings, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
-        await DispatchSoon(outcome, cancellation);
+        await DispatchOutboxWithBriefWait(outcome, cancellation);
     }
 
     public async Task<AffectedActivity> PreviewFollow(Caller by, WatchedChange change, CancellationToken cancellation)
     {
-        var surroundings = await CurrentSurroundings(cancellation);
+        var surroundings = await LoadVenueLookup(cancellation);
         var view = (await Get(by, cancellation)).Value;
-        var decision = Journal.DurableState.State.Follow(change, surroundings, Clock.Now());
-        var affected = await AffectedIn(decision.Events, cancellation);
-        var isHidden = view is { IsUnlisted: true } && !Journal.DurableState.State.Organisers.Any(by.MayReadFor);
+        var decision = Journal.DurableState.State.OnVenueOrOfferingChanged(change, surroundings, Clock.Now());
+        var affected = await AffectedParticipants(decision.Events, cancellation);
+        var isHidden = view is { IsUnlisted: true } && !Journal.DurableState.State.OwnerAndAcceptedCentres.Any(by.MayReadFor);
         return new(isHidden ? null : view, affected);
     }
 
-    private async Task<ImmutableArray<AffectedParticipant>> AffectedIn(
+    private async Task<ImmutableArray<AffectedParticipant>> AffectedParticipants(
         ImmutableArray<ActivityEvent> events,
         CancellationToken cancellation
     )
     {
         var notices = events.OfType<ParticipantsNotified>().ToArray();
-        HashSet<RegistrationId> withEmail = notices.Length == 0 ? [] : [.. await followUps.WithEmail(Id, cancellation)];
+        HashSet<RegistrationId> withEmail = notices.Length == 0 ? [] : [.. await followUps.RegistrationsWithEmail(Id, cancellation)];
         return
         [
             .. from notice in notices
@@ -76,19 +76,19 @@ internal sealed partial class ActivityGrain
         ];
     }
 
-    private async Task<VenueLookup> CurrentSurroundings(CancellationToken cancellation) =>
-        (await agenda.Current(cancellation)).Surroundings;
+    private async Task<VenueLookup> LoadVenueLookup(CancellationToken cancellation) =>
+        (await agenda.CurrentDirectory(cancellation)).Venues;
 
-    /// <summary>True if a newly named house does not exist.</summary>
-    private async Task<bool> IsHouseMissing(Location? location, CancellationToken cancellation)
+    /// <summary>True if a newly named venue does not exist.</summary>
+    private async Task<bool> IsVenueMissing(Location? location, CancellationToken cancellation)
     {
         if (location is not { Kind: LocationKind.House } || location == Journal.DurableState.State.Facts?.Profile.Location)
         {
             return false;
         }
 
-        var surroundings = await CurrentSurroundings(cancellation);
-        return location.Centre is not { } centre || surroundings.House(centre) is null;
+        var surroundings = await LoadVenueLookup(cancellation);
+        return location.Centre is not { } centre || surroundings.FindCentre(centre) is null;
     }
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>

@@ -7,44 +7,44 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Hands the calls about participants to <see cref="ActivityParticipants"/>.</summary>
+/// <summary>Hands the calls about participants to <see cref="ParticipantComponents"/>.</summary>
 internal sealed partial class ActivityGrain
 {
-    private ActivityParticipants? _participants;
+    private ParticipantComponents? _participants;
 
     public Task<Outcome<RegistrationView>> Register(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
-    ) => Participants().Registrar.Register(command, registration, cancellation);
+    ) => GetOrCreateParticipants().Registrar.Register(command, registration, cancellation);
 
     public Task<Outcome<RegistrationView>> SignUp(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
-    ) => Participants().Registrar.SignUp(command, registration, cancellation);
+    ) => GetOrCreateParticipants().Registrar.SignUpFromPublicForm(command, registration, cancellation);
 
     public Task<Outcome<RegistrationView>> Cancel(Command command, RegistrationId id, CancellationToken cancellation) =>
-        Participants().Registrar.Cancel(command, id, cancellation);
+        GetOrCreateParticipants().Registrar.CancelAndEraseNotes(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> AcceptOffer(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => Participants().Registrar.AcceptOffer(command, id, cancellation);
+    ) => GetOrCreateParticipants().Registrar.AcceptSeatOffer(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> Choose(
         Command command,
         RegistrationId id,
         AttendanceMode mode,
         CancellationToken cancellation
-    ) => Participants().Registrar.Choose(command, id, mode, cancellation);
+    ) => GetOrCreateParticipants().Registrar.ChooseAttendanceMode(command, id, mode, cancellation);
 
     public Task<Outcome<RegistrationView>> Enter(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
-    ) => Participants().Entries.Enter(command, registration, cancellation);
+    ) => GetOrCreateParticipants().EntriesByName.RegisterByName(command, registration, cancellation);
 
     public Task<Outcome<RegistrationView>> Admit(
         Command command,
@@ -53,17 +53,17 @@ internal sealed partial class ActivityGrain
         int party,
         DateOnly? day,
         CancellationToken cancellation
-    ) => Participants().Entries.Admit(command, centre, details, party, day, cancellation);
+    ) => GetOrCreateParticipants().EntriesByName.RegisterAndRecordAttendance(command, centre, details, party, day, cancellation);
 
     public Task<Outcome<bool>> BeginList(Command command, CancellationToken cancellation) =>
-        Participants().Entries.BeginList(command, cancellation);
+        GetOrCreateParticipants().EntriesByName.BeginParticipantList(command, cancellation);
 
     public Task<Outcome<RegistrationView>> Correct(
         Command command,
         RegistrationId id,
         RegistrantDetails details,
         CancellationToken cancellation
-    ) => Participants().Corrections.Correct(command, id, details, party: null, cancellation);
+    ) => GetOrCreateParticipants().Corrections.CorrectDetailsAndPartySize(command, id, details, party: null, cancellation);
 
     public Task<Outcome<RegistrationView>> CorrectParty(
         Command command,
@@ -71,16 +71,16 @@ internal sealed partial class ActivityGrain
         RegistrantDetails details,
         int? party,
         CancellationToken cancellation
-    ) => Participants().Corrections.Correct(command, id, details, party, cancellation);
+    ) => GetOrCreateParticipants().Corrections.CorrectDetailsAndPartySize(command, id, details, party, cancellation);
 
     public Task<Outcome<RegistrationView>> EraseEntry(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => Participants().Corrections.Erase(command, id, cancellation);
+    ) => GetOrCreateParticipants().Corrections.EraseDetails(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> Registration(Caller by, RegistrationId id, CancellationToken cancellation) =>
-        Participants().Views.One(by, id, cancellation);
+        GetOrCreateParticipants().Views.Get(by, id, cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> Registrations(
         Caller by,
@@ -88,7 +88,7 @@ internal sealed partial class ActivityGrain
         RegistrationId? after,
         int limit,
         CancellationToken cancellation
-    ) => Participants().Views.List(by, state, after, limit, cancellation);
+    ) => GetOrCreateParticipants().Views.List(by, state, after, limit, cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> VisibleRegistrations(
         Caller by,
@@ -96,12 +96,12 @@ internal sealed partial class ActivityGrain
         RegistrationId? after,
         int limit,
         CancellationToken cancellation
-    ) => Participants().Views.ListVisible(by, state, after, limit, cancellation);
+    ) => GetOrCreateParticipants().Views.ListAllOrSentByCaller(by, state, after, limit, cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationView>>> OwnRegistrations(
         Caller by,
         CancellationToken cancellation
-    ) => Participants().Views.ListOwn(by, cancellation);
+    ) => GetOrCreateParticipants().Views.ListOwn(by, cancellation);
 
     public Task<Outcome<ImmutableArray<RegistrationNotice>>> Notices(
         Caller by,
@@ -109,40 +109,40 @@ internal sealed partial class ActivityGrain
         long after,
         int limit,
         CancellationToken cancellation
-    ) => Participants().Views.Notices(by, id, after, limit, cancellation);
+    ) => GetOrCreateParticipants().Views.ListRegistrationNotices(by, id, after, limit, cancellation);
 
     public Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation) =>
-        Participants().Views.Origins(by, cancellation);
+        GetOrCreateParticipants().Views.CountByOrigin(by, cancellation);
 
     public Task<Outcome<ImmutableArray<SeatEntry>>> WaitlistJournal(
         Caller by,
         SeatCursor? after,
         int limit,
         CancellationToken cancellation
-    ) => Participants().Waitlist.Read(by, after, limit, cancellation);
+    ) => GetOrCreateParticipants().Waitlist.ReadSeatEntries(by, after, limit, cancellation);
 
     public Task<ImmutableArray<ParticipantFollowUp>> FollowUps(
         Caller by,
         bool hasMail,
         CancellationToken cancellation
-    ) => Participants().FollowUps.List(by, hasMail, cancellation);
+    ) => GetOrCreateParticipants().FollowUps.List(by, hasMail, cancellation);
 
     public Task<Refusal?> CompleteFollowUp(
         Command command,
         ParticipantFollowUp followUp,
         int changesSeen,
         CancellationToken cancellation
-    ) => Participants().FollowUps.Complete(command, followUp, changesSeen, cancellation);
+    ) => GetOrCreateParticipants().FollowUps.MarkAsDone(command, followUp, changesSeen, cancellation);
 
     public Task<Outcome<RegistrationView>> Attend(Command command, RegistrationId id, CancellationToken cancellation) =>
-        RecordAttendance(command, id, it => it.Attend(command.By, id, Clock.Now()), cancellation);
+        RecordAttendance(command, id, it => it.RecordAttendance(command.By, id, Clock.Now()), cancellation);
 
     public Task<Outcome<RegistrationView>> AttendOn(
         Command command,
         RegistrationId id,
         DateOnly day,
         CancellationToken cancellation
-    ) => RecordAttendance(command, id, it => it.Attend(command.By, id, Clock.Now(), day), cancellation);
+    ) => RecordAttendance(command, id, it => it.RecordAttendance(command.By, id, Clock.Now(), day), cancellation);
 
     public Task<Outcome<RegistrationView>> TakeBackAttendance(
         Command command,
@@ -162,7 +162,7 @@ internal sealed partial class ActivityGrain
         RegistrationId id,
         ActivityFileFormat format,
         CancellationToken cancellation
-    ) => Participants().Certificates.Issue(by, id, companion: null, format, cancellation);
+    ) => GetOrCreateParticipants().Certificates.Issue(by, id, companion: null, format, cancellation);
 
     public Task<Outcome<ActivityFile>> CompanionCertificate(
         Caller by,
@@ -170,19 +170,19 @@ internal sealed partial class ActivityGrain
         string name,
         ActivityFileFormat format,
         CancellationToken cancellation
-    ) => Participants().Certificates.IssueToCompanion(by, id, name, format, cancellation);
+    ) => GetOrCreateParticipants().Certificates.IssueToCompanion(by, id, name, format, cancellation);
 
     public Task<Outcome<DoorLink>> MakeDoorLink(Command command, CancellationToken cancellation) =>
-        Participants().Door.MakeLink(command, cancellation);
+        GetOrCreateParticipants().CheckIn.CreateDoorLink(command, cancellation);
 
     public Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation) =>
-        Participants().Door.WithdrawLink(command, cancellation);
+        GetOrCreateParticipants().CheckIn.WithdrawDoorLink(command, cancellation);
 
     public Task<DoorLink?> DoorLink(Caller by, CancellationToken cancellation) =>
-        Participants().Door.Link(by, cancellation);
+        GetOrCreateParticipants().CheckIn.FindCurrentLink(by, cancellation);
 
     public Task<Outcome<DoorView>> Door(string code, CancellationToken cancellation) =>
-        Participants().Door.Open(code, cancellation);
+        GetOrCreateParticipants().CheckIn.OpenCheckInList(code, cancellation);
 
     public Task<Refusal?> TickOff(
         Command command,
@@ -190,23 +190,23 @@ internal sealed partial class ActivityGrain
         RegistrationId id,
         bool isHere,
         CancellationToken cancellation
-    ) => Participants().Door.TickOff(command, code, id, isHere, cancellation);
+    ) => GetOrCreateParticipants().CheckIn.SetAttendanceByDoorLink(command, code, id, isHere, cancellation);
 
     public Task<Outcome<string>> ShowPrivateLink(Command command, RegistrationId id, CancellationToken cancellation) =>
-        Participants().Links.Show(command, id, cancellation);
+        GetOrCreateParticipants().Links.RevealSeatLinkCode(command, id, cancellation);
 
     public Task<Outcome<RegistrationView>> ReplacePrivateLink(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => Participants().Links.Replace(command, id, cancellation);
+    ) => GetOrCreateParticipants().Links.ReplaceLinks(command, id, cancellation);
 
     public Task<string?> PrivateLinkMadeBy(Command command, CancellationToken cancellation) =>
-        Participants().Links.MadeBy(command, cancellation);
+        GetOrCreateParticipants().Links.FindCodeMadeBy(command, cancellation);
 
     public async Task ResendLink(string email, CancellationToken cancellation)
     {
-        await Participants().Links.Resend(email, cancellation);
+        await GetOrCreateParticipants().Links.QueueMailWithLinks(email, cancellation);
         SendMailSoon();
     }
 
@@ -219,8 +219,8 @@ internal sealed partial class ActivityGrain
             return hidden;
         }
 
-        var own = await registrants.MadeBy(Id, by, cancellation);
-        return Journal.DurableState.State.StandingOf(by, own, Clock.Now());
+        var own = await registrants.FindOwnRegistrations(Id, by, cancellation);
+        return Journal.DurableState.State.StatusForCaller(by, own, Clock.Now());
     }
 
     private async Task<Outcome<RegistrationView>> RecordAttendance(
@@ -231,7 +231,7 @@ internal sealed partial class ActivityGrain
     ) => (await Record(command, decide, AppendExtras.None, cancellation)).Select(it => it.View(id));
 
     /// <summary>Also lets the grain of an invented id go, because many of these calls record nothing.</summary>
-    private ActivityParticipants Participants()
+    private ParticipantComponents GetOrCreateParticipants()
     {
         DeactivateSoonIfUnknown();
         _participants ??= new(

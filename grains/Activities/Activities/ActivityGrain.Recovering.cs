@@ -16,7 +16,7 @@ internal sealed partial class ActivityGrain
         Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
         var outcome = await Record(
             command,
-            it => it.ExtendOffer(offer, Clock.Now()),
+            it => it.ExtendSeatOffer(offer, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
@@ -26,9 +26,9 @@ internal sealed partial class ActivityGrain
         }
     }
 
-    protected override async Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation)
+    protected override async Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation)
     {
-        var renewed = await registrants.Renewed(Id, cancellation);
+        var renewed = await registrants.LoadRenewedDeadlines(Id, cancellation);
         Command command = new(Caller.System, $"{Id}:renew@{Journal.DurableState.Version}", "");
         var outcome = await Record(command, Decide, AppendExtras.SkipIfNoEvents, cancellation);
         if (!outcome.Succeeded)
@@ -39,7 +39,7 @@ internal sealed partial class ActivityGrain
 
         Decision<ActivityEvent> Decide(Activity activity)
         {
-            var decision = activity.RenewAnswers(resumed, renewed, Clock.Now());
+            var decision = activity.RestartAnswerDeadlines(resumed, renewed, Clock.Now());
             var changes = decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes).ToArray();
             var marks = changes.Select(change =>
                 Statement.Of(
@@ -49,14 +49,14 @@ internal sealed partial class ActivityGrain
 
             // Other changes of a seat send their own notice.
             var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);
-            var mail = ParticipantMail.Tell(asked.Select(it => it.Registration), ParticipantMail.Reshaped, Clock.Now());
+            var mail = ParticipantMail.QueueForParticipants(asked.Select(it => it.Registration), ParticipantMail.Reshaped, Clock.Now());
             return decision with { ExtraStatements = [.. marks, .. mail] };
         }
     }
 
     private async Task RenewUnsentOffers(DateTimeOffset now, CancellationToken cancellation)
     {
-        var offers = Journal.DurableState.State.Seats.EndedBy(now).Where(it => it.State == RegistrationState.Offered);
+        var offers = Journal.DurableState.State.Seats.ExpiredBy(now).Where(it => it.State == RegistrationState.Offered);
         if (!offers.Any())
         {
             return;
@@ -70,7 +70,7 @@ internal sealed partial class ActivityGrain
         }
 
         Command command = new(Caller.System, $"{Id}:unsent@{Journal.DurableState.Version}", "");
-        var outcome = await Record(command, it => it.RenewOffers(unsent, now), AppendExtras.SkipIfNoEvents, cancellation);
+        var outcome = await Record(command, it => it.RestartUnsentOffers(unsent, now), AppendExtras.SkipIfNoEvents, cancellation);
         if (!outcome.Succeeded)
         {
             throw StorageException.Contended();

@@ -10,17 +10,17 @@ namespace NetworkBackend.Activities;
 internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) =>
-        await EraseEarlier(
+        await EraseEarlierTexts(
             command,
-            await ChecksFor(command.By, [], cancellation),
-            it => it.Redact(command.By, reason),
+            await LoadChecks(command.By, [], cancellation),
+            it => it.AuthoriseRedaction(command.By, reason),
             reason,
             cancellation
         );
 
-    private async Task<Outcome<ActivityView>> EraseEarlier(
+    private async Task<Outcome<ActivityView>> EraseEarlierTexts(
         Command command,
-        CommandChecks checks,
+        OrganiserCommandChecks checks,
         Func<Activity, Decision<ActivityEvent>> decide,
         string reason,
         CancellationToken cancellation,
@@ -29,7 +29,7 @@ internal sealed partial class ActivityGrain
     {
         var outcome = await RecordAndErase(
             command,
-            it => checks.Apply(it, decide(it), Clock.Now()),
+            it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()),
             Plan,
             it => it.Revision,
             cancellation
@@ -38,7 +38,7 @@ internal sealed partial class ActivityGrain
 
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
-            var replaced = await ErasedTexts.Replaced(
+            var replaced = await ErasedTexts.FindReplacedHashes(
                 Journal,
                 events,
                 it => it is ActivityProposed or ActivityChanged,
@@ -46,12 +46,12 @@ internal sealed partial class ActivityGrain
             );
             replaced = before.Removals.IsEmpty
                 ? replaced
-                : [.. replaced.Union(await RemovalReasons(network: null, cancellation))];
-            var (reasons, messages) = await ReasonsAndMessages(cancellation);
+                : [.. replaced.Union(await RemovalReasonHashes(network: null, cancellation))];
+            var (reasons, messages) = await ReasonAndMessageHashes(cancellation);
             var currentReason = before.With(events).ReasonHash;
             var earlier = reasons.Union(messages).Where(it => it != currentReason);
             var loose = await store.ReadTexts(Journal.Stream, [.. earlier], cancellation);
-            var extras = ErasedTexts.Of(Journal.Stream, replaced) with { Texts = newTexts };
+            var extras = ErasedTexts.ExtrasForErasure(Journal.Stream, replaced) with { Texts = newTexts };
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             var hasNothingToErase = replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before);
@@ -61,10 +61,10 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>Messages are for the participants, and go with their names.</summary>
-    private async Task<ImmutableArray<Statement>> DeleteMessages(CancellationToken cancellation)
+    private async Task<ImmutableArray<Statement>> StatementsToDeleteMessages(CancellationToken cancellation)
     {
-        var (reasons, messages) = await ReasonsAndMessages(cancellation);
-        return ErasedTexts.Delete(Journal.Stream, messages.Except(reasons));
+        var (reasons, messages) = await ReasonAndMessageHashes(cancellation);
+        return ErasedTexts.DeleteReplacedStatements(Journal.Stream, messages.Except(reasons));
     }
 
     /// <summary>A message that is still to be sent stays: it may say that people must not come.</summary>
@@ -74,7 +74,7 @@ internal sealed partial class ActivityGrain
             DELETE FROM content WHERE stream = {Journal.Stream} AND hash = {hash}
               AND NOT EXISTS (
                 SELECT 1 FROM mail m JOIN registrant r ON r.registration = m.recipient
-                WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageWith(hash)} AND m.next IS NOT NULL)
+                WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageTypeFor(hash)} AND m.next IS NOT NULL)
             """
         ) with
         {
@@ -83,7 +83,7 @@ internal sealed partial class ActivityGrain
         };
 
     /// <summary>The hashes of the texts that are no part of a description.</summary>
-    private async Task<(HashSet<string> Reasons, HashSet<string> Messages)> ReasonsAndMessages(
+    private async Task<(HashSet<string> Reasons, HashSet<string> Messages)> ReasonAndMessageHashes(
         CancellationToken cancellation
     )
     {

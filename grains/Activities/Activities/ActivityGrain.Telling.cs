@@ -10,33 +10,33 @@ internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ActivityView>> SendMessage(Command command, string text, CancellationToken cancellation)
     {
-        var (written, refusal) = NormalisedText.Of(text);
+        var (written, refusal) = NormalisedText.Normalise(text);
         if (written is null)
         {
             return refusal!;
         }
 
-        var message = WrittenText.Of("", written.Text.Trim());
+        var message = WrittenText.ToStored("", written.Text.Trim());
         AppendExtras extras = new(
             [message],
-            ParticipantMail.Tell(
-                ParticipantsIn(RegistrationState.Registered, RegistrationState.Attended),
-                ParticipantMail.MessageWith(message.Hash),
+            ParticipantMail.QueueForParticipants(
+                ParticipantsInStates(RegistrationState.Registered, RegistrationState.Attended),
+                ParticipantMail.MessageTypeFor(message.Hash),
                 Clock.Now()
             )
         );
-        var outcome = await RecordChecked(
+        var outcome = await RecordWithCommandChecks(
             command,
-            await ChecksFor(command.By, [], cancellation),
-            it => it.SendMessage(command.By, message.Body, message.Hash, Clock.Now(), rawText: text),
+            await LoadChecks(command.By, [], cancellation),
+            it => it.SendMessageToParticipants(command.By, message.Body, message.Hash, Clock.Now(), rawText: text),
             extras,
             cancellation
         );
         return await DispatchAndView(outcome, command.By, cancellation);
     }
 
-    private IEnumerable<RegistrationId> ParticipantsIn(params RegistrationState[] states) =>
+    private IEnumerable<RegistrationId> ParticipantsInStates(params RegistrationState[] states) =>
         Journal
-            .DurableState.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State))
+            .DurableState.State.Seats.All.Values.Where(it => it.IsSeatedOrWaiting && states.Contains(it.State))
             .Select(it => it.Id);
 }

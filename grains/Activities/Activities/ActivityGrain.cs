@@ -34,7 +34,7 @@ internal sealed partial class ActivityGrain(
 
     private ActivityId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.DurableState.State.NextDue;
+    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.NextAutomaticChangeAt;
 
     public async Task<Outcome<ActivityView>> Propose(
         Command command,
@@ -43,13 +43,13 @@ internal sealed partial class ActivityGrain(
     )
     {
         var profile = activity.Profile;
-        var references = await LoadReferences(command.By, profile.Picture, profile.Offering, cancellation);
+        var references = await LookUpPictureAndOffering(command.By, profile.Picture, profile.Offering, cancellation);
         if (Activity.CheckReferences(references) is { } refusal)
         {
             return refusal;
         }
 
-        profile = profile with { Picture = PictureOf(profile.Picture), Questions = profile.QuestionsAfter(null) };
+        profile = profile with { Picture = PictureOrNull(profile.Picture), Questions = profile.QuestionsAfter(null) };
         activity = activity with { Profile = profile };
         var (context, checks) = await LoadProposalContext(command.By, activity, cancellation);
         var outcome = await RecordOrganiserCommand(
@@ -58,7 +58,7 @@ internal sealed partial class ActivityGrain(
             it => it.Propose(command.By, activity, context, Clock.Now()),
             cancellation
         );
-        await context.PictureAlt.Announce(outcome.Succeeded);
+        await context.PictureAltTextChange.AnnounceIfSaved(outcome.Succeeded);
         return outcome;
     }
 
@@ -69,7 +69,7 @@ internal sealed partial class ActivityGrain(
         var activity = Journal.DurableState.State;
         return activity.CheckVisible(by) is { } hidden
             ? hidden
-            : ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by);
+            : ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
     }
 
     public async Task<Outcome<ActivityAccount>> Account(Caller by, CancellationToken cancellation)
@@ -85,7 +85,7 @@ internal sealed partial class ActivityGrain(
         var reasons = hashes is []
             ? ImmutableDictionary<string, StoredText>.Empty
             : await store.ReadTexts(Journal.Stream, hashes, cancellation);
-        var view = ActivityViews.Of(Id, activity, await Reason(activity, cancellation), by);
+        var view = ActivityViews.Of(Id, activity, await LoadReasonText(activity, cancellation), by);
         var shapes = activity.Shapes.Select(shape => new PastShape(
             shape.To,
             shape.At,
@@ -95,33 +95,33 @@ internal sealed partial class ActivityGrain(
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Answer(command, centre, agrees: true, cancellation);
+        RecordAnswer(command, centre, agrees: true, cancellation);
 
     public Task<Outcome<ActivityView>> Acknowledge(
         Command command,
         OrganisationId centre,
         long revision,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.AcknowledgeReshape(command.By, centre, revision), cancellation);
 
     public Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.AddDate(command.By, time), cancellation);
+        RecordOrganiserCommand(command, it => it.AddProposedDate(command.By, time), cancellation);
 
     public Task<Outcome<ActivityView>> ChooseDate(
         Command command,
         DateTimeOffset starts,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.ChooseDate(command.By, starts, Clock.Now()), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.ChooseProposedDate(command.By, starts, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> AnswerDates(
         Command command,
         OrganisationId centre,
         ImmutableArray<DateTimeOffset> suiting,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.RecordSuitableDates(command.By, centre, suiting), cancellation);
 
     public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Answer(command, centre, agrees: false, cancellation);
+        RecordAnswer(command, centre, agrees: false, cancellation);
 
     public async Task<Refusal?> AnswerMention(
         Command command,
@@ -132,7 +132,7 @@ internal sealed partial class ActivityGrain(
     {
         var outcome = await RecordOrganiserCommand(
             command,
-            it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()),
+            it => it.AnswerAsPartnerOrHost(command.By, organisation, agrees, Clock.Now()),
             cancellation
         );
         return outcome.Refusal;
@@ -145,7 +145,7 @@ internal sealed partial class ActivityGrain(
         RecordOrganiserCommand(command, it => it.Confirm(command.By, basedOn, Clock.Now(), isQuiet: true), cancellation);
 
     public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.OpenRegistration(command.By, basedOn, Clock.Now()), cancellation);
 
     public async Task<Outcome<ActivityView>> GoOn(
         Command command,
@@ -154,24 +154,24 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        var checks = await ChecksFor(command.By, [], cancellation);
+        var checks = await LoadChecks(command.By, [], cancellation);
         return await RecordOrganiserCommand(
             command,
             checks,
-            it => it.GoOn(command.By, day, goesOn, checks.Surroundings, Clock.Now()),
+            it => it.OverruleClosing(command.By, day, goesOn, checks.Venues, Clock.Now()),
             cancellation
         );
     }
 
     public Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.Hold(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.MarkAsHeld(command.By, basedOn, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> HoldCounted(
         Command command,
         long? basedOn,
         HeadCount counted,
         CancellationToken cancellation
-    ) => RecordOrganiserCommand(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), cancellation);
+    ) => RecordOrganiserCommand(command, it => it.MarkAsHeld(command.By, basedOn, Clock.Now(), counted), cancellation);
 
     public Task<Outcome<ActivityView>> HoldAndAsk(
         Command command,
@@ -181,12 +181,12 @@ internal sealed partial class ActivityGrain(
     ) =>
         RecordOrganiserCommand(
             command,
-            it => it.Hold(command.By, basedOn, Clock.Now(), counted, asksParticipants: true),
+            it => it.MarkAsHeld(command.By, basedOn, Clock.Now(), counted, asksParticipants: true),
             cancellation
         );
 
     public Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation) =>
-        RecordOrganiserCommand(command, it => it.Report(command.By, basedOn, Clock.Now()), cancellation);
+        RecordOrganiserCommand(command, it => it.MarkAsReported(command.By, basedOn, Clock.Now()), cancellation);
 
     public async Task<Outcome<ShapeOutcome>> Reshape(
         Command command,
@@ -196,32 +196,32 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        var (written, refusal) = NormalisedText.Of(change.Reason);
+        var (written, refusal) = NormalisedText.Normalise(change.Reason);
         if (written is null)
         {
             return refusal!;
         }
 
-        var reason = WrittenText.Of("", written.Text.Trim());
-        var checks = await ChecksFor(command.By, [], cancellation);
-        var isHouseMissing = await IsHouseMissing(change.Location, cancellation);
+        var reason = WrittenText.ToStored("", written.Text.Trim());
+        var checks = await LoadChecks(command.By, [], cancellation);
+        var isHouseMissing = await IsVenueMissing(change.Location, cancellation);
         var before = Journal.DurableState.State;
         change = change with { Reason = reason.Body };
         if (isDryRun)
         {
-            var decision = checks.Apply(before, Decide(before), Clock.Now());
+            var decision = checks.EnforceAndAddNotifications(before, Decide(before), Clock.Now());
             if (decision.Refusal is not null)
             {
                 return decision.Refusal;
             }
 
             var preview = ShapeOutcomeOf(before, before.With(decision.Events), reason.Body, command.By, isDryRun);
-            return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
+            return preview with { Affected = await AffectedParticipants(decision.Events, cancellation) };
         }
 
         var extras = AppendExtras.None with { Texts = [reason] };
-        var outcome = await RecordChecked(command, checks, Decide, extras, cancellation);
-        await DispatchSoon(outcome, cancellation);
+        var outcome = await RecordWithCommandChecks(command, checks, Decide, extras, cancellation);
+        await DispatchOutboxWithBriefWait(outcome, cancellation);
         return outcome.Select(after =>
             ShapeOutcomeOf(
                 outcome.Replayed ? after.State : before,
@@ -235,33 +235,33 @@ internal sealed partial class ActivityGrain(
         Decision<ActivityEvent> Decide(Activity activity)
         {
             before = activity;
-            return activity.Reshape(
+            return activity.ChangeFormatOrSchedule(
                 command.By,
                 basedOn,
                 change,
                 reason.Hash,
                 Clock.Now(),
-                checks.Surroundings,
+                checks.Venues,
                 isHouseMissing
             );
         }
     }
 
-    protected override async Task HandleDue(CancellationToken cancellation)
+    protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         var now = Clock.Now();
         await RenewUnsentOffers(now, cancellation);
         Command command = new(Caller.System, $"{Id}:due@{Journal.DurableState.Version}", "") { IsExpiry = true };
-        var erased = RegistrantErasure.Of(Journal.DurableState.State.Due(now));
-        var messages = erased.IsOfAll ? await DeleteMessages(cancellation) : [];
-        AppendExtras extras = new(Texts: [], [.. erased.Statements(Id), .. messages], SkipsEmptyCommand: true);
+        var erased = RegistrantErasure.Of(Journal.DurableState.State.ApplyDueChanges(now));
+        var messages = erased.ErasesEverybody ? await StatementsToDeleteMessages(cancellation) : [];
+        AppendExtras extras = new(Texts: [], [.. erased.ToStatements(Id), .. messages], SkipsEmptyCommand: true);
         await Record(command, Decide, extras, cancellation);
 
         // A change since the check can have moved a deadline. Then the next call handles it.
         Decision<ActivityEvent> Decide(Activity activity)
         {
-            var due = activity.Due(now);
+            var due = activity.ApplyDueChanges(now);
             return RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo;
         }
     }
@@ -270,7 +270,7 @@ internal sealed partial class ActivityGrain(
     async Task IActsWhenDue.Act(CancellationToken cancellation)
     {
         await Act(cancellation);
-        if (!await registrants.HasErased(Journal.Stream, cancellation))
+        if (!await registrants.HasUnreleasedErasure(Journal.Stream, cancellation))
         {
             return;
         }
@@ -280,28 +280,28 @@ internal sealed partial class ActivityGrain(
         var registered = activity
             .Seats.All.Values.Where(it => it.State != RegistrationState.Cancelled)
             .Select(it => it.Id);
-        ImmutableArray<RegistrationId> erased = [.. registered.Except(await registrants.Known(Id, cancellation))];
+        ImmutableArray<RegistrationId> erased = [.. registered.Except(await registrants.RegistrationsNotErased(Id, cancellation))];
         await Record(
             new(Caller.System, $"{Id}:erased@{version}", ""),
-            it => it.Release(erased, Clock.Now()),
+            it => it.ReleaseSeatsOfErased(erased, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
-        await store.Write(Registrants.Released(Journal.Stream, NextDue), Clock.Now(), cancellation);
+        await store.Write(Registrants.ResetDeadlineAfterRelease(Journal.Stream, NextDeadline), Clock.Now(), cancellation);
     }
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
-    public Task<bool> RefreshAnnouncement(CancellationToken cancellation) => outbox.Refresh(Id, Journal, cancellation);
+    public Task<bool> RefreshAnnouncement(CancellationToken cancellation) => outbox.RefreshAnnouncementCall(Id, Journal, cancellation);
 
     public Task<ImmutableArray<UpdateView>> Announcements(Caller by, CancellationToken cancellation) =>
-        outbox.Announcements(Id, Journal.DurableState.State, by, cancellation);
+        outbox.LoadAnnouncements(Id, Journal.DurableState.State, by, cancellation);
 
     private ShapeOutcome ShapeOutcomeOf(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
         var concerned = before
-            .Seats.All.Values.Where(it => it.TakesPart)
-            .Select(it => (Before: it, After: after.Seats.Find(it.Id)!))
+            .Seats.All.Values.Where(it => it.IsSeatedOrWaiting)
+            .Select(it => (Before: it, After: after.Seats.FindRegistration(it.Id)!))
             .ToArray();
         var changed = concerned.Where(it => HasChanged(it.Before, it.After)).ToArray();
         return new(
@@ -321,18 +321,18 @@ internal sealed partial class ActivityGrain(
             new(after.Id, before.State, before.Mode, after.State, after.Mode, after.ChooseUntil is not null);
     }
 
-    private async Task<Outcome<ActivityView>> Answer(
+    private async Task<Outcome<ActivityView>> RecordAnswer(
         Command command,
         OrganisationId organisation,
         bool agrees,
         CancellationToken cancellation
     )
     {
-        var checks = await ChecksFor(command.By, [], cancellation);
+        var checks = await LoadChecks(command.By, [], cancellation);
         return await RecordOrganiserCommand(
             command,
             checks,
-            it => it.Answer(command.By, organisation, agrees, checks.Surroundings, Clock.Now()),
+            it => it.AnswerInAllRoles(command.By, organisation, agrees, checks.Venues, Clock.Now()),
             cancellation
         );
     }
@@ -342,34 +342,34 @@ internal sealed partial class ActivityGrain(
         Command command,
         Func<Activity, Decision<ActivityEvent>> decide,
         CancellationToken cancellation
-    ) => await RecordOrganiserCommand(command, await ChecksFor(command.By, [], cancellation), decide, cancellation);
+    ) => await RecordOrganiserCommand(command, await LoadChecks(command.By, [], cancellation), decide, cancellation);
 
     private async Task<Outcome<ActivityView>> RecordOrganiserCommand(
         Command command,
-        CommandChecks checks,
+        OrganiserCommandChecks checks,
         Func<Activity, Decision<ActivityEvent>> decide,
         CancellationToken cancellation
     )
     {
-        var outcome = await RecordChecked(command, checks, decide, AppendExtras.None, cancellation);
+        var outcome = await RecordWithCommandChecks(command, checks, decide, AppendExtras.None, cancellation);
         return await DispatchAndView(outcome, command.By, cancellation);
     }
 
-    private Task<Outcome<Versioned<Activity>>> RecordChecked(
+    private Task<Outcome<Versioned<Activity>>> RecordWithCommandChecks(
         Command command,
-        CommandChecks checks,
+        OrganiserCommandChecks checks,
         Func<Activity, Decision<ActivityEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
-    ) => Record(command, it => checks.Apply(it, decide(it), Clock.Now()), extras, cancellation);
+    ) => Record(command, it => checks.EnforceAndAddNotifications(it, decide(it), Clock.Now()), extras, cancellation);
 
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
-    private async Task<CommandChecks> ChecksFor(Caller by, OrganisationId[] named, CancellationToken cancellation)
+    private async Task<OrganiserCommandChecks> LoadChecks(Caller by, OrganisationId[] named, CancellationToken cancellation)
     {
         var activity = Journal.DurableState.State;
         OrganisationId[] centres = [activity.Owner, .. activity.Others.Select(it => it.Id), .. named];
         var closed = await GrainFactory.ClosedAmong(centres, by, cancellation);
-        return new(by, closed, await OpenNetworks(by, cancellation), await CurrentSurroundings(cancellation));
+        return new(by, closed, await OpenNetworks(by, cancellation), await LoadVenueLookup(cancellation));
     }
 
     private async Task<Outcome<ActivityView>> DispatchAndView(
@@ -378,24 +378,24 @@ internal sealed partial class ActivityGrain(
         CancellationToken cancellation
     )
     {
-        await DispatchSoon(outcome, cancellation);
-        var reason = outcome.Succeeded ? await Reason(outcome.Value.State, cancellation) : null;
+        await DispatchOutboxWithBriefWait(outcome, cancellation);
+        var reason = outcome.Succeeded ? await LoadReasonText(outcome.Value.State, cancellation) : null;
         return outcome.Select(it => ActivityViews.Of(Id, it.State, reason, by));
     }
 
     /// <summary>Called after changes by organisers only, so that registrations never wait for the delivery of messages.</summary>
-    private Task DispatchSoon(Outcome<Versioned<Activity>> outcome, CancellationToken cancellation)
+    private Task DispatchOutboxWithBriefWait(Outcome<Versioned<Activity>> outcome, CancellationToken cancellation)
     {
         if (outcome is { Succeeded: true, Value.State.Seats.All.IsEmpty: false })
         {
             SendMailSoon();
         }
 
-        return outcome.Succeeded ? outbox.DispatchSoon(Id, Journal, cancellation) : Task.CompletedTask;
+        return outcome.Succeeded ? outbox.DispatchWithBriefWait(Id, Journal, cancellation) : Task.CompletedTask;
     }
 
     /// <summary>The text of the reason for the last format or schedule change.</summary>
-    private async Task<string?> Reason(Activity activity, CancellationToken cancellation)
+    private async Task<string?> LoadReasonText(Activity activity, CancellationToken cancellation)
     {
         if (activity.ReasonHash is { } hash && _reason?.Hash != hash)
         {

@@ -11,22 +11,22 @@ internal static class ActivityNotices
     /// An invitation notifies the invited centres, an answer the other organisers, and a confirmation or change of format or schedule all of them, including
     /// the centre that made it.
     /// </summary>
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> applied)
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> applied)
     {
         return applied.Change switch
         {
             OrganisersInvited invited => Notify("activity.invited", invited.Centres),
             OrganiserAccepted answer => Notify(
                 "activity.accepted",
-                applied.After.Organisers.Where(centre => centre != answer.Centre)
+                applied.After.OwnerAndAcceptedCentres.Where(centre => centre != answer.Centre)
             ),
             MembersInvited invited => Notify("activity.invited", invited.Members),
-            MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", applied.After.Organisers),
+            MemberAnswered { Consent: ConsentState.Accepted } => Notify("activity.accepted", applied.After.OwnerAndAcceptedCentres),
             OrganiserDeclined or MemberAnswered { Consent: ConsentState.Declined } => Notify(
                 "activity.declined",
-                applied.After.Organisers
+                applied.After.OwnerAndAcceptedCentres
             ),
-            OrganiserWithdrew or MemberAnswered => Notify("activity.left", applied.After.Organisers),
+            OrganiserWithdrew or MemberAnswered => Notify("activity.left", applied.After.OwnerAndAcceptedCentres),
             OrganisationsNamed { Change: null } named when applied.After.IsListed => Notify(
                 "activity.named",
                 named.Organisations
@@ -36,12 +36,12 @@ internal static class ActivityNotices
             MentionAnswered { Agrees: false } answer
                 when applied.After.OrganiserList.ConsentOf(answer.Organisation) is null => Notify(
                 "activity.left",
-                applied.After.Organisers
+                applied.After.OwnerAndAcceptedCentres
             ),
-            ActivityConfirmed => Notify("activity.confirmed", applied.After.Parties),
+            ActivityConfirmed => Notify("activity.confirmed", applied.After.OrganisersAndInvitees),
             ActivityReshaped or ScheduleChanged { IsCorrection: false } => Notify(
                 "activity.reshaped",
-                applied.After.Parties
+                applied.After.OrganisersAndInvitees
             ),
             _ => [],
         };

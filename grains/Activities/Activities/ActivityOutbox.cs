@@ -21,14 +21,14 @@ internal sealed partial class ActivityOutbox(
     private Task _announcing = Task.CompletedTask;
 
     /// <summary>The message for a change; null for none. One is enough, because being held changes no announcement.</summary>
-    public static string? MessageFor(Activity before, Activity after)
+    public static string? OutboxMessageForChange(Activity before, Activity after)
     {
         if (after.AsksParticipants && !before.AsksParticipants)
         {
             return AskParticipants;
         }
 
-        if (AnnounceActivity.Between(before, after) is { } announcement)
+        if (AnnounceActivityMessage.ForChange(before, after) is { } announcement)
         {
             return JournalJson.Write(announcement);
         }
@@ -37,18 +37,18 @@ internal sealed partial class ActivityOutbox(
     }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
-    public Task DispatchSoon(
+    public Task DispatchWithBriefWait(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAndWaitBriefly(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) => _dispatcher.DispatchAndWaitBriefly(journal, CreateMessageDeliverer(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAll(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) => _dispatcher.DispatchAll(journal, CreateMessageDeliverer(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>True if an announcement of the activity has texts that it no longer shows.</summary>
     public async Task<bool> HasEarlierTexts(ActivityId id, Activity activity)
@@ -72,18 +72,18 @@ internal sealed partial class ActivityOutbox(
     }
 
     /// <inheritdoc cref="IActivityGrain.RefreshAnnouncement"/>
-    public async Task<bool> Refresh(
+    public async Task<bool> RefreshAnnouncementCall(
         ActivityId id,
         IJournal<Activity, ActivityEvent> journal,
         CancellationToken cancellation
     )
     {
-        await InTurn(() => announcer.Reword(id, journal, haveDaysChanged: false)).WaitAsync(cancellation);
+        await RunOneAtATime(() => announcer.RefreshText(id, journal, haveDaysChanged: false)).WaitAsync(cancellation);
         return true;
     }
 
     /// <inheritdoc cref="IActivityGrain.Announcements"/>
-    public async Task<ImmutableArray<UpdateView>> Announcements(
+    public async Task<ImmutableArray<UpdateView>> LoadAnnouncements(
         ActivityId id,
         Activity activity,
         Caller by,
@@ -105,21 +105,21 @@ internal sealed partial class ActivityOutbox(
     /// <summary>A new programme can move a day without raising the sequence.</summary>
     private static bool HaveDaysChanged(Activity before, Activity after) =>
         after.Sequence != before.Sequence
-        || (after.Revision != before.Revision && !after.Schedule.Meetings.SequenceEqual(before.Schedule.Meetings));
+        || (after.Revision != before.Revision && !after.Schedule.MeetingDays.SequenceEqual(before.Schedule.MeetingDays));
 
-    private Func<long, string, Task> Deliver(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
+    private Func<long, string, Task> CreateMessageDeliverer(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
         (version, message) =>
             message switch
             {
                 AskParticipants => OpenEvaluation(id, journal.DurableState.State),
-                DaysChanged => InTurn(() => announcer.Reword(id, journal, haveDaysChanged: true)),
-                _ => InTurn(() =>
-                    announcer.Announce(id, journal, version, JournalJson.Read<AnnounceActivity>(message))
+                DaysChanged => RunOneAtATime(() => announcer.RefreshText(id, journal, haveDaysChanged: true)),
+                _ => RunOneAtATime(() =>
+                    announcer.DeliverAnnouncement(id, journal, version, JournalJson.Read<AnnounceActivityMessage>(message))
                 ),
             };
 
     /// <summary>One at a time, or a renaming could bring back the text from before a cancellation.</summary>
-    private async Task InTurn(Func<Task> announce)
+    private async Task RunOneAtATime(Func<Task> announce)
     {
         while (!_announcing.IsCompleted)
         {
@@ -137,7 +137,7 @@ internal sealed partial class ActivityOutbox(
     {
         Caller editor = new(Person: null, activity.Owner, Role.Editor, Scopes: [], Key: null);
         var view = ActivityViews.Of(id, activity, reason: null, editor);
-        var standing = activity.StandingOf(editor, [], clock.Now());
+        var standing = activity.StatusForCaller(editor, [], clock.Now());
         return grains.Evaluation(id).OpenUsual(editor, view, standing, CancellationToken.None);
     }
 

@@ -23,23 +23,23 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
         ActivityListQuery query = new(
             by,
             filter,
-            await selector.Criteria(filter.Selection, cancellation),
+            await selector.CriteriaFor(filter.Selection, cancellation),
             before,
             limit
         );
-        return await readModel.Query(query.Statement, row => View(row, by), cancellation);
+        return await readModel.Query(query.Statement, row => ReadView(row, by), cancellation);
     }
 
     public Task<ImmutableArray<AttendanceCount>> Attendance(AttendanceFilter filter, CancellationToken cancellation) =>
-        readModel.Query(new AttendanceQuery(filter).Statement, AttendanceQuery.View, cancellation);
+        readModel.Query(new AttendanceQuery(filter).Statement, AttendanceQuery.ReadCount, cancellation);
 
-    public static ActivityView View(IRow row, Caller by)
+    public static ActivityView ReadView(IRow row, Caller by)
     {
         OrganisationId owner = new(row.Text("owner"));
         var facts = JournalJson.Read<ActivityFacts>(row.Text("facts"));
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
-        var isFull = by.MayReadFor(owner) || others.Parties.Concat(members.Parties).Any(by.MayReadFor);
+        var isFull = by.MayReadFor(owner) || others.AcceptedOrInvitedIds.Concat(members.AcceptedOrInvitedIds).Any(by.MayReadFor);
         return new(
             Id: new ActivityId(row.Text("id")),
             Revision: (int)row.Long("revision"),
@@ -51,28 +51,28 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             Ends: facts.Times.Ends,
             Period: facts.Times.Period,
             Programme: facts.Programme,
-            Organisers: others.Shown(owner, isFull),
+            Organisers: others.VisibleWithOwner(owner, isFull),
             Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")),
             Rules: JournalJson.Read<SeatRules>(row.Text("rules")),
             Reason: row.TextOrNull("reason"),
             Created: row.Time("created"),
             Changed: row.Time("changed"),
             Sequence: (int)row.Long("sequence"),
-            Dated: ActivityRows.Dated(facts.Times),
+            Dated: ActivityRows.SortDate(facts.Times),
             IsFull: isFull
         )
         {
-            Members = members.Visible(isFull),
+            Members = members.VisibleConsents(isFull),
             IsUnlisted = facts.IsUnlisted,
             CertificateAfter = facts.CertificateAfter,
             Days = PlannedDays.Of(facts.Times, facts.Programme),
-            CourseDays = PlannedDays.OfCourse(facts),
+            CourseDays = PlannedDays.CourseDays(facts),
             Welcome = facts.Welcome,
             MovedFrom = facts.MovedFrom,
             SignUpUntil = facts.SignUpUntil,
-            SignUpCloses = PlannedDays.SignUpCloses(facts),
-            LastStart = PlannedDays.Starts(facts).LastOrDefault(),
-            PeriodEnds = PlannedDays.PeriodEnds(facts.Times),
+            SignUpCloses = PlannedDays.SignUpClosesAt(facts),
+            LastStart = PlannedDays.DayStartTimes(facts).LastOrDefault(),
+            PeriodEnds = PlannedDays.EndOfPeriod(facts.Times),
             History = row.TextOrNull("history") is { } history ? JournalJson.Read<CourseHistory>(history) : null,
             Doubts = row.TextOrNull("doubts") is { } doubts
                 ? JournalJson.Read<ActivityDoubts>(doubts)
@@ -87,7 +87,7 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
 /// </summary>
 internal sealed class ActivityListQuery
 {
-    /// <summary>What <see cref="ActivityQueries.View"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.</summary>
+    /// <summary>What <see cref="ActivityQueries.ReadView"/> reads of the row <c>a</c>, joined <see cref="WithReason"/>.</summary>
     public const string Columns = """
         a.id AS id, a.revision AS revision, a.state AS state, a.owner AS owner, a.facts AS facts, a.format AS format, a.rules AS rules, a.others AS others, a.members AS members,
         a.pools AS pools, a.history AS history, a.created AS created, a.changed AS changed, a.sequence AS sequence, c.body AS reason,
@@ -112,14 +112,14 @@ internal sealed class ActivityListQuery
         var seesMore = by.IsOperator || (!centres.IsEmpty && centres.All(by.MayReadFor));
         Criterion[] labels =
         [
-            .. Criterion.ForEach(
+            .. Criterion.FromLabels(
                 ("offering", filter.Offering?.Value),
                 ("series", filter.Series),
                 ("network", filter.Network?.Value),
                 ("centre", filter.Centre?.Value)
             ),
             .. selected,
-            .. Criterion.ForEach(("state", filter.State?.LowerCaseName()), ("kind", filter.Kind?.LowerCaseName())),
+            .. Criterion.FromLabels(("state", filter.State?.LowerCaseName()), ("kind", filter.Kind?.LowerCaseName())),
             .. filter.States.IsDefaultOrEmpty
                 ? []
                 : new Criterion[] { new("state", [.. filter.States.Select(it => it.LowerCaseName())]) },
@@ -127,20 +127,20 @@ internal sealed class ActivityListQuery
         Conditions where = new();
         foreach (var (i, label) in labels.DefaultIfEmpty(new("all", "")).Index())
         {
-            var kind = (seesMore, label.Kind) switch
+            var kind = (seesMore, label.LabelKind) switch
             {
                 (true, Criterion.Centre or Criterion.Member) => "any.party",
-                (true, _) => $"any.{label.Kind}",
-                _ => label.Kind,
+                (true, _) => $"any.{label.LabelKind}",
+                _ => label.LabelKind,
             };
             where.Add(
                 i == 0
-                    ? $"l.kind = {where.AddParameter(kind)} AND {label.In("l.value", where)}"
-                    : (label with { Kind = kind }).IsAmong("activity_label m WHERE m.activity = l.activity", where)
+                    ? $"l.kind = {where.AddParameter(kind)} AND {label.ColumnInValuesSql("l.value", where)}"
+                    : (label with { LabelKind = kind }).HasLabelSql("activity_label m WHERE m.activity = l.activity", where)
             );
         }
 
-        if (!seesMore && !labels.Any(it => it.AdmitsMembers))
+        if (!seesMore && !labels.Any(it => it.AdmitsMemberOnlyItems))
         {
             where.Add(
                 $"(SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND m.kind = '{Criterion.Centre}' LIMIT 1) IS NOT NULL"
@@ -152,7 +152,7 @@ internal sealed class ActivityListQuery
         where.AddIfGiven($"(l.dated, l.activity) {isBeyond}", beyond?.Dated, beyond?.Id.Value);
 
         // An activity can have several values of the first label.
-        var distinct = labels is [{ Values.Length: > 1 }, ..] ? "DISTINCT " : "";
+        var distinct = labels is [{ LabelValues.Length: > 1 }, ..] ? "DISTINCT " : "";
         Statement = where.ToStatement(
             $"""
             SELECT {Columns}

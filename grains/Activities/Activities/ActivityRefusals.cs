@@ -188,22 +188,22 @@ internal static class ActivityRefusals
     public static Refusal ComingMeanwhile { get; } = new(
         RefusalKind.Conflict, "registration.meanwhile", "Another request is registering the same person. Send the same request again.");
 
-    public static Refusal NotOrganisations(string ids) => new(
+    public static Refusal UnknownOrganisations(string ids) => new(
         RefusalKind.Invalid, "activity.not_an_organisation",
         $"Partners and speakers' organisations must be registered centres or members. These are neither: {ids}.");
 
-    public static Refusal NotCentres(string ids) => new(
+    public static Refusal OrganisersAreNotCentres(string ids) => new(
         RefusalKind.Invalid, "activity.not_a_centre", $"`organisers` takes centres, `inviteMembers` members, and `owner` either. These are not centres: {ids}.");
 
     public static Refusal NoSuchNetwork { get; } = new(
         RefusalKind.Invalid, "activity.no_such_network", "No network has this id. `/v1/networks` lists the networks.");
 
-    public static Refusal KeptLonger(int days) => new(
+    public static Refusal RetentionTooLong(int days) => new(
         RefusalKind.Conflict, "activity.retention_longer",
         $"People have registered, and were told that their names are erased {days} days after the activity. `retentionDays` can only get shorter.");
 
-    public static Refusal TooFewDays(int there, int days, int needed) => new(
+    public static Refusal TooFewDaysAttended(int there, int days, int needed) => new(
         RefusalKind.Conflict, "certificate.too_few_days", $"The person was there on {there} of {days} days. The certificate needs {needed}.");
 
-    public static Refusal Stale(int revision) => CommonRefusals.StaleVersion(revision);
+    public static Refusal StaleRevision(int revision) => CommonRefusals.StaleVersion(revision);
 }

@@ -28,7 +28,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private const string DoorLinkEnded = "door-link-ended";
     private const string RegistrationCancelled = "registration-cancelled";
 
-    public IEnumerable<Removal> In(Transition<Activity, ActivityEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Activity, ActivityEvent> change)
     {
         var before = change.Before;
         var after = change.After;
@@ -38,69 +38,69 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             select new Removal(RegistrationCancelled, $"{seat.Registration},{seat.Cause.LowerCaseName()}");
         return
         [
-            .. Removal.When(Cancelled, before.Halt == ActivityHalt.Cancelled, after.Halt == ActivityHalt.Cancelled),
-            .. Removal.When(Postponed, before.Halt == ActivityHalt.Postponed, after.Halt == ActivityHalt.Postponed),
-            .. Removal.When(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
-            .. Removal.Lost(OrganiserLeft, before.Others.Parties, after.Others.Parties),
-            .. Removal.Regained(OrganiserLeft, before.Others.Accepted, after.Others.Accepted),
-            .. Removal.Lost(OrganiserLeft, before.InvitedMembers.Parties, after.InvitedMembers.Parties),
-            .. Removal.Regained(OrganiserLeft, before.InvitedMembers.Accepted, after.InvitedMembers.Accepted),
-            .. Removal.OfList(
+            .. Removal.ForFlagChange(Cancelled, before.Halt == ActivityHaltState.Cancelled, after.Halt == ActivityHaltState.Cancelled),
+            .. Removal.ForFlagChange(Postponed, before.Halt == ActivityHaltState.Postponed, after.Halt == ActivityHaltState.Postponed),
+            .. Removal.ForFlagChange(Unlisted, before.Facts!.IsUnlisted, after.Facts!.IsUnlisted),
+            .. Removal.ForLostSubjects(OrganiserLeft, before.Others.AcceptedOrInvitedIds, after.Others.AcceptedOrInvitedIds),
+            .. Removal.ForRegainedSubjects(OrganiserLeft, before.Others.AcceptedIds, after.Others.AcceptedIds),
+            .. Removal.ForLostSubjects(OrganiserLeft, before.InvitedMembers.AcceptedOrInvitedIds, after.InvitedMembers.AcceptedOrInvitedIds),
+            .. Removal.ForRegainedSubjects(OrganiserLeft, before.InvitedMembers.AcceptedIds, after.InvitedMembers.AcceptedIds),
+            .. Removal.ForListChange(
                 PartnerRemoved,
-                before.Facts.Profile.Partners.Select(NameOf),
-                after.Facts.Profile.Partners.Select(NameOf)
+                before.Facts.Profile.Partners.Select(PartnerKey),
+                after.Facts.Profile.Partners.Select(PartnerKey)
             ),
             .. before.Door is { } door && door != after.Door ? [new(DoorLinkEnded, door.Id)] : Array.Empty<Removal>(),
-            .. Removal.Lost(
+            .. Removal.ForLostSubjects(
                 RemovedNetworks.Step,
                 after.Removals.Select(it => it.Network),
                 before.Removals.Select(it => it.Network)
             ),
-            .. Removal.OfList(NetworkRemoved, Networks(before.Facts), Networks(after.Facts)),
-            .. CancelledDays(before.Facts, after.Facts),
-            .. Removal.When(Moved, wasInForce: false, HasMoved(change)),
-            .. Removal.OfList(ClosingApplies, OverruledDays(before), OverruledDays(after)),
-            .. Mentions.Steps(before.Mentions, after.Mentions),
+            .. Removal.ForListChange(NetworkRemoved, NetworkIds(before.Facts), NetworkIds(after.Facts)),
+            .. RemovalsForCancelledDays(before.Facts, after.Facts),
+            .. Removal.ForFlagChange(Moved, wasInForce: false, HasChangedTimeOrPlace(change)),
+            .. Removal.ForListChange(ClosingApplies, OverruledClosingDayKeys(before), OverruledClosingDayKeys(after)),
+            .. Mentions.RemovalsBetween(before.Mentions, after.Mentions),
             .. cancellations,
         ];
     }
 
-    public Decision<ActivityEvent> Repeat(Activity state, Removal removal, RemovalContext context)
+    public Decision<ActivityEvent> RepeatRemoval(Activity state, Removal removal, RemovalContext context)
     {
         var facts = state.Facts!;
-        var partners = facts.Profile.Partners.RemoveAll(it => NameOf(it) == removal.Subject);
+        var partners = facts.Profile.Partners.RemoveAll(it => PartnerKey(it) == removal.Subject);
         return removal.Kind switch
         {
-            Cancelled when state.Halt != ActivityHalt.Cancelled => Halt(state, ActivityShape.Cancelled, context.Now),
-            Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
+            Cancelled when state.Halt != ActivityHaltState.Cancelled => RepeatCancelOrPostpone(state, ActivityShape.Cancelled, context.Now),
+            Postponed when state.Halt != ActivityHaltState.Postponed => RepeatCancelOrPostpone(state, ActivityShape.Postponed, context.Now),
             Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) => new MentionAnswered(
                 new(removal.Subject),
                 Agrees: false,
                 context.Now
             ),
-            Moved => state.LoseSchedule(context.Now),
-            ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, VenueLookup.None, context.Now),
+            Moved => state.MarkScheduleLost(context.Now),
+            ClosingApplies => state.OverruleClosing(Caller.System, ParseRemovedDay(removal), goesOn: false, VenueLookup.None, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
-            OrganiserLeft => state.LeaveAgain(new(removal.Subject), context.Now),
-            DayCancelled => state.CancelDayAgain(DayOf(removal), context.Now),
-            NetworkRemoved when Networks(facts).Contains(removal.Subject) => Write(
+            OrganiserLeft => state.RepeatLeaving(new(removal.Subject), context.Now),
+            DayCancelled => state.RepeatDayCancellation(ParseRemovedDay(removal), context.Now),
+            NetworkRemoved when NetworkIds(facts).Contains(removal.Subject) => Write(
                 facts with
                 {
                     Profile = facts.Profile with { Network = null },
                 }
             ),
             RemovedNetworks.Step => state.RemoveNetwork(
-                new(new NetworkId(removal.Subject), RemovalContext.Reason.Body),
+                new(new NetworkId(removal.Subject), RemovalContext.PlaceholderReason.Body),
                 context.Now
             ),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
-            RegistrationCancelled => state.CancelAgain(
-                new(removal.Parts[0]),
-                Enum.Parse<SeatCause>(removal.Parts[1], true),
+            RegistrationCancelled => state.RepeatCancellation(
+                new(removal.SubjectParts[0]),
+                Enum.Parse<SeatCause>(removal.SubjectParts[1], true),
                 context.Now
             ),
-            _ => ContactRemovals.Repeat(state, removal, context),
+            _ => ContactRemovals.RepeatAfterRestore(state, removal, context),
         };
 
         Decision<ActivityEvent> Write(ActivityFacts changed) =>
@@ -111,7 +111,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         state.Facts is { Profile.Title: "" } ? state.Owner : null;
 
     /// <summary>True if people who trust the earlier plan come at the wrong time, or to the wrong place.</summary>
-    private static bool HasMoved(Transition<Activity, ActivityEvent> change)
+    private static bool HasChangedTimeOrPlace(Transition<Activity, ActivityEvent> change)
     {
         var before = change.Before;
         var after = change.After;
@@ -127,36 +127,36 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         return losesMode || hasOtherPlace || after.Schedule.IsMovedFrom(before.Schedule);
     }
 
-    private static DateOnly DayOf(Removal removal) => DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture);
+    private static DateOnly ParseRemovedDay(Removal removal) => DateOnly.Parse(removal.Subject, CultureInfo.InvariantCulture);
 
-    private static IEnumerable<string> OverruledDays(Activity activity) =>
+    private static IEnumerable<string> OverruledClosingDayKeys(Activity activity) =>
         activity.Doubts.Overruled.Select(it => $"{it.Day:O}");
 
     /// <summary>Moving a day cancels nothing. Its new date is lost, so staff need the old one to move it again.</summary>
-    private static IEnumerable<Removal> CancelledDays(ActivityFacts before, ActivityFacts after)
+    private static IEnumerable<Removal> RemovalsForCancelledDays(ActivityFacts before, ActivityFacts after)
     {
         if (ReferenceEquals(before, after))
         {
             return [];
         }
 
-        var planned = Days(before);
-        var left = Days(after);
-        return Removal.OfList(DayCancelled, planned, left).Where(it => it.IsReversed || left.Length < planned.Length);
+        var planned = MeetingDayKeys(before);
+        var left = MeetingDayKeys(after);
+        return Removal.ForListChange(DayCancelled, planned, left).Where(it => it.IsReversed || left.Length < planned.Length);
     }
 
-    private static string[] Days(ActivityFacts facts) =>
-        [.. PlannedDays.Meetings(facts.Times, facts.Programme).Select(it => $"{it.Day:O}")];
+    private static string[] MeetingDayKeys(ActivityFacts facts) =>
+        [.. PlannedDays.MeetingDays(facts.Times, facts.Programme).Select(it => $"{it.Day:O}")];
 
-    private static string[] Networks(ActivityFacts facts) =>
+    private static string[] NetworkIds(ActivityFacts facts) =>
         facts.Profile.Network is { } network ? [network.Value] : [];
 
-    private static string NameOf(ActivityPartner partner) => $"{partner.Id},{partner.Role.LowerCaseName()}";
+    private static string PartnerKey(ActivityPartner partner) => $"{partner.Id},{partner.Role.LowerCaseName()}";
 
-    /// <summary>The other organisers were told the first time.</summary>
-    private static Decision<ActivityEvent> Halt(Activity activity, ActivityShape to, DateTimeOffset now)
+    /// <summary>Repeats a cancellation or a postponement. The other organisers were notified the first time.</summary>
+    private static Decision<ActivityEvent> RepeatCancelOrPostpone(Activity activity, ActivityShape to, DateTimeOffset now)
     {
-        var reason = RemovalContext.Reason;
+        var reason = RemovalContext.PlaceholderReason;
         ShapeChange change = new(
             to,
             Reason: reason.Body,
@@ -166,7 +166,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             Digital: null,
             Unanswered: activity.Unanswered
         );
-        var decision = activity.Reshape(Caller.System, basedOn: null, change, reason.Hash, now);
+        var decision = activity.ChangeFormatOrSchedule(Caller.System, basedOn: null, change, reason.Hash, now);
         return decision with
         {
             Events = [.. decision.Events.Select(it => it is ActivityReshaped told ? told with { Told = null } : it)],

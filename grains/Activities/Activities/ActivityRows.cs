@@ -16,23 +16,23 @@ internal static class ActivityRows
     /// <summary>The kind of the label that names the centre in whose house it is.</summary>
     public const string HouseLabel = "house";
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> happened) =>
-        [Row(happened), .. Members(happened), .. Doubts(happened), .. Mentioned(happened), .. Labels(happened)];
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> happened) =>
+        [ActivityRowStatement(happened), .. MemberStatements(happened), .. DoubtStatements(happened), .. MentionStatements(happened), .. LabelStatements(happened)];
 
     /// <summary>One notification for each changed registration, and for each participant whom a change touches.</summary>
-    public static IEnumerable<Statement> Notices(AppliedEvent<Activity, ActivityEvent> happened)
+    public static IEnumerable<Statement> NoticeStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
         IEnumerable<(RegistrationId Id, string? Type)> notices = happened.Change switch
         {
             ParticipantsNotified notified => notified.Registrations.Select(id => (id, (string?)"activity.reshaped")),
             ActivityReshaped { IsCompared: false } when happened.Before.IsPublic => happened
-                .Before.Seats.All.Values.Where(it => it is { IsActive: true, GetsNotices: true })
+                .Before.Seats.All.Values.Where(it => it is { IsNeitherCancelledNorAttended: true, GetsChangeNotices: true })
                 .Select(it => (it.Id, (string?)"activity.reshaped")),
             SeatsChanged { IsMailed: false } changed => changed
                 .Changes.Where(change =>
-                    change.Cause != SeatCause.Reshaped && happened.After.Seats.Find(change.Registration)!.GetsNotices
+                    change.Cause != SeatCause.Reshaped && happened.After.Seats.FindRegistration(change.Registration)!.GetsChangeNotices
                 )
-                .Select(change => (change.Registration, Type(change))),
+                .Select(change => (change.Registration, NoticeTypeOf(change))),
             _ => [],
         };
         var difference = happened.Change is ParticipantsNotified { Days: { } days } notice
@@ -45,7 +45,7 @@ internal static class ActivityRows
 
         Statement Insert(RegistrationId id, string? type)
         {
-            var isConcealed = happened.After.Seats.Find(id)!.IsConcealed;
+            var isConcealed = happened.After.Seats.FindRegistration(id)!.IsConcealed;
             return Statement.Of(
                 $"""
                 INSERT INTO registration_notice (activity, registration, seq, type, at, concealed, difference)
@@ -57,10 +57,10 @@ internal static class ActivityRows
     }
 
     /// <summary>The sort key of lists: the start time, or the start of the period.</summary>
-    public static DateTimeOffset Dated(PlannedTime times) =>
+    public static DateTimeOffset SortDate(PlannedTime times) =>
         times.Starts ?? (Period.TryParse(times.Period, out var period) ? period.Begins : DateTimeOffset.UnixEpoch);
 
-    private static string? Type(SeatChange change) =>
+    private static string? NoticeTypeOf(SeatChange change) =>
         change switch
         {
             { State: RegistrationState.Offered } => "registration.offered",
@@ -77,12 +77,12 @@ internal static class ActivityRows
         };
 
     /// <summary>A registration updates two columns only, so that its cost does not depend on the activity's size.</summary>
-    private static Statement Row(AppliedEvent<Activity, ActivityEvent> applied)
+    private static Statement ActivityRowStatement(AppliedEvent<Activity, ActivityEvent> applied)
     {
         var after = applied.After;
         var pools = JournalJson.Write(PoolViews.Of(after));
         var ends = after.Times.Ends
-            ?? (Period.TryParse(after.Times.Period, out var period) ? period.Ends : Dated(after.Times));
+            ?? (Period.TryParse(after.Times.Period, out var period) ? period.Ends : SortDate(after.Times));
         if (applied.Change is Registered or SeatsChanged)
         {
             return Statement.Of(
@@ -95,7 +95,7 @@ internal static class ActivityRows
             INSERT INTO activity_row (id, revision, state, owner, facts, format, rules, others, pools, dated, created, changed, sequence, reason_hash, ends, history)
             VALUES ({applied.Id}, {after.Revision}, {after.State.LowerCaseName()}, {after.Owner.Value},
               {JournalJson.Write(after.Facts)}, {after.Format.LowerCaseName()},
-              {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {Dated(after.Times)},
+              {JournalJson.Write(after.Rules)}, {JournalJson.Write(after.Others)}, {pools}, {SortDate(after.Times)},
               {after.Created}, {after.Changed}, {after.Sequence}, {after.ReasonHash},
               {ends}, {(after.History is null ? null : JournalJson.Write(after.History))})
             ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, facts = excluded.facts, format = excluded.format, rules = excluded.rules,
@@ -105,10 +105,10 @@ internal static class ActivityRows
         );
     }
 
-    private static IEnumerable<Statement> Labels(AppliedEvent<Activity, ActivityEvent> applied)
+    private static IEnumerable<Statement> LabelStatements(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        var before = LabelsOf(applied.Before);
-        var after = LabelsOf(applied.After);
+        var before = FilterLabelsOf(applied.Before);
+        var after = FilterLabelsOf(applied.After);
         if (before.SetEquals(after))
         {
             return [];
@@ -125,7 +125,7 @@ internal static class ActivityRows
     }
 
     /// <summary>The labels to filter by: as the public sees the activity, and prefixed with <c>any</c> for callers who see more.</summary>
-    private static HashSet<(string Kind, string Value, DateTimeOffset Dated)> LabelsOf(Activity activity)
+    private static HashSet<(string Kind, string Value, DateTimeOffset Dated)> FilterLabelsOf(Activity activity)
     {
         if (activity.Phase == ActivityPhase.Unknown)
         {
@@ -143,34 +143,34 @@ internal static class ActivityRows
             .. activity.Facts.Profile.Series is { } series ? new[] { ("series", series) } : [],
             .. activity.Facts.Profile.Offering is { } offering ? new[] { ("offering", offering.Value) } : [],
         ];
-        var dated = Dated(activity.Times);
+        var dated = SortDate(activity.Times);
         IEnumerable<(string Kind, string Value)> publicLabels = activity switch
         {
-            { IsListed: true } => labels.Concat(activity.Centres.Select(it => ("centre", it.Value))),
-            { IsPublic: true } => activity.Organisers.Select(it => ("unlisted", it.Value)),
+            { IsListed: true } => labels.Concat(activity.OrganisingCentres.Select(it => ("centre", it.Value))),
+            { IsPublic: true } => activity.OwnerAndAcceptedCentres.Select(it => ("unlisted", it.Value)),
             _ => [],
         };
         return
         [
             .. publicLabels.Select(it => (it.Kind, it.Value, dated)),
             .. labels
-                .Concat(activity.Parties.Select(it => (Kind: "party", it.Value)))
+                .Concat(activity.OrganisersAndInvitees.Select(it => (Kind: "party", it.Value)))
                 .Select(it => ($"any.{it.Kind}", it.Value, dated)),
             .. activity.Facts.Profile.Location?.Centre is { } house ? new[] { (HouseLabel, house.Value, dated) } : [],
             .. activity.IsListed
-                ? activity.MemberConsents.Members.Select(it => (Criterion.Member, it.Value, dated))
+                ? activity.MemberConsentsIncludingOwner.ParticipatingMemberIds.Select(it => (Criterion.Member, it.Value, dated))
                 : [],
-            .. activity.Unaware.Intersect(activity.NamedOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
+            .. activity.Unaware.Intersect(activity.PubliclyShownOrganisers).Select(it => (UnawareLabel, it.Value, dated)),
         ];
     }
 
-    private static IEnumerable<Statement> Mentioned(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> MentionStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
         var before = happened.Before;
         var after = happened.After;
         if (
             happened.Change is Registered or SeatsChanged
-            || (before.Mentions == after.Mentions && before.Mentioned.SequenceEqual(after.Mentioned))
+            || (before.Mentions == after.Mentions && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations))
         )
         {
             return [];
@@ -178,11 +178,11 @@ internal static class ActivityRows
 
         var declined = after.Mentions.Declined.IsEmpty ? null : JournalJson.Write(after.Mentions.Declined);
         return after
-            .Mentions.Rows(happened.Id, after.Owner, after.Mentioned)
+            .Mentions.ReplaceRows(happened.Id, after.Owner, after.MentionedOrganisations)
             .Append(Statement.Of($"UPDATE activity_row SET declined = {declined} WHERE id = {happened.Id}"));
     }
 
-    private static IEnumerable<Statement> Doubts(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> DoubtStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
         if (happened.Before.Doubts != happened.After.Doubts)
         {
@@ -191,14 +191,14 @@ internal static class ActivityRows
         }
     }
 
-    private static IEnumerable<Statement> Members(AppliedEvent<Activity, ActivityEvent> happened)
+    private static IEnumerable<Statement> MemberStatements(AppliedEvent<Activity, ActivityEvent> happened)
     {
-        if (happened.Before.MemberConsents.SequenceEqual(happened.After.MemberConsents))
+        if (happened.Before.MemberConsentsIncludingOwner.SequenceEqual(happened.After.MemberConsentsIncludingOwner))
         {
             return [];
         }
 
-        var members = JournalJson.Write(happened.After.MemberConsents);
+        var members = JournalJson.Write(happened.After.MemberConsentsIncludingOwner);
         return [Statement.Of($"UPDATE activity_row SET members = {members} WHERE id = {happened.Id}")];
     }
 }

@@ -30,8 +30,8 @@ internal sealed class AnnouncementWords(string language)
     public string IsOpen => _say[
         "Påmeldingen er åpen til det begynner.", "Påmeldinga er open til det byrjar.",
         "Dieđiheapmi lea rabas dassážii go doallu álgá.", "Registration is open until it begins."];
-    public string IsOpenUntil(DateOnly? last) =>
-        last is { } day ? $"{_say["Påmeldingsfrist", "Påmeldingsfrist", "Dieđihanáigemearri", "Last day to sign up"]}: {Day(day)}." : IsOpen;
+    public string SignUpDeadlineSentence(DateOnly? last) =>
+        last is { } day ? $"{_say["Påmeldingsfrist", "Påmeldingsfrist", "Dieđihanáigemearri", "Last day to sign up"]}: {FormatDay(day)}." : IsOpen;
 
     public string HasOtherPlace => _say["Stedet er endret.", "Staden er endra.", "Báiki lea rievdaduvvon.", "The place has changed."];
 
@@ -51,7 +51,7 @@ internal sealed class AnnouncementWords(string language)
     /// <summary>For a hybrid activity: in person and online.</summary>
     public string Both => _say["på stedet og digitalt", "på staden og digitalt", "báikki alde ja neahtas", "in person and online"];
 
-    public string Kind(ActivityKind kind) => kind switch
+    public string KindName(ActivityKind kind) => kind switch
     {
         ActivityKind.Gathering => _say["Samling", "Samling", "Čoahkkaneapmi", "Gathering"],
         ActivityKind.Conference => _say["Konferanse", "Konferanse", "Konferánsa", "Conference"],
@@ -62,7 +62,7 @@ internal sealed class AnnouncementWords(string language)
     };
 
     /// <summary>A sentence that announces the new format.</summary>
-    public string Became(ActivityFormat format) => format switch
+    public string NewFormatSentence(ActivityFormat format) => format switch
     {
         ActivityFormat.Digital => _say["Det er nå digitalt.", "Det er no digitalt.", "Dat lea dál neahtas.", "It is now online."],
         ActivityFormat.Hybrid => _say[
@@ -71,22 +71,22 @@ internal sealed class AnnouncementWords(string language)
         _ => _say["Man møtes nå på stedet.", "Ein møtest no på staden.", "Dat lea dál báikki alde.", "It is now in person."],
     };
 
-    public string Enumerate(IReadOnlyList<string> names) => Wording.Enumerate(names, _say["og", "og", "ja", "and"]);
+    public string JoinWithAnd(IReadOnlyList<string> names) => Wording.JoinNames(names, _say["og", "og", "ja", "and"]);
 
-    public string Days(IEnumerable<DateOnly> days) => string.Join(", ", days.Select(Day));
+    public string FormatDays(IEnumerable<DateOnly> days) => string.Join(", ", days.Select(FormatDay));
 
     /// <summary>The date and time in Norwegian local time; null if no time is set. English readers may be abroad, so they see the time zone.</summary>
-    public string? TimeOf(PlannedTime times) => times switch
+    public string? FormatTimes(PlannedTime times) => times switch
     {
-        { Starts: { } starts, Ends: { } ends } when Oslo.DayOf(starts) == Oslo.DayOf(ends) => $"{Moment(starts)}–{Clock(ends)}{_say["", " (Norwegian time)"]}",
-        { Starts: { } starts, Ends: { } ends } => $"{Moment(starts)} – {Moment(ends)}{_say["", " (Norwegian time)"]}",
-        _ when Period.TryParse(times.Period, out var period) => period.First == period.Last ? Day(period.First) : $"{Day(period.First)} – {Day(period.Last)}",
+        { Starts: { } starts, Ends: { } ends } when Oslo.DayOf(starts) == Oslo.DayOf(ends) => $"{FormatDayAndTime(starts)}–{FormatTimeOfDay(ends)}{_say["", " (Norwegian time)"]}",
+        { Starts: { } starts, Ends: { } ends } => $"{FormatDayAndTime(starts)} – {FormatDayAndTime(ends)}{_say["", " (Norwegian time)"]}",
+        _ when Period.TryParse(times.Period, out var period) => period.FirstDay == period.LastDay ? FormatDay(period.FirstDay) : $"{FormatDay(period.FirstDay)} – {FormatDay(period.LastDay)}",
         _ => null,
     };
 
-    private string Moment(DateTimeOffset time) => $"{Day(Oslo.DayOf(time))}{_say[" kl. ", " kl. ", " dii. ", ", "]}{Clock(time)}";
+    private string FormatDayAndTime(DateTimeOffset time) => $"{FormatDay(Oslo.DayOf(time))}{_say[" kl. ", " kl. ", " dii. ", ", "]}{FormatTimeOfDay(time)}";
 
-    private string Day(DateOnly day) => language == "se" ? $"{sámiMonths[day.Month - 1]} {day.Day}. b. {day.Year}" : new Wording(language).Day(day);
+    private string FormatDay(DateOnly day) => language == "se" ? $"{sámiMonths[day.Month - 1]} {day.Day}. b. {day.Year}" : new Wording(language).FormatDate(day);
 
-    private string Clock(DateTimeOffset time) => new Wording(language).Clock(Oslo.TimeOf(time));
+    private string FormatTimeOfDay(DateTimeOffset time) => new Wording(language).FormatTime(Oslo.TimeOf(time));
 }

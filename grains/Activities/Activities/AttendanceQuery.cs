@@ -16,19 +16,19 @@ internal sealed class AttendanceQuery
         var from = filter.Selection.From;
         var to = filter.Selection.To;
         Conditions where = new(
-            ("year >=", YearOf(from)),
-            ("year <=", YearOf(to)),
+            ("year >=", YearForIndexLookup(from)),
+            ("year <=", YearForIndexLookup(to)),
             ("year =", (long?)filter.Year),
             ("dated >=", from),
             ("dated <", to)
         );
         foreach (
             var criterion in Criterion
-                .NamedBy(filter.Selection)
-                .Where(it => it.Kind is Criterion.Centre or Criterion.OfKind)
+                .ExplicitIn(filter.Selection)
+                .Where(it => it.LabelKind is Criterion.Centre or Criterion.OfKind)
         )
         {
-            where.Add(criterion.In(column: criterion.Kind, where));
+            where.Add(criterion.ColumnInValuesSql(column: criterion.LabelKind, where));
         }
 
         Statement = where.ToStatement(
@@ -36,8 +36,8 @@ internal sealed class AttendanceQuery
             SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint, e.counted AS counted,
               e.taken_physical AS taken_physical, e.taken_digital AS taken_digital, e.attended_physical AS attended_physical, e.attended_digital AS attended_digital
             FROM (
-              SELECT centre, year, kind, COUNT(*) AS activities, {Sum("joint")}, {Sum("taken_physical")},
-                {Sum("taken_digital")}, {Sum("attended_physical")}, {Sum("attended_digital")},
+              SELECT centre, year, kind, COUNT(*) AS activities, {SumSql("joint")}, {SumSql("taken_physical")},
+                {SumSql("taken_digital")}, {SumSql("attended_physical")}, {SumSql("attended_digital")},
                 COUNT(CASE WHEN attended_physical + attended_digital > 0 THEN 1 END) AS counted
               FROM attendance WHERE {where} GROUP BY centre, year, kind) e
             LEFT JOIN centre_row c ON c.id = e.centre
@@ -48,7 +48,7 @@ internal sealed class AttendanceQuery
 
     public Statement Statement { get; }
 
-    public static AttendanceCount View(IRow row) =>
+    public static AttendanceCount ReadCount(IRow row) =>
         new(
             new OrganisationId(row.Text("centre")),
             row.TextOrNull("profile") is { } profile
@@ -66,8 +66,8 @@ internal sealed class AttendanceQuery
         };
 
     /// <summary>PostgreSQL returns the sum of bigint values as numeric, hence the cast.</summary>
-    private static string Sum(string column) => $"CAST(SUM({column}) AS bigint) AS {column}";
+    private static string SumSql(string column) => $"CAST(SUM({column}) AS bigint) AS {column}";
 
     /// <summary>Narrows the search to the index by year: an activity that starts within the interval has a year within it.</summary>
-    private static long? YearOf(DateTimeOffset? time) => time is { } given ? Oslo.DayOf(given).Year : null;
+    private static long? YearForIndexLookup(DateTimeOffset? time) => time is { } given ? Oslo.DayOf(given).Year : null;
 }

@@ -12,13 +12,13 @@ internal static class AttendanceRows
 {
     public const string Table = "attendance";
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Activity, ActivityEvent> applied)
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Activity, ActivityEvent> applied)
     {
-        OrganisationId[] organisers = applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.Centres] : [];
-        var earlierOrganisers = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.Centres : [];
+        OrganisationId[] organisers = applied.After.Phase >= ActivityPhase.Held ? [.. applied.After.OrganisingCentres] : [];
+        var earlierOrganisers = applied.Before.Phase >= ActivityPhase.Held ? applied.Before.OrganisingCentres : [];
         if (!organisers.SequenceEqual(earlierOrganisers))
         {
-            var rows = organisers.Select(centre => Row(applied.Id, applied.After, centre, organisers.Length > 1));
+            var rows = organisers.Select(centre => InsertRow(applied.Id, applied.After, centre, organisers.Length > 1));
             return [Statement.Of($"DELETE FROM attendance WHERE activity = {applied.Id}"), .. rows];
         }
 
@@ -27,42 +27,42 @@ internal static class AttendanceRows
             return [];
         }
 
-        var counts = Counts.Of(applied.After);
-        return counts == Counts.Of(applied.Before) ? [] : [Update(applied.Id, counts)];
+        var counts = AttendanceFigures.Of(applied.After);
+        return counts == AttendanceFigures.Of(applied.Before) ? [] : [UpdateCountsStatement(applied.Id, counts)];
     }
 
-    private static Statement Row(string id, Activity activity, OrganisationId centre, bool isJoint)
+    private static Statement InsertRow(string id, Activity activity, OrganisationId centre, bool isJoint)
     {
-        var dated = ActivityRows.Dated(activity.Times);
+        var dated = ActivityRows.SortDate(activity.Times);
         long year = Oslo.DayOf(dated).Year;
         var joint = isJoint ? 1L : 0L;
-        var counts = Counts.Of(activity);
+        var counts = AttendanceFigures.Of(activity);
         return Statement.Of(
             $"""
             INSERT INTO attendance (centre, year, kind, activity, dated, joint, taken_physical, taken_digital, attended_physical, attended_digital)
             VALUES ({centre.Value}, {year}, {activity.Facts!.Profile.Kind.LowerCaseName()}, {id}, {dated}, {joint},
-              {counts.TakenPhysical}, {counts.TakenDigital}, {counts.AttendedPhysical}, {counts.AttendedDigital})
+              {counts.PhysicalSeatsTaken}, {counts.DigitalSeatsTaken}, {counts.AttendedPhysical}, {counts.AttendedDigital})
             """
         );
     }
 
-    private static Statement Update(string id, Counts to) =>
+    private static Statement UpdateCountsStatement(string id, AttendanceFigures to) =>
         Statement.Of(
             $"""
-            UPDATE attendance SET taken_physical = {to.TakenPhysical}, taken_digital = {to.TakenDigital}, attended_physical = {to.AttendedPhysical}, attended_digital = {to.AttendedDigital}
+            UPDATE attendance SET taken_physical = {to.PhysicalSeatsTaken}, taken_digital = {to.DigitalSeatsTaken}, attended_physical = {to.AttendedPhysical}, attended_digital = {to.AttendedDigital}
             WHERE activity = {id}
             """
         );
 
-    private readonly record struct Counts(
-        long TakenPhysical,
-        long TakenDigital,
+    private readonly record struct AttendanceFigures(
+        long PhysicalSeatsTaken,
+        long DigitalSeatsTaken,
         long AttendedPhysical,
         long AttendedDigital
     )
     {
         /// <summary>The figures are public, so they must agree with the activity's public numbers.</summary>
-        public static Counts Of(Activity activity)
+        public static AttendanceFigures Of(Activity activity)
         {
             var pools = PoolViews.Of(activity).ToDictionary(it => it.Mode);
             var physical = pools.GetValueOrDefault(AttendanceMode.Physical);

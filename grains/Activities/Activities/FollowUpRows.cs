@@ -58,7 +58,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         );
 
     /// <summary>The participants of an activity who gave an e-mail address.</summary>
-    public Task<ImmutableArray<RegistrationId>> WithEmail(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<RegistrationId>> RegistrationsWithEmail(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT registration FROM registrant WHERE activity = {activity.Value} AND email IS NOT NULL",
             row => new RegistrationId(row.Text("registration")),
@@ -66,7 +66,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         );
 
     /// <summary>The unfinished activities of an organiser that have rows.</summary>
-    public Task<ImmutableArray<ActivityId>> Activities(
+    public Task<ImmutableArray<ActivityId>> ActivitiesWithFollowUps(
         OrganisationId organiser,
         DateTimeOffset now,
         CancellationToken cancellation

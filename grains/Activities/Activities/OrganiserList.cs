@@ -7,7 +7,7 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Activities;
 
-/// <summary>Who stands behind an activity or is named by it, and how they join and leave. Pure.</summary>
+/// <summary>Who organises an activity or is named by it, and how they join and leave. Pure.</summary>
 /// <param name="Owner">The organisation that proposed it.</param>
 /// <param name="InvitedCentres">The other centres, with their answers.</param>
 /// <param name="InvitedMembers">The same for member organisations.</param>
@@ -21,7 +21,7 @@ internal sealed record OrganiserList(
 )
 {
     /// <summary>The organisers, and those with a pending invitation.</summary>
-    public IEnumerable<OrganisationId> Parties => InvitedCentres.Parties.Prepend(Owner).Concat(InvitedMembers.Parties);
+    public IEnumerable<OrganisationId> OrganisersAndInvitees => InvitedCentres.AcceptedOrInvitedIds.Prepend(Owner).Concat(InvitedMembers.AcceptedOrInvitedIds);
 
     public IEnumerable<OrganisationId> Commissioners =>
         Partners.Where(it => it.Role == PartnerRole.Commissioner).Select(it => it.Id);
@@ -30,24 +30,22 @@ internal sealed record OrganiserList(
 
     /// <summary>Null if the organisation was never invited.</summary>
     public ConsentState? ConsentOf(OrganisationId organisation) =>
-        organisation == Owner ? ConsentState.Owner : InvitedCentres.Of(organisation) ?? InvitedMembers.Of(organisation);
+        organisation == Owner ? ConsentState.Owner : InvitedCentres.ConsentOf(organisation) ?? InvitedMembers.ConsentOf(organisation);
 
-    /// <summary>
-    /// Those that answer without an invitation. One that has said no stays, so that it can agree later.
-    /// </summary>
-    public IEnumerable<NamedOrganisation> Mentioned(OrganisationId? house, Mentions mentions)
+    /// <summary>The host and the partners that answer without an invitation. One that has declined stays, so that it can agree later.</summary>
+    public IEnumerable<NamedOrganisation> MentionedOrganisations(OrganisationId? house, Mentions mentions)
     {
         NamedOrganisation[] hosts = house is { } host ? [new(host, IsHost: true)] : [];
         var partners = Partners.Select(it => it.Id).Union(mentions.Declined);
         var named = hosts.Concat(partners.Select(it => new NamedOrganisation(it, IsHost: false)));
-        return named.Where(it => IsPublic && !Parties.Contains(it.Id));
+        return named.Where(it => IsPublic && !OrganisersAndInvitees.Contains(it.Id));
     }
 
-    /// <summary>A commissioner that says no stays, because its role is what keeps names from it.</summary>
-    public ImmutableArray<ActivityPartner> PartnersAfter(MentionAnswered answer) =>
+    /// <summary>The partners after an answer. A commissioner that declines stays, because its role is what keeps names from it.</summary>
+    public ImmutableArray<ActivityPartner> PartnersAfterAnswer(MentionAnswered answer) =>
         Partners.RemoveAll(it => !answer.Agrees && it.Id == answer.Organisation && it.Role != PartnerRole.Commissioner);
 
-    public Decision<ActivityEvent> Accept(OrganisationId invited) =>
+    public Decision<ActivityEvent> AcceptInvitation(OrganisationId invited) =>
         ConsentOf(invited) switch
         {
             ConsentState.Owner or ConsentState.Accepted => Decision.AlreadySo,
@@ -58,7 +56,7 @@ internal sealed record OrganiserList(
         };
 
     /// <summary>Leaving ends the link for the door, because every organiser may have seen it.</summary>
-    public Decision<ActivityEvent> Leave(OrganisationId invited, bool hasDoorLink) =>
+    public Decision<ActivityEvent> DeclineOrWithdraw(OrganisationId invited, bool hasDoorLink) =>
         ConsentOf(invited) switch
         {
             ConsentState.Owner => ActivityRefusals.OwnerInvited,
@@ -74,9 +72,9 @@ internal sealed record OrganiserList(
     /// <summary>
     /// A member's answer, by the rules for centres. Any other organisation's decision stays as it is.
     /// </summary>
-    public Decision<ActivityEvent> AsMember(Decision<ActivityEvent> answer, OrganisationId member, DateTimeOffset now)
+    public Decision<ActivityEvent> ToMemberAnswer(Decision<ActivityEvent> answer, OrganisationId member, DateTimeOffset now)
     {
-        if (InvitedMembers.Of(member) is null || answer.Events.IsDefaultOrEmpty || answer.Events is [ReshapingSeen])
+        if (InvitedMembers.ConsentOf(member) is null || answer.Events.IsDefaultOrEmpty || answer.Events is [ReshapingSeen])
         {
             return answer;
         }
@@ -89,17 +87,17 @@ internal sealed record OrganiserList(
         };
 
         // The organisers may have removed it, so only a new invitation brings it back.
-        return InvitedMembers.Of(member) == ConsentState.Withdrawn
+        return InvitedMembers.ConsentOf(member) == ConsentState.Withdrawn
             ? ActivityRefusals.HasLeft
             : new MemberAnswered(member, consent, now);
     }
 
-    public Decision<ActivityEvent> Invite(
+    public Decision<ActivityEvent> InviteMembers(
         ImmutableArray<OrganisationId> invited,
         ImmutableArray<OrganisationId> members
     )
     {
-        ImmutableArray<OrganisationId> added = [.. invited.Except(InvitedMembers.Parties)];
+        ImmutableArray<OrganisationId> added = [.. invited.Except(InvitedMembers.AcceptedOrInvitedIds)];
         return added switch
         {
             [] => Decision.AlreadySo,
@@ -112,8 +110,8 @@ internal sealed record OrganiserList(
     }
 
     /// <summary>A member that is no longer among the partners no longer co-organises.</summary>
-    public ImmutableArray<CentreConsent> MembersWith(ActivityProfile profile) =>
+    public ImmutableArray<CentreConsent> MemberConsentsAfterEdit(ActivityProfile profile) =>
         InvitedMembers
-            .Accepted.Where(it => !profile.Partners.Contains(new(it, PartnerRole.CoOrganiser)))
-            .Aggregate(InvitedMembers, (all, removed) => all.Answer(removed, ConsentState.Withdrawn));
+            .AcceptedIds.Where(it => !profile.Partners.Contains(new(it, PartnerRole.CoOrganiser)))
+            .Aggregate(InvitedMembers, (all, removed) => all.WithAnswer(removed, ConsentState.Withdrawn));
 }

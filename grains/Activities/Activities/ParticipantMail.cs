@@ -31,10 +31,10 @@ internal static class ParticipantMail
     private const int AtOnce = 100;
 
     /// <summary>The type of an organisers' message: each text has its own, so that a later one does not replace it.</summary>
-    public static string MessageWith(string hash) => $"{Message}{hash}";
+    public static string MessageTypeFor(string hash) => $"{Message}{hash}";
 
     /// <summary>The hash of the text of an organisers' message; null for all other types.</summary>
-    public static string? TextOf(string type) =>
+    public static string? TextHashOf(string type) =>
         type.StartsWith(Message, StringComparison.Ordinal) ? type[Message.Length..] : null;
 
     /// <summary>Queues a message, in place of an unsent one of the same type.</summary>
@@ -47,7 +47,7 @@ internal static class ParticipantMail
         );
 
     /// <summary>Queues a message to those of several participants who have an e-mail address.</summary>
-    public static ImmutableArray<Statement> Tell(
+    public static ImmutableArray<Statement> QueueForParticipants(
         IEnumerable<RegistrationId> recipients,
         string type,
         DateTimeOffset now
@@ -71,7 +71,7 @@ internal static class ParticipantMail
     /// <summary>
     /// Queues one message for the sign-ups of a mailbox. Fails if that was done in the last 24 hours.
     /// </summary>
-    public static ImmutableArray<Statement> Resend(RegistrationId[] signUps, DateTimeOffset now) =>
+    public static ImmutableArray<Statement> QueueLinkResend(RegistrationId[] signUps, DateTimeOffset now) =>
         [
             .. signUps.Select(recipient =>
                 Statement.Of(
@@ -86,6 +86,6 @@ internal static class ParticipantMail
         ];
 
     /// <summary>Removes all messages to a participant.</summary>
-    public static Statement Forget(RegistrationId recipient) =>
+    public static Statement DeleteQueuedMail(RegistrationId recipient) =>
         Statement.Of($"DELETE FROM mail WHERE recipient = {recipient.Value}");
 }

@@ -37,13 +37,13 @@ internal static class PlannedDays
     /// <summary>The day to which a time belongs, of an activity that began at another.</summary>
     public static DateOnly Of(DateTimeOffset time, DateTimeOffset starts)
     {
-        var day = DateOnly.FromDateTime(Oslo.Local(time).DateTime - ActivityView.Night);
+        var day = DateOnly.FromDateTime(Oslo.ToLocalTime(time).DateTime - ActivityView.Night);
         var first = Oslo.DayOf(starts);
         return day < first ? first : day;
     }
 
     /// <summary>One for each day of the programme if that has several, and otherwise one. Empty without exact times.</summary>
-    public static ImmutableArray<ActivityDay> Meetings(PlannedTime times, ImmutableArray<ShownSession> programme)
+    public static ImmutableArray<ActivityDay> MeetingDays(PlannedTime times, ImmutableArray<ShownSession> programme)
     {
         if (times is not { Starts: { } starts, Ends: { } ends })
         {
@@ -58,13 +58,13 @@ internal static class PlannedDays
             select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
         ];
         var isCourse = days.Length > 1 && days.DistinctBy(it => it.Day).Count() == days.Length;
-        return isCourse ? WithOwnTimes(days, starts, ends) : [new(Oslo.DayOf(starts), starts, ends)];
+        return isCourse ? WithActivityStartAndEnd(days, starts, ends) : [new(Oslo.DayOf(starts), starts, ends)];
     }
 
     /// <summary>The meetings if there are several, and otherwise none.</summary>
-    public static ImmutableArray<CourseDay> OfCourse(ActivityFacts facts)
+    public static ImmutableArray<CourseDay> CourseDays(ActivityFacts facts)
     {
-        if (facts.Programme.Length < 2 || Meetings(facts.Times, facts.Programme) is not { Length: > 1 } meetings)
+        if (facts.Programme.Length < 2 || MeetingDays(facts.Times, facts.Programme) is not { Length: > 1 } meetings)
         {
             return [];
         }
@@ -73,31 +73,31 @@ internal static class PlannedDays
     }
 
     /// <summary>True for a weekly course, and false for a conference or a trip.</summary>
-    public static bool HasBreaks(ImmutableArray<ActivityDay> days) =>
+    public static bool HasGapsBetweenDays(ImmutableArray<ActivityDay> days) =>
         days.Zip(days.Skip(1)).Any(it => Oslo.DaysBetween(it.First.Ends, it.Second.Starts) > LongestGapOfStay);
 
     /// <summary>When each day begins. Without a programme that says so, it is at the same hour as the first.</summary>
-    public static IEnumerable<DateTimeOffset?> Starts(ActivityFacts facts)
+    public static IEnumerable<DateTimeOffset?> DayStartTimes(ActivityFacts facts)
     {
         if (facts.Times.Starts is not { } first)
         {
             return [];
         }
 
-        var meetings = Meetings(facts.Times, facts.Programme);
+        var meetings = MeetingDays(facts.Times, facts.Programme);
         var all =
             meetings.Length > 1
                 ? meetings.Select(it => it.Starts)
-                : Of(facts.Times, facts.Programme).Select(it => Oslo.InstantAt(it.ToDateTime(Oslo.TimeOf(first))));
+                : Of(facts.Times, facts.Programme).Select(it => Oslo.InstantOfLocalTime(it.ToDateTime(Oslo.TimeOf(first))));
         return [first, .. all.Skip(1).Where(it => it <= facts.Times.Ends)];
     }
 
     /// <summary>Null for exact times.</summary>
-    public static DateTimeOffset? PeriodEnds(PlannedTime times) =>
+    public static DateTimeOffset? EndOfPeriod(PlannedTime times) =>
         Period.TryParse(times.Period, out var period) ? period.Ends : null;
 
     /// <summary>At the first start, or with the day that staff have set, but never after the last start.</summary>
-    public static DateTimeOffset? SignUpCloses(ActivityFacts facts)
+    public static DateTimeOffset? SignUpClosesAt(ActivityFacts facts)
     {
         if (facts.SignUpUntil is not { } day)
         {
@@ -105,14 +105,14 @@ internal static class PlannedDays
         }
 
         var possible = Math.Clamp(day.DayNumber, AgendaSelection.Earliest.DayNumber, AgendaSelection.Latest.DayNumber);
-        return new[] { Oslo.EndOf(DateOnly.FromDayNumber(possible)), Starts(facts).LastOrDefault() }.Min();
+        return new[] { Oslo.EndOfDay(DateOnly.FromDayNumber(possible)), DayStartTimes(facts).LastOrDefault() }.Min();
     }
 
     /// <summary>
     /// The first day begins with the activity, and the last ends with it. Around a course with breaks, whole days without
     /// sessions only make room for more: its last evening must not invite people for a week.
     /// </summary>
-    private static ImmutableArray<ActivityDay> WithOwnTimes(
+    private static ImmutableArray<ActivityDay> WithActivityStartAndEnd(
         ImmutableArray<ActivityDay> days,
         DateTimeOffset starts,
         DateTimeOffset ends
@@ -132,6 +132,6 @@ internal static class PlannedDays
 
         return days;
 
-        bool IsRoom(DateTimeOffset from, DateTimeOffset to) => Oslo.DaysBetween(from, to) > 1 && HasBreaks(days);
+        bool IsRoom(DateTimeOffset from, DateTimeOffset to) => Oslo.DaysBetween(from, to) > 1 && HasGapsBetweenDays(days);
     }
 }

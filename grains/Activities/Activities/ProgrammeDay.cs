@@ -7,13 +7,13 @@ namespace NetworkBackend.Activities;
 internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, ImmutableArray<ShownSession> Sessions)
 {
     /// <summary>True if one session says when the day begins and ends.</summary>
-    public bool IsOneSession => Sessions.Any(FillsDay);
+    public bool IsOneSession => Sessions.Any(SessionFillsWholeDay);
 
     /// <summary>The days of an activity whose programme has several.</summary>
     public static ImmutableArray<ProgrammeDay> AllOf(ActivityFacts facts)
     {
         var byDay = facts.Programme.GroupBy(it => PlannedDays.Of(it.Starts, facts.Times.Starts!.Value));
-        var days = PlannedDays.OfCourse(facts).Zip(byDay.OrderBy(it => it.Key));
+        var days = PlannedDays.CourseDays(facts).Zip(byDay.OrderBy(it => it.Key));
         return [.. days.Select(it => new ProgrammeDay(it.First.Starts, it.First.Ends, [.. it.Second]))];
     }
 
@@ -21,7 +21,7 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
     /// The times and the programme of a course with these days; null unless each has a date of its own.
     /// Only the first start and the last end are stored, so sessions have to say all others.
     /// </summary>
-    public static ActivityFacts? Compose(ActivityFacts facts, IEnumerable<ProgrammeDay> unordered)
+    public static ActivityFacts? ComposeCourse(ActivityFacts facts, IEnumerable<ProgrammeDay> unordered)
     {
         var days = unordered.OrderBy(it => it.Starts).ToArray();
         if (days.Length == 0)
@@ -31,13 +31,13 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
 
         for (var later = 1; later < days.Length; later++)
         {
-            days[later - 1] = days[later - 1].FilledToEnd();
-            days[later] = days[later].FilledFromStart();
+            days[later - 1] = days[later - 1].ExtendLastSessionToEnd();
+            days[later] = days[later].ExtendFirstSessionToStart();
         }
 
         ImmutableArray<ShownSession> programme = [.. days.SelectMany(it => it.Sessions).OrderBy(it => it.Starts)];
         PlannedTime times = new(days[0].Starts, days.Max(it => it.Ends), Period: null);
-        var isDistinct = PlannedDays.Meetings(times, programme).Length == days.Length;
+        var isDistinct = PlannedDays.MeetingDays(times, programme).Length == days.Length;
         return isDistinct ? facts with { Times = times, Programme = programme } : null;
     }
 
@@ -48,7 +48,7 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
     /// A day that keeps its length takes its sessions along. Otherwise they keep their hours as far as these fit.
     /// Null if a session would be wholly outside.
     /// </summary>
-    public ProgrammeDay? At(DateTimeOffset starts, DateTimeOffset? ends)
+    public ProgrammeDay? Reschedule(DateTimeOffset starts, DateTimeOffset? ends)
     {
         var moved = MovedTo(starts);
         if (ends is not { } end || end == moved.Ends)
@@ -57,24 +57,24 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
         }
 
         // The date of a day that ends as before has not moved, even if it now begins on the evening before.
-        var sameHour = Oslo.InstantAt(Oslo.DayOf(starts).ToDateTime(Oslo.TimeOf(Starts)));
-        return (end == Ends ? this : MovedTo(sameHour)).Resized(starts, end);
+        var sameHour = Oslo.InstantOfLocalTime(Oslo.DayOf(starts).ToDateTime(Oslo.TimeOf(Starts)));
+        return (end == Ends ? this : MovedTo(sameHour)).WithStartAndEnd(starts, end);
     }
 
     public ShownSession AsOneSession() => Sessions[0] with { Starts = Starts, Ends = Ends };
 
-    private bool FillsDay(ShownSession session) => session.Starts == Starts && session.Ends == Ends;
+    private bool SessionFillsWholeDay(ShownSession session) => session.Starts == Starts && session.Ends == Ends;
 
     private ProgrammeDay MovedTo(DateTimeOffset starts) =>
-        new(starts, Oslo.Moved(Ends, Starts, starts), [.. Schedule.Moved(Sessions, Starts, starts)]);
+        new(starts, Oslo.ShiftByLocalDifference(Ends, Starts, starts), [.. Schedule.MoveSessions(Sessions, Starts, starts)]);
 
-    private ProgrammeDay? Resized(DateTimeOffset starts, DateTimeOffset ends)
+    private ProgrammeDay? WithStartAndEnd(DateTimeOffset starts, DateTimeOffset ends)
     {
         List<ShownSession> sessions = [];
         foreach (var session in Sessions)
         {
-            var from = FillsDay(session) || session.Starts < starts ? starts : session.Starts;
-            var to = FillsDay(session) || session.Ends > ends ? ends : session.Ends;
+            var from = SessionFillsWholeDay(session) || session.Starts < starts ? starts : session.Starts;
+            var to = SessionFillsWholeDay(session) || session.Ends > ends ? ends : session.Ends;
             if (to < from || (to == from && session.Ends > session.Starts))
             {
                 return null;
@@ -86,13 +86,13 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
         return new(starts, ends, [.. sessions]);
     }
 
-    private ProgrammeDay FilledFromStart() =>
+    private ProgrammeDay ExtendFirstSessionToStart() =>
         this with
         {
             Sessions = Sessions.SetItem(0, Sessions[0] with { Starts = Starts }),
         };
 
-    private ProgrammeDay FilledToEnd()
+    private ProgrammeDay ExtendLastSessionToEnd()
     {
         var last = Sessions.MaxBy(it => it.Ends)!;
         return this with { Sessions = Sessions.Replace(last, last with { Ends = Ends }) };

@@ -13,37 +13,37 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
     public RegistrantDetails? Details { get; init; }
 
     /// <summary>The credential that registered the person; null if somebody else or a private link did.</summary>
-    public KeyId? MadeWith { get; init; }
+    public KeyId? MadeWithKey { get; init; }
 
     /// <summary>The language in which they signed up on the site; null for everybody else.</summary>
-    public string? Language { get; init; }
+    public string? SignUpLanguage { get; init; }
 
     public StoredLinks Links { get; init; } = StoredLinks.None;
 
     /// <summary>True for a person without an API key. Their <see cref="Person"/> id exists only for this registration.</summary>
-    public bool IsEntered { get; init; }
+    public bool IsEnteredByName { get; init; }
 
     /// <summary>What an organisation last sent about the person; null if none did, or before release 0.4.0.</summary>
-    public SentParticipant? Sent { get; init; }
+    public SentParticipantDigests? LastSent { get; init; }
 
     /// <summary>True if they signed up on the site, and an organiser's list has added to that.</summary>
-    public bool IsMerged { get; init; }
+    public bool IsSignUpMergedWithList { get; init; }
 
     /// <summary>The private link that the caller has; null for none that works.</summary>
-    public LinkKind? LinkOf(Caller by) =>
+    public PrivateLinkKind? LinkKindHeldBy(Caller by) =>
         by switch
         {
             not { Key: null, Person: not null } => null,
-            _ when by.Person == Links.Seat.Person => LinkKind.Seat,
-            _ when by.Person == Links.Own.Person => LinkKind.Own,
+            _ when by.Person == Links.SeatLink.LinkPersonId => PrivateLinkKind.Seat,
+            _ when by.Person == Links.OwnLink.LinkPersonId => PrivateLinkKind.Own,
 
             // Whoever signs up on the site has the person id of their first link.
-            _ when by.Person == Person && (!IsEntered || Links.Own.Salt.Length == 0) => LinkKind.Own,
+            _ when by.Person == Person && (!IsEnteredByName || Links.OwnLink.Salt.Length == 0) => PrivateLinkKind.Own,
             _ => null,
         };
 }
 
 /// <summary>A participant who cancelled and whose details are erased.</summary>
 /// <param name="Registration">The cancelled registration.</param>
-/// <param name="Name">A digest of the name; null for registrations of releases before 0.4.0.</param>
-internal sealed record LeftParticipant(RegistrationId Registration, string? Name);
+/// <param name="NameDigest">A digest of the name; null for registrations of releases before 0.4.0.</param>
+internal sealed record ErasedParticipant(RegistrationId Registration, string? NameDigest);

@@ -12,12 +12,12 @@ internal static class RegistrantDigests
     /// <summary>Callers compare what they find, so a collision only costs a row.</summary>
     private const int Digits = 16;
 
-    public static string? OfName(string? name) => Of(name, Fingerprint.Normal);
+    public static string? OfName(string? name) => DigestNormalised(name, Fingerprint.Normalise);
 
-    public static string? OfEmail(string? email) => Of(email, Contact.Address);
+    public static string? OfEmail(string? email) => DigestNormalised(email, ContactComparison.NormaliseEmail);
 
-    public static string? OfPhone(string? phone) => Of(phone, Contact.Digits);
+    public static string? OfPhone(string? phone) => DigestNormalised(phone, ContactComparison.NormalisePhone);
 
-    private static string? Of(string? text, Func<string, string> normal) =>
+    private static string? DigestNormalised(string? text, Func<string, string> normal) =>
         text is null ? null : Digest.Of(normal(text), Digits);
 }

@@ -4,13 +4,13 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Activities;
 
 /// <summary>What a decision about registrations erases of the people behind them. A cancelled registration needs no note about health any more.</summary>
-/// <param name="IsOfAll">True if it erases everybody of the activity.</param>
-/// <param name="Registrants">The registrations whose registrants are erased.</param>
-/// <param name="Notes">The registrations whose notes are erased.</param>
+/// <param name="ErasesEverybody">True if it erases everybody of the activity.</param>
+/// <param name="RegistrantsToErase">The registrations whose registrants are erased.</param>
+/// <param name="RegistrationsWithNotesToErase">The registrations whose notes are erased.</param>
 internal sealed record RegistrantErasure(
-    bool IsOfAll,
-    ImmutableArray<RegistrationId> Registrants,
-    ImmutableArray<RegistrationId> Notes
+    bool ErasesEverybody,
+    ImmutableArray<RegistrationId> RegistrantsToErase,
+    ImmutableArray<RegistrationId> RegistrationsWithNotesToErase
 )
 {
     private const int AtOnce = 500;
@@ -31,20 +31,20 @@ internal sealed record RegistrantErasure(
     }
 
     public bool IsSameAs(RegistrantErasure other) =>
-        IsOfAll == other.IsOfAll && Registrants.SequenceEqual(other.Registrants) && Notes.SequenceEqual(other.Notes);
+        ErasesEverybody == other.ErasesEverybody && RegistrantsToErase.SequenceEqual(other.RegistrantsToErase) && RegistrationsWithNotesToErase.SequenceEqual(other.RegistrationsWithNotesToErase);
 
     /// <summary>The statements, for the transaction of the decision.</summary>
-    public ImmutableArray<Statement> Statements(ActivityId activity)
+    public ImmutableArray<Statement> ToStatements(ActivityId activity)
     {
-        if (IsOfAll)
+        if (ErasesEverybody)
         {
-            return Activities.Registrants.Forget(activity);
+            return Activities.Registrants.Erase(activity);
         }
 
         return
         [
-            .. Registrants.Chunk(AtOnce).SelectMany(it => Activities.Registrants.Forget(it)),
-            .. Notes.Chunk(AtOnce).Select(Activities.Registrants.ForgetNotes),
+            .. RegistrantsToErase.Chunk(AtOnce).SelectMany(it => Activities.Registrants.Erase(it)),
+            .. RegistrationsWithNotesToErase.Chunk(AtOnce).Select(Activities.Registrants.EraseNotes),
         ];
     }
 }

@@ -12,10 +12,10 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Activities;
 
 /// <summary>The secret key from which anonymous registration ids are derived.</summary>
-internal interface IRegistrationsKey
+internal interface IRegistrationsSecret
 {
     /// <summary>At least 256 bits. The same on every silo, and after every restart.</summary>
-    byte[] OfRegistrations { get; }
+    byte[] RegistrationsSecret { get; }
 }
 
 /// <summary>
@@ -31,7 +31,7 @@ internal interface IRegistrationsKey
 /// <para>Rejected alternative: An account (a <c>Person</c>) for each participant. Accounts can get permissions and are
 /// kept until somebody erases them.</para>
 /// </remarks>
-internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) : ISingleton
+internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key) : ISingleton
 {
     /// <summary>The deadline of an activity from which a person was erased. No rule gives this time.</summary>
     private static readonly DateTimeOffset erased = DateTimeOffset.UnixEpoch;
@@ -42,101 +42,101 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         "registration, person, organisation, name, email, phone, note, food, overnight, transport, external, sent, "
         + "link, link_salt, seat_link, seat_salt, mails_seat_link, merged, language";
 
-    public PrivateLinks Links => field ??= new(Digest);
+    public PrivateLinkCodes LinkCodes => field ??= new(KeyedDigest);
 
     /// <summary>The anonymous form of a command. Only this table links the registration to the caller.</summary>
-    public Command Anonymised(Command command) =>
-        new(Caller.Public, Digest($"command\n{command.Id}"), command.Fingerprint);
+    public Command AnonymiseCommand(Command command) =>
+        new(Caller.Public, KeyedDigest($"command\n{command.Id}"), command.Fingerprint);
 
     /// <summary>The registration's id, derived from the command, so that a repeated request returns the same registration.</summary>
-    public RegistrationId Made(Command command) => new($"reg-{Digest($"registration\n{command.Id}")[..32]}");
+    public RegistrationId DeriveRegistrationId(Command command) => new($"reg-{KeyedDigest($"registration\n{command.Id}")[..32]}");
 
     /// <summary>
     /// The id of a person entered without an API key: the same for the same external id of the same organisation, otherwise new for each request.
     /// </summary>
-    public PersonId Entered(Command command, string? externalId) =>
-        externalId is null ? new($"per-{Digest($"entered\n{command.Id}")[..32]}") : External(command.By, externalId);
+    public PersonId EnteredByName(Command command, string? externalId) =>
+        externalId is null ? new($"per-{KeyedDigest($"entered\n{command.Id}")[..32]}") : DeriveIdFromExternalId(command.By, externalId);
 
     /// <summary>The code in the link for the door. It is derived from the secret each time and stored nowhere.</summary>
-    public string DoorCode(ActivityId activity, DoorKey door) => Digest($"door\n{activity}\n{door.Id}")[..32];
+    public string DoorLinkCode(ActivityId activity, DoorLinkKey door) => KeyedDigest($"door\n{activity}\n{door.Id}")[..32];
 
     /// <summary>The same command with a digest as fingerprint, so that the journal holds no names.</summary>
-    public Command WithoutNames(Command command) =>
+    public Command WithDigestedFingerprint(Command command) =>
         command with
         {
-            Fingerprint = Digest($"fingerprint\n{command.Fingerprint}"),
+            Fingerprint = KeyedDigest($"fingerprint\n{command.Fingerprint}"),
         };
 
     /// <summary>What an organisation sent about a participant, for comparison when it sends them again.</summary>
-    public SentParticipant Sent(NewRegistration registration) => SentParticipant.Of(registration, Digest);
+    public SentParticipantDigests DigestSentFields(NewRegistration registration) => SentParticipantDigests.Of(registration, KeyedDigest);
 
     /// <summary>What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's list has added.</summary>
-    public Registrant ForOwnLink(Registrant who)
+    public Registrant VisibleThroughOwnLink(Registrant who)
     {
-        if (who is not { IsMerged: true, Sent: { } sent, Details: { } details })
+        if (who is not { IsSignUpMergedWithList: true, LastSent: { } sent, Details: { } details })
         {
             return who;
         }
 
-        var digests = Sent(new(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details));
-        return who with { Details = sent.Without(details, digests), Organisation = null };
+        var digests = DigestSentFields(new(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details));
+        return who with { Details = sent.WithoutSentDetails(details, digests), Organisation = null };
     }
 
     /// <summary>A digest of the name.</summary>
-    public string NameOf(string name) => SentParticipant.NameOf(name, Digest);
+    public string NameDigest(string name) => SentParticipantDigests.NameDigest(name, KeyedDigest);
 
     /// <summary>True if the person has this name, or had it when the organisation last sent them.</summary>
-    public bool IsNamed(Registrant who, string name) =>
-        who.Sent?.Name == NameOf(name) || (who.Details?.Name is { } currentName && NameOf(currentName) == NameOf(name));
+    public bool HasOrHadName(Registrant who, string name) =>
+        who.LastSent?.Name == NameDigest(name) || (who.Details?.Name is { } currentName && NameDigest(currentName) == NameDigest(name));
 
     /// <summary>The registrations of a participant who cancelled and whose details are erased.</summary>
-    public Task<ImmutableArray<LeftParticipant>> Left(
+    public Task<ImmutableArray<ErasedParticipant>> FindErased(
         ActivityId activity,
         PersonId person,
         CancellationToken cancellation
     ) =>
         readModel.Query(
             $"SELECT registration, name FROM left_registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
-            row => new LeftParticipant(new(row.Text("registration")), row.TextOrNull("name")),
+            row => new ErasedParticipant(new(row.Text("registration")), row.TextOrNull("name")),
             cancellation
         );
 
     /// <summary>The participants who were entered by name.</summary>
-    public Task<ImmutableArray<Registrant>> Entered(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<Registrant>> EnteredByName(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(
             new Statement(
                 $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND name IS NOT NULL ORDER BY registration",
                 [activity.Value]
             ),
-            View,
+            ReadRegistrant,
             cancellation
         );
 
-    /// <summary>The participants of whom <see cref="IsNamed"/> is true.</summary>
-    public async Task<IEnumerable<Registrant>> Named(ActivityId activity, string name, CancellationToken cancellation)
+    /// <summary>The participants of whom <see cref="HasOrHadName"/> is true.</summary>
+    public async Task<IEnumerable<Registrant>> FindByName(ActivityId activity, string name, CancellationToken cancellation)
     {
-        var sentName = SentParticipant.NameIn("sent");
+        var sentName = SentParticipantDigests.NameDigestSql("sent");
         Statement query = new(
             $"""
             SELECT {Columns} FROM registrant WHERE name_digest IN (@p0, @p1) AND activity || '' = @p0
             UNION SELECT {Columns} FROM registrant WHERE {sentName} = @p2 AND activity || '' = @p0 AND name IS NOT NULL
             ORDER BY registration
             """,
-            [activity.Value, RegistrantDigests.OfName(name), NameOf(name)]
+            [activity.Value, RegistrantDigests.OfName(name), NameDigest(name)]
         );
-        var candidates = await readModel.Query(query, View, cancellation);
-        return candidates.Where(it => IsNamed(it, name));
+        var candidates = await readModel.Query(query, ReadRegistrant, cancellation);
+        return candidates.Where(it => HasOrHadName(it, name));
     }
 
     /// <summary>True if the caller's organisation registered the person with an external id.</summary>
-    public bool IsBy(Caller by, Registrant who) => who.Details?.ExternalId is { } id && who.Person == External(by, id);
+    public bool IsSentByCaller(Caller by, Registrant who) => who.Details?.ExternalId is { } id && who.Person == DeriveIdFromExternalId(by, id);
 
     /// <summary>Stands for whoever has an e-mail address or telephone number, to handle their registrations one after the other.</summary>
-    public PersonId Reached(RegistrantDetails details) =>
-        new($"per-{Digest($"reached\n{Contact.Normal(details)}")[..32]}");
+    public PersonId DeriveContactId(RegistrantDetails details) =>
+        new($"per-{KeyedDigest($"reached\n{ContactComparison.NormalisedEmailOrPhone(details)}")[..32]}");
 
     /// <summary>The registrants of an activity with the same e-mail address, or the same telephone number if no address is given.</summary>
-    public async Task<ImmutableArray<Registrant>> ReachedBy(
+    public async Task<ImmutableArray<Registrant>> FindByContact(
         ActivityId activity,
         RegistrantDetails details,
         CancellationToken cancellation
@@ -150,12 +150,12 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                 $"SELECT {Columns} FROM registrant WHERE {column} IN (@p0, @p1) AND activity || '' = @p0",
                 [activity.Value, digest]
             ),
-            View,
+            ReadRegistrant,
             cancellation
         );
         bool IsSame(RegistrantDetails registrantDetails) =>
-            Contact.Normal(details.Email is null ? registrantDetails with { Email = null } : registrantDetails)
-            == Contact.Normal(details);
+            ContactComparison.NormalisedEmailOrPhone(details.Email is null ? registrantDetails with { Email = null } : registrantDetails)
+            == ContactComparison.NormalisedEmailOrPhone(details);
         return
         [
             .. found
@@ -165,7 +165,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     }
 
     /// <summary>The caller's own registrations for an activity: those made with the same credential, or the one of a private link.</summary>
-    public async Task<ImmutableArray<RegistrationId>> MadeBy(
+    public async Task<ImmutableArray<RegistrationId>> FindOwnRegistrations(
         ActivityId activity,
         Caller by,
         CancellationToken cancellation
@@ -176,31 +176,31 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             return [];
         }
 
-        var registrations = await MadeWith(readModel, by, person, cancellation);
+        var registrations = await FindVisibleToCredential(readModel, by, person, cancellation);
         return [.. registrations.Where(it => it.Activity == activity).Select(it => it.Registration)];
     }
 
     /// <summary>Those of the registrations that the caller's key made.</summary>
-    public Task<ImmutableArray<RegistrationId>> EnteredBy(
+    public Task<ImmutableArray<RegistrationId>> FilterEnteredByKey(
         Caller by,
         string activityStream,
         Registration[] among,
         CancellationToken cancellation
-    ) => EnteredByKey.Among(among, readModel, by, activityStream, cancellation);
+    ) => EnteredByKey.FilterRegistrations(among, readModel, by, activityStream, cancellation);
 
     /// <summary>The registrant whose seat link a command made; null if it made none, or that link was replaced since.</summary>
-    public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation)
+    public async Task<Registrant?> FindByLinkCommand(ActivityId activity, Command command, CancellationToken cancellation)
     {
         Statement query = new(
             $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1",
-            [activity.Value, Links.SaltOf(command)]
+            [activity.Value, LinkCodes.SaltOf(command)]
         );
-        var found = await readModel.Query(query, View, cancellation);
+        var found = await readModel.Query(query, ReadRegistrant, cancellation);
         return found.FirstOrDefault();
     }
 
     /// <summary>A person's registrations for an activity, whoever made them and however.</summary>
-    public Task<ImmutableArray<RegistrationId>> Of(
+    public Task<ImmutableArray<RegistrationId>> Find(
         ActivityId activity,
         PersonId person,
         CancellationToken cancellation
@@ -212,15 +212,15 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         );
 
     /// <summary>The registrant; null if unknown or erased.</summary>
-    public async Task<Registrant?> Of(RegistrationId registration, CancellationToken cancellation)
+    public async Task<Registrant?> Find(RegistrationId registration, CancellationToken cancellation)
     {
         var query = Statements.WithInList($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]);
-        var found = await readModel.Query(query, View, cancellation);
+        var found = await readModel.Query(query, ReadRegistrant, cancellation);
         return found.SingleOrDefault();
     }
 
     /// <summary>The registrants of several registrations.</summary>
-    public async Task<ImmutableDictionary<RegistrationId, Registrant>> Of(
+    public async Task<ImmutableDictionary<RegistrationId, Registrant>> Find(
         IReadOnlyCollection<RegistrationId> registrations,
         CancellationToken cancellation
     )
@@ -232,12 +232,12 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
         var ids = registrations.Select(it => it.Value);
         var query = Statements.WithInList($"SELECT {Columns} FROM registrant WHERE registration IN", ids);
-        var found = await readModel.Query(query, View, cancellation);
+        var found = await readModel.Query(query, ReadRegistrant, cancellation);
         return found.ToImmutableDictionary(it => it.Registration);
     }
 
     /// <summary>The organisations of an activity's registrants.</summary>
-    public Task<ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>> Origins(
+    public Task<ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>> LoadOrigins(
         ActivityId activity,
         CancellationToken cancellation
     ) =>
@@ -251,12 +251,12 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// Adds the names of people with an account who registered themselves. Organisers can register any person's id, and must not learn from it who that is.
     /// What people do with their own registration is recorded anonymously; that tells it from the others where an earlier release stored no key.
     /// </summary>
-    public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNames(
+    public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNamesOfSelfRegistered(
         ImmutableDictionary<RegistrationId, Registrant> known,
         CancellationToken cancellation
     )
     {
-        var unnamed = known.Values.Where(it => !it.IsEntered).Select(it => it.Registration.Value).ToArray();
+        var unnamed = known.Values.Where(it => !it.IsEnteredByName).Select(it => it.Registration.Value).ToArray();
         if (unnamed.Length == 0)
         {
             return known;
@@ -289,14 +289,14 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     }
 
     /// <summary>All registrations of a person.</summary>
-    public static Task<ImmutableArray<PersonRegistration>> Of(
+    public static Task<ImmutableArray<PersonRegistration>> Find(
         IReadModel readModel,
         PersonId person,
         CancellationToken cancellation
     ) =>
         readModel.Query(
             $"SELECT activity, registration, organisation FROM registrant WHERE person = {person.Value} ORDER BY activity, registration",
-            OfPerson,
+            ReadPersonRegistration,
             cancellation
         );
 
@@ -304,7 +304,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// The registrations of a person that the caller's credential may show: those that were made with it, or with a key that the person replaced by it.
     /// Operators see all.
     /// </summary>
-    public static async Task<ImmutableArray<PersonRegistration>> MadeWith(
+    public static async Task<ImmutableArray<PersonRegistration>> FindVisibleToCredential(
         IReadModel readModel,
         Caller by,
         PersonId person,
@@ -313,7 +313,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     {
         if (by.IsOperator)
         {
-            return await Of(readModel, person, cancellation);
+            return await Find(readModel, person, cancellation);
         }
 
         if (by.Person != person)
@@ -331,12 +331,12 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                 UNION SELECT activity, registration, organisation FROM registrant WHERE person = {person.Value} AND (name IS NULL OR link_salt = '')
                 ORDER BY activity, registration
                 """,
-                OfPerson,
+                ReadPersonRegistration,
                 cancellation
             );
         }
 
-        var keys = await RegistrantKeys.Of(readModel, key, person, cancellation);
+        var keys = await CredentialsSharingRegistrations.LoadForKey(readModel, key, person, cancellation);
         var all = await readModel.Query(
             $"""
             SELECT r.activity AS activity, r.registration AS registration, r.organisation AS organisation, r.made_with AS made_with,
@@ -345,14 +345,14 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                 WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.payload LIKE '%"' || r.registration || '"%') END AS at
             FROM registrant r WHERE r.person = {person.Value} ORDER BY r.activity, r.registration
             """,
-            row => (Registration: OfPerson(row), IsMade: keys.Made(row.TextOrNull("made_with"), row.TimeOrNull("at"))),
+            row => (Registration: ReadPersonRegistration(row), IsMade: keys.MadeRegistration(row.TextOrNull("made_with"), row.TimeOrNull("at"))),
             cancellation
         );
         return [.. all.Where(it => it.IsMade).Select(it => it.Registration)];
     }
 
     /// <summary>The registrations before a centre joined as organiser. Their registrants were not told that it sees their details.</summary>
-    public async Task<ImmutableHashSet<RegistrationId>> Before(
+    public async Task<ImmutableHashSet<RegistrationId>> RegistrationsBeforeJoining(
         OrganisationId joined,
         string activityStream,
         CancellationToken cancellation
@@ -379,7 +379,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     }
 
     /// <summary>The notifications of a registration after a position in the event log, oldest first.</summary>
-    public Task<ImmutableArray<RegistrationNotice>> Notices(
+    public Task<ImmutableArray<RegistrationNotice>> LoadNotices(
         RegistrationId registration,
         long after,
         int limit,
@@ -392,17 +392,17 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         );
 
     /// <summary>Stores the registrant. Fails if the same person's number of registrations for the activity is no longer <paramref name="times"/>.</summary>
-    public static Statement Remember(ActivityId activity, Registrant who, int times) =>
+    public static Statement Insert(ActivityId activity, Registrant who, int times) =>
         Statement.Of(
             $"""
             INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
               link, seat_link, name_digest, email_digest, phone_digest, language)
             SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
-              {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(who.Details?.Answers?.Overnight)},
-              {who.Details?.Answers?.Transport}, {who.Details?.ExternalId}, {who.MadeWith?.Value ?? ""},
-              {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value},
+              {who.Details?.Note}, {who.Details?.Answers?.Food}, {ToYesOrNo(who.Details?.Answers?.Overnight)},
+              {who.Details?.Answers?.Transport}, {who.Details?.ExternalId}, {who.MadeWithKey?.Value ?? ""},
+              {who.LastSent?.ToString()}, {who.Links.OwnLink.LinkPersonId?.Value}, {who.Links.SeatLink.LinkPersonId?.Value},
               {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)},
-              {RegistrantDigests.OfPhone(who.Details?.Phone)}, {who.Language}
+              {RegistrantDigests.OfPhone(who.Details?.Phone)}, {who.SignUpLanguage}
             WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
             """,
             ActivityRefusals.ComingMeanwhile.Code
@@ -412,14 +412,14 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     /// Replaces the details of a registrant without an API key. Fails if the links were replaced since <paramref name="who"/> was read: a wrong address would
     /// come back, and get the new link.
     /// </summary>
-    public static Statement Correct(Registrant who, RegistrantDetails to) =>
+    public static Statement ReplaceDetails(Registrant who, RegistrantDetails to) =>
         Statement.Of(
             $"""
             UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
-              food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport},
+              food = {to.Answers?.Food}, overnight = {ToYesOrNo(to.Answers?.Overnight)}, transport = {to.Answers?.Transport},
               name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
               phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
-            WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt}
+            WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.OwnLink.Salt}
             """,
             ActivityRefusals.ComingMeanwhile.Code
         ) with
@@ -428,25 +428,25 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         };
 
     /// <summary>Remembers what an organisation sent again.</summary>
-    public static Statement Resent(RegistrationId registration, OrganisationId? organisation, SentParticipant sent) =>
+    public static Statement UpdateLastSent(RegistrationId registration, OrganisationId? organisation, SentParticipantDigests sent) =>
         Statement.Of(
             $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sent.ToString()} WHERE registration = {registration.Value}"
         );
 
     /// <summary>Gives an external id to a registrant without one. The private link stays valid, also where only the person id stood for it.</summary>
-    public ImmutableArray<Statement> Identify(Registrant who, PersonId person, string externalId, bool isMerged) =>
+    public ImmutableArray<Statement> AssignExternalId(Registrant who, PersonId person, string externalId, bool isMerged) =>
         [
-            .. Links.Activate(who, LinkKind.Own),
+            .. LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Own),
             Statement.Of(
                 $"UPDATE registrant SET person = {person.Value}, external = {externalId}, merged = {isMerged} WHERE registration = {who.Registration.Value}"
             ),
         ];
 
     /// <summary>Erases the registrants of several registrations. Digests stay, so that the same list does not register them again.</summary>
-    public static ImmutableArray<Statement> Forget(IReadOnlyCollection<RegistrationId> registrations) =>
+    public static ImmutableArray<Statement> Erase(IReadOnlyCollection<RegistrationId> registrations) =>
         [
             Statements.WithInList(
-                $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipant.NameIn("sent")} "
+                $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipantDigests.NameDigestSql("sent")} "
                     + "FROM registrant WHERE external IS NOT NULL AND registration IN",
                 registrations.Select(it => it.Value)
             ),
@@ -457,7 +457,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         ];
 
     /// <summary>Erases the notes and answers of several registrants, which are often about their health.</summary>
-    public static Statement ForgetNotes(IEnumerable<RegistrationId> registrations) =>
+    public static Statement EraseNotes(IEnumerable<RegistrationId> registrations) =>
         Statements.WithInList(
             "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL WHERE registration IN",
             registrations.Select(it => it.Value)
@@ -467,7 +467,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         };
 
     /// <summary>Erases all registrants of an activity.</summary>
-    public static ImmutableArray<Statement> Forget(ActivityId activity) =>
+    public static ImmutableArray<Statement> Erase(ActivityId activity) =>
         [
             Statement.Of($"DELETE FROM registrant WHERE activity = {activity.Value}") with
             {
@@ -480,7 +480,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         ];
 
     /// <summary>Erases a person from all registrations, and wakes the activities, which give the seats to others.</summary>
-    public static ImmutableArray<Statement> Forget(PersonId person) =>
+    public static ImmutableArray<Statement> Erase(PersonId person) =>
         [
             Statement.Of(
                 $"""
@@ -494,8 +494,8 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             },
         ];
 
-    /// <summary>True if a person was erased from the activity since the last <see cref="Released"/>.</summary>
-    public async Task<bool> HasErased(string activityStream, CancellationToken cancellation)
+    /// <summary>True if a person was erased from the activity since the last <see cref="ResetDeadlineAfterRelease"/>.</summary>
+    public async Task<bool> HasUnreleasedErasure(string activityStream, CancellationToken cancellation)
     {
         var deadlines = await readModel.Query(
             $"SELECT at FROM due WHERE stream = {activityStream} AND at = {erased}",
@@ -506,11 +506,11 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     }
 
     /// <summary>Restores the activity's own deadline after the seats of erased people are released.</summary>
-    public static ImmutableArray<Statement> Released(string activityStream, DateTimeOffset? nextDue) =>
-        Deadlines.Of(activityStream, erased, nextDue);
+    public static ImmutableArray<Statement> ResetDeadlineAfterRelease(string activityStream, DateTimeOffset? nextDue) =>
+        Deadlines.RowsForChange(activityStream, erased, nextDue);
 
     /// <summary>The times to answer that began again after downtime, by their ends.</summary>
-    public Task<ImmutableArray<(RegistrationId, DateTimeOffset?)>> Renewed(
+    public Task<ImmutableArray<(RegistrationId, DateTimeOffset?)>> LoadRenewedDeadlines(
         ActivityId activity,
         CancellationToken cancellation
     ) =>
@@ -521,39 +521,39 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         );
 
     /// <summary>The registrations of an activity whose registrants are known.</summary>
-    public Task<ImmutableArray<RegistrationId>> Known(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<RegistrationId>> RegistrationsNotErased(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT registration FROM registrant WHERE activity = {activity.Value}",
             row => new RegistrationId(row.Text("registration")),
             cancellation
         );
 
-    private static Registrant View(IRow row) =>
+    private static Registrant ReadRegistrant(IRow row) =>
         new(
             new RegistrationId(row.Text("registration")),
             new(row.Text("person")),
             row.IdOrNull<OrganisationId>("organisation")
         )
         {
-            IsEntered = row.TextOrNull("name") is not null,
-            IsMerged = row.Bool("merged"),
-            Language = row.TextOrNull("language"),
+            IsEnteredByName = row.TextOrNull("name") is not null,
+            IsSignUpMergedWithList = row.Bool("merged"),
+            SignUpLanguage = row.TextOrNull("language"),
             Links = new(
-                Own: new StoredLink(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
-                Seat: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
-                Mailed: row.Bool("mails_seat_link") ? LinkKind.Seat : LinkKind.Own
+                OwnLink: new StoredLink(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
+                SeatLink: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
+                MailedKind: row.Bool("mails_seat_link") ? PrivateLinkKind.Seat : PrivateLinkKind.Own
             ),
-            Sent = SentParticipant.Parse(row.TextOrNull("sent")),
-            Details = row.TextOrNull("name") is { } name ? Details(row, name) : null,
+            LastSent = SentParticipantDigests.Parse(row.TextOrNull("sent")),
+            Details = row.TextOrNull("name") is { } name ? ReadDetails(row, name) : null,
         };
 
-    private static RegistrantDetails Details(IRow row, string name) =>
+    private static RegistrantDetails ReadDetails(IRow row, string name) =>
         new(name, row.TextOrNull("email"), row.TextOrNull("phone"), row.TextOrNull("note"), row.TextOrNull("external"))
         {
-            Answers = Answers(row),
+            Answers = ReadAnswers(row),
         };
 
-    private static SignUpAnswers? Answers(IRow row)
+    private static SignUpAnswers? ReadAnswers(IRow row)
     {
         var food = row.TextOrNull("food");
         var overnight = row.TextOrNull("overnight");
@@ -563,7 +563,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             : new(food, overnight is null ? null : overnight == Yes, transport);
     }
 
-    private static string? Word(bool? answer) =>
+    private static string? ToYesOrNo(bool? answer) =>
         answer switch
         {
             true => Yes,
@@ -571,16 +571,16 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
             null => null,
         };
 
-    private static PersonRegistration OfPerson(IRow row) =>
+    private static PersonRegistration ReadPersonRegistration(IRow row) =>
         new(
             new ActivityId(row.Text("activity")),
             new RegistrationId(row.Text("registration")),
             row.IdOrNull<OrganisationId>("organisation")
         );
 
-    private PersonId External(Caller by, string externalId) =>
-        new($"per-{Digest($"external\n{by.Organisation}\n{externalId}")[..32]}");
+    private PersonId DeriveIdFromExternalId(Caller by, string externalId) =>
+        new($"per-{KeyedDigest($"external\n{by.Organisation}\n{externalId}")[..32]}");
 
-    private string Digest(string text) =>
-        Convert.ToHexStringLower(HMACSHA256.HashData(key.OfRegistrations, Encoding.UTF8.GetBytes(text)));
+    private string KeyedDigest(string text) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(key.RegistrationsSecret, Encoding.UTF8.GetBytes(text)));
 }

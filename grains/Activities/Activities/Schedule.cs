@@ -9,29 +9,29 @@ namespace NetworkBackend.Activities;
 /// <summary>The days of an activity: which remain, which were held, and how they move. Pure.</summary>
 /// <param name="Facts">Its times, its programme and its last day for signing up.</param>
 /// <param name="History">What its plan no longer says.</param>
-/// <param name="IsPublic">False for a draft, of which no day is held.</param>
-/// <param name="IsHalted">True while it is postponed or cancelled.</param>
-/// <param name="Attended">The days with recorded attendance. Enumerated only when a past day changes.</param>
+/// <param name="IsActivityPublic">False for a draft, of which no day is held.</param>
+/// <param name="IsPostponedOrCancelled">True while it is postponed or cancelled.</param>
+/// <param name="AttendedDays">The days with recorded attendance. Enumerated only when a past day changes.</param>
 internal sealed record Schedule(
     ActivityFacts Facts,
     CourseHistory? History,
-    bool IsPublic,
-    bool IsHalted,
-    IEnumerable<DateOnly> Attended
+    bool IsActivityPublic,
+    bool IsPostponedOrCancelled,
+    IEnumerable<DateOnly> AttendedDays
 )
 {
     /// <summary>One for each day of a course, and otherwise one. Empty without exact times.</summary>
-    public ImmutableArray<ActivityDay> Meetings => PlannedDays.Meetings(Times, Facts.Programme);
+    public ImmutableArray<ActivityDay> MeetingDays => PlannedDays.MeetingDays(Times, Facts.Programme);
 
     /// <summary>True if the days are known, and only the hours are missing. People want to keep them free.</summary>
-    public bool HasDays => Period.TryParse(Times.Period, out var period) && period.IsOfDays;
+    public bool HasDaysWithoutHours => Period.TryParse(Times.Period, out var period) && period.IsFewDays;
 
     /// <summary>True while a course gets a new programme. A single day that remains can then move like any other.</summary>
-    private bool IsReplanned { get; init; }
+    private bool IsGettingNewProgramme { get; init; }
 
     private PlannedTime Times => Facts.Times;
 
-    private ImmutableArray<DateOnly> Days => PlannedDays.Of(Times, Facts.Programme);
+    private ImmutableArray<DateOnly> DaysIfMultiDay => PlannedDays.Of(Times, Facts.Programme);
 
     public bool HasBegun(DateTimeOffset now) =>
         Times.Starts is { } starts
@@ -42,47 +42,47 @@ internal sealed record Schedule(
         Times.Ends is { } ends ? ends <= now : Period.TryParse(Times.Period, out var period) && period.Ends <= now;
 
     /// <summary>The start of the next day that has not begun; null if none remains.</summary>
-    public DateTimeOffset? NextStart(DateTimeOffset now) =>
-        now < Times.Starts ? Times.Starts : PlannedDays.Starts(Facts).FirstOrDefault(it => it > now);
+    public DateTimeOffset? NextDayStart(DateTimeOffset now) =>
+        now < Times.Starts ? Times.Starts : PlannedDays.DayStartTimes(Facts).FirstOrDefault(it => it > now);
 
-    /// <summary>True on a day without the course, while it goes on later. Nobody stands at the door then.</summary>
+    /// <summary>True on a day without the course, while it goes on later. Nobody checks in then.</summary>
     public bool IsBetweenDays(DateTimeOffset now) =>
-        NextStart(now) is not null && !Days.IsEmpty && !Days.Contains(Oslo.DayOf(now));
+        NextDayStart(now) is not null && !DaysIfMultiDay.IsEmpty && !DaysIfMultiDay.Contains(Oslo.DayOf(now));
 
-    public Refusal? DropsAttendedDay(ActivityFacts facts, DateTimeOffset now)
+    public Refusal? CheckKeepsAttendedDays(ActivityFacts facts, DateTimeOffset now)
     {
-        var days = PlannedDays.Meetings(facts.Times, facts.Programme).Select(it => it.Day);
+        var days = PlannedDays.MeetingDays(facts.Times, facts.Programme).Select(it => it.Day);
         var dropped = HeldDays(now).ExceptBy(days, it => it.Day);
-        return dropped.Any(it => WasAttended(it.Starts, now)) ? ActivityRefusals.DayWasHeld : null;
+        return dropped.Any(it => WasDayAttended(it.Starts, now)) ? ActivityRefusals.DayWasHeld : null;
     }
 
-    public CourseHistory? HistoryAfter(
+    public CourseHistory? CourseHistoryAfterChange(
         PlannedTime times,
         ImmutableArray<ShownSession> programme,
         ActivityFormat heldAs,
         DateTimeOffset at
     )
     {
-        if (!IsPublic)
+        if (!IsActivityPublic)
         {
             return null;
         }
 
         var profile = Facts.Profile;
-        var days = PlannedDays.Meetings(times, programme).Select(it => it.Day).ToHashSet();
+        var days = PlannedDays.MeetingDays(times, programme).Select(it => it.Day).ToHashSet();
         var held = HeldDays(at)
             .Where(it => it.Ends <= at)
             .Select(it => new HeldDay(it.Starts, heldAs, profile.Place, profile.Location));
 
         var droppedFirstDay = History?.DroppedFirstDay;
-        if (days.Count > 0 && days.Count < Meetings.Length && Meetings.Skip(1).Any(it => it.Day == days.Min()))
+        if (days.Count > 0 && days.Count < MeetingDays.Length && MeetingDays.Skip(1).Any(it => it.Day == days.Min()))
         {
-            droppedFirstDay ??= Meetings[0].Day;
+            droppedFirstDay ??= MeetingDays[0].Day;
         }
 
         // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with it.
-        var next = Meetings.Where(it => it.Ends > at).Take(1).Except(droppedFirstDay is null ? Meetings.Take(1) : []);
-        var announced = days.Count < Meetings.Length ? Meetings : next;
+        var next = MeetingDays.Where(it => it.Ends > at).Take(1).Except(droppedFirstDay is null ? MeetingDays.Take(1) : []);
+        var announced = days.Count < MeetingDays.Length ? MeetingDays : next;
         if (programme.IsEmpty)
         {
             // A conference without a programme still has all the days between its start and its end.
@@ -105,11 +105,11 @@ internal sealed record Schedule(
     }
 
     /// <summary>The start that people knew, if a change moves it. Null once it meets at that time again.</summary>
-    public DateTimeOffset? MovedFromAfter(PlannedTime times, ImmutableArray<ShownSession> programme)
+    public DateTimeOffset? OriginalStartAfterMove(PlannedTime times, ImmutableArray<ShownSession> programme)
     {
-        var before = Meetings.Select(it => it.Starts).ToArray();
-        var after = PlannedDays.Meetings(times, programme).Select(it => it.Starts).ToArray();
-        if (!IsPublic || before.Length == 0 || after.Length == 0)
+        var before = MeetingDays.Select(it => it.Starts).ToArray();
+        var after = PlannedDays.MeetingDays(times, programme).Select(it => it.Starts).ToArray();
+        if (!IsActivityPublic || before.Length == 0 || after.Length == 0)
         {
             return Facts.MovedFrom;
         }
@@ -127,7 +127,7 @@ internal sealed record Schedule(
     }
 
     /// <summary>The times and the programme after a change.</summary>
-    public Outcome<ActivityFacts> Rescheduled(ShapeChange change, bool needsComingDay, DateTimeOffset now)
+    public Outcome<ActivityFacts> FactsAfterRescheduling(ShapeChange change, bool needsComingDay, DateTimeOffset now)
     {
         var keepsDays = change is { Days.IsEmpty: true, AddedDay: null };
         var isSame = keepsDays && change is { Starts: null, Ends: null };
@@ -144,7 +144,7 @@ internal sealed record Schedule(
             return mistimed;
         }
 
-        if (starts <= now || (isSame && needsComingDay && NextStart(now) is null))
+        if (starts <= now || (isSame && needsComingDay && NextDayStart(now) is null))
         {
             return ActivityRefusals.DateToCome;
         }
@@ -156,54 +156,54 @@ internal sealed record Schedule(
             ({ } next, true) => WithNextStart(next, now),
             _ => ActivityRefusals.WrongDays,
         };
-        if (moved.Succeeded && starts is null && ends is { } newEnd && Meetings.Length > 1)
+        if (moved.Succeeded && starts is null && ends is { } newEnd && MeetingDays.Length > 1)
         {
             return newEnd > now ? WithLastDayEnding(moved.Value, newEnd) : ActivityRefusals.DateToCome;
         }
 
-        return isSame || !moved.Succeeded ? moved : WithEnd(moved.Value, ends ?? moved.Value.Times.Ends);
+        return isSame || !moved.Succeeded ? moved : WithValidatedEnd(moved.Value, ends ?? moved.Value.Times.Ends);
     }
 
-    /// <summary>The same for a course that also gets a new programme. Its start and end follow its days.</summary>
-    public Outcome<ActivityFacts> Replanned(
+    /// <summary>The times and the programme after a change to a course that also gets a new programme. Its start and end follow its days.</summary>
+    public Outcome<ActivityFacts> FactsWithNewProgramme(
         ImmutableArray<ProgrammeSession> programme,
         ShapeChange change,
         bool needsComingDay,
         DateTimeOffset now
     )
     {
-        var (sessions, refusal) = ActivityDraft.SessionsOf(programme);
-        if (refusal is not null || (sessions.IsEmpty && PlannedDays.HasBreaks(Meetings)))
+        var (sessions, refusal) = ActivityInputValidation.ParseSessions(programme);
+        if (refusal is not null || (sessions.IsEmpty && PlannedDays.HasGapsBetweenDays(MeetingDays)))
         {
             return refusal ?? ActivityRefusals.WrongDays;
         }
 
         if (sessions.IsEmpty)
         {
-            return WithoutProgramme(change, needsComingDay, now);
+            return RescheduleIgnoringSessions(change, needsComingDay, now);
         }
 
-        var facts = Facts with { Times = TimesAround(sessions, now), Programme = sessions };
-        var replanned = this with { Facts = facts, IsReplanned = true };
+        var facts = Facts with { Times = TimesAroundSessions(sessions, now), Programme = sessions };
+        var replanned = this with { Facts = facts, IsGettingNewProgramme = true };
         if (replanned.Times.Ends <= replanned.Times.Starts)
         {
             return ActivityRefusals.EndsBefore;
         }
 
-        if (IsPublic && replanned.Times.Starts < Times.Starts && replanned.HasBegun(now))
+        if (IsActivityPublic && replanned.Times.Starts < Times.Starts && replanned.HasBegun(now))
         {
             return ActivityRefusals.DateToCome;
         }
 
         // Staff can write a new date both in the list of days and in the programme.
-        var dates = replanned.Meetings.Select(it => it.Day).ToHashSet();
-        var written = dates.Except(Meetings.Select(it => it.Day)).ToHashSet();
+        var dates = replanned.MeetingDays.Select(it => it.Day).ToHashSet();
+        var written = dates.Except(MeetingDays.Select(it => it.Day)).ToHashSet();
         var rest = change with
         {
             Days = change.Days.RemoveAll(it => !dates.Contains(it.Day) && IsSettled(it)),
             AddedDay = change.AddedDay is { } added && IsWritten(added.Starts) ? null : change.AddedDay,
         };
-        return replanned.Rescheduled(rest, needsComingDay, now);
+        return replanned.FactsAfterRescheduling(rest, needsComingDay, now);
 
         bool IsSettled(DayMove move) => written.Count == 0 || move.Starts is null || IsWritten(move.Starts);
 
@@ -213,17 +213,17 @@ internal sealed record Schedule(
     /// <summary>
     /// The times after an edit of the programme alone. They change only if they would still include a day that it cancels.
     /// </summary>
-    public PlannedTime TimesWith(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
+    public PlannedTime TimesAfterProgrammeEdit(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
-        if (!IsPublic || !LosesDays(sessions, now))
+        if (!IsActivityPublic || !WouldCancelDays(sessions, now))
         {
             return Times;
         }
 
-        var shortened = TimesAround(sessions, now);
+        var shortened = TimesAroundSessions(sessions, now);
         var hasSameDays = PlannedDays
-            .Meetings(Times, sessions)
-            .SequenceEqual(PlannedDays.Meetings(shortened, sessions));
+            .MeetingDays(Times, sessions)
+            .SequenceEqual(PlannedDays.MeetingDays(shortened, sessions));
         return hasSameDays ? Times : shortened;
     }
 
@@ -233,24 +233,24 @@ internal sealed record Schedule(
     public bool IsWhollyMovedBy(ShapeChange change, DateTimeOffset now)
     {
         var retimed = change.Days.RemoveAll(it => it.Starts is null || it.Ends is null);
-        return change.Starts is not null || (!retimed.IsEmpty && Meetings.Where(it => it.Starts > now).All(Moves));
+        return change.Starts is not null || (!retimed.IsEmpty && MeetingDays.Where(it => it.Starts > now).All(Moves));
 
         bool Moves(ActivityDay day) =>
             retimed.Any(it => it.Day == day.Day && Oslo.InstantOf(it.Starts!).Instant != day.Starts);
     }
 
     /// <summary>The end after the whole activity has moved, by local time.</summary>
-    public DateTimeOffset? EndFrom(DateTimeOffset starts) =>
-        Times is { Starts: { } from, Ends: { } to } ? Oslo.Moved(to, from, starts) : null;
+    public DateTimeOffset? EndWhenMovedTo(DateTimeOffset starts) =>
+        Times is { Starts: { } from, Ends: { } to } ? Oslo.ShiftByLocalDifference(to, from, starts) : null;
 
     /// <summary>The same for the programme.</summary>
-    public ImmutableArray<ShownSession> ProgrammeFrom(DateTimeOffset starts) =>
-        Times.Starts is { } from && from != starts ? [.. Moved(Facts.Programme, from, starts)] : Facts.Programme;
+    public ImmutableArray<ShownSession> ProgrammeWhenMovedTo(DateTimeOffset starts) =>
+        Times.Starts is { } from && from != starts ? [.. MoveSessions(Facts.Programme, from, starts)] : Facts.Programme;
 
     /// <summary>The same for the last day for signing up, which follows until the activity has begun.</summary>
-    public DateOnly? SignUpUntilFrom(DateTimeOffset? starts, DateTimeOffset now)
+    public DateOnly? SignUpUntilWhenMovedTo(DateTimeOffset? starts, DateTimeOffset now)
     {
-        var hasBegun = IsHalted ? !HeldDays(now).IsEmpty : IsPublic && HasBegun(now);
+        var hasBegun = IsPostponedOrCancelled ? !HeldDays(now).IsEmpty : IsActivityPublic && HasBegun(now);
         if (hasBegun || Facts.SignUpUntil is not { } lastDay || Times.Starts is not { } from || starts is not { } to)
         {
             return Facts.SignUpUntil;
@@ -268,14 +268,14 @@ internal sealed record Schedule(
     }
 
     /// <summary>The plan without one day of a course.</summary>
-    public Outcome<ActivityFacts> Without(DateOnly day, DateTimeOffset now) =>
+    public Outcome<ActivityFacts> WithoutDay(DateOnly day, DateTimeOffset now) =>
         WithDaysMoved([new(day, Starts: null)], now);
 
     /// <summary>True if it meets at a time that an earlier schedule lacks. Dropping a day moves nothing.</summary>
     public bool IsMovedFrom(Schedule earlier) =>
-        Times.Period != earlier.Times.Period || Meetings.Except(earlier.Meetings).Any();
+        Times.Period != earlier.Times.Period || MeetingDays.Except(earlier.MeetingDays).Any();
 
-    public static IEnumerable<ShownSession> Moved(
+    public static IEnumerable<ShownSession> MoveSessions(
         IEnumerable<ShownSession> sessions,
         DateTimeOffset from,
         DateTimeOffset to
@@ -283,8 +283,8 @@ internal sealed record Schedule(
         sessions.Select(session =>
             session with
             {
-                Starts = Oslo.Moved(session.Starts, from, to),
-                Ends = Oslo.Moved(session.Ends, from, to),
+                Starts = Oslo.ShiftByLocalDifference(session.Starts, from, to),
+                Ends = Oslo.ShiftByLocalDifference(session.Ends, from, to),
             }
         );
 
@@ -293,18 +293,18 @@ internal sealed record Schedule(
     /// </summary>
     private ImmutableArray<ActivityDay> HeldDays(DateTimeOffset now)
     {
-        if (IsHalted)
+        if (IsPostponedOrCancelled)
         {
             var held = (History?.Held ?? []).Select(it => Oslo.DayOf(it.Starts));
-            return [.. Meetings.SkipLast(1).IntersectBy(held, it => it.Day)];
+            return [.. MeetingDays.SkipLast(1).IntersectBy(held, it => it.Day)];
         }
 
-        var isUnderWay = IsPublic && Meetings.Any(it => it.Starts > now);
-        return isUnderWay ? Meetings.RemoveAll(it => it.Starts > now) : [];
+        var isUnderWay = IsActivityPublic && MeetingDays.Any(it => it.Starts > now);
+        return isUnderWay ? MeetingDays.RemoveAll(it => it.Starts > now) : [];
     }
 
-    private bool WasAttended(DateTimeOffset start, DateTimeOffset now) =>
-        start <= now && Attended.Contains(PlannedDays.Of(start, Times.Starts!.Value));
+    private bool WasDayAttended(DateTimeOffset start, DateTimeOffset now) =>
+        start <= now && AttendedDays.Contains(PlannedDays.Of(start, Times.Starts!.Value));
 
     /// <summary>
     /// A course's days come from its programme, so that has to follow a new end.
@@ -324,10 +324,10 @@ internal sealed record Schedule(
         var sessions = kept.Select(it =>
             it.Ends > ends || (isExtended && it.Ends == last) ? it with { Ends = ends } : it
         );
-        return WithEnd(facts with { Programme = [.. sessions] }, isCut && last < ends ? last : ends);
+        return WithValidatedEnd(facts with { Programme = [.. sessions] }, isCut && last < ends ? last : ends);
     }
 
-    private static Outcome<ActivityFacts> WithEnd(ActivityFacts facts, DateTimeOffset? ends)
+    private static Outcome<ActivityFacts> WithValidatedEnd(ActivityFacts facts, DateTimeOffset? ends)
     {
         var times = facts.Times with { Ends = ends };
         if (times.Starts is null || ends is null)
@@ -340,23 +340,23 @@ internal sealed record Schedule(
             return ActivityRefusals.EndsBefore;
         }
 
-        var refusal = ActivityDraft.Check(times, facts.Programme);
+        var refusal = ActivityInputValidation.Check(times, facts.Programme);
         return refusal is null ? facts with { Times = times } : refusal;
     }
 
     /// <summary>Changes the days as if each were one session, because no session has to fit any longer.</summary>
-    private Outcome<ActivityFacts> WithoutProgramme(ShapeChange change, bool needsComingDay, DateTimeOffset now)
+    private Outcome<ActivityFacts> RescheduleIgnoringSessions(ShapeChange change, bool needsComingDay, DateTimeOffset now)
     {
         var wholeDays = ProgrammeDay.AllOf(Facts).Select(it => it.AsOneSession());
         var simplified = this with { Facts = Facts with { Programme = [.. wholeDays] } };
-        var moved = simplified.Rescheduled(change, needsComingDay, now);
+        var moved = simplified.FactsAfterRescheduling(change, needsComingDay, now);
         if (!moved.Succeeded)
         {
             return moved;
         }
 
-        var days = PlannedDays.Meetings(moved.Value.Times, moved.Value.Programme);
-        return PlannedDays.HasBreaks(days) ? ActivityRefusals.WrongDays : moved.Value with { Programme = [] };
+        var days = PlannedDays.MeetingDays(moved.Value.Times, moved.Value.Programme);
+        return PlannedDays.HasGapsBetweenDays(days) ? ActivityRefusals.WrongDays : moved.Value with { Programme = [] };
     }
 
     /// <summary>Moves all that has not been held.</summary>
@@ -365,15 +365,15 @@ internal sealed record Schedule(
         var held = HeldDays(now);
         if (held.IsEmpty)
         {
-            PlannedTime times = new(starts, EndFrom(starts), Period: null);
-            var lastDay = SignUpUntilFrom(starts, now);
-            return Facts with { Times = times, Programme = ProgrammeFrom(starts), SignUpUntil = lastDay };
+            PlannedTime times = new(starts, EndWhenMovedTo(starts), Period: null);
+            var lastDay = SignUpUntilWhenMovedTo(starts, now);
+            return Facts with { Times = times, Programme = ProgrammeWhenMovedTo(starts), SignUpUntil = lastDay };
         }
 
-        var remaining = Meetings.RemoveRange(held);
+        var remaining = MeetingDays.RemoveRange(held);
         var moves = remaining.Select(day => new DayMove(
             day.Day,
-            new(Oslo.Moved(day.Starts, remaining[0].Starts, starts), null)
+            new(Oslo.ShiftByLocalDifference(day.Starts, remaining[0].Starts, starts), null)
         ));
         return WithDaysMoved([.. moves], now);
     }
@@ -385,9 +385,9 @@ internal sealed record Schedule(
     )
     {
         var before = ProgrammeDay.AllOf(Facts);
-        if (before.IsEmpty && IsReplanned)
+        if (before.IsEmpty && IsGettingNewProgramme)
         {
-            before = [new(Meetings[0].Starts, Meetings[0].Ends, Facts.Programme)];
+            before = [new(MeetingDays[0].Starts, MeetingDays[0].Ends, Facts.Programme)];
         }
 
         var days = before.Where(day => !moves.Any(it => day.IsOn(it.Day))).ToList();
@@ -398,7 +398,7 @@ internal sealed record Schedule(
 
         foreach (var move in moves)
         {
-            var (moved, refusal) = Move(before.First(it => it.IsOn(move.Day)), move, now);
+            var (moved, refusal) = MoveDay(before.First(it => it.IsOn(move.Day)), move, now);
             if (refusal is not null)
             {
                 return refusal;
@@ -407,37 +407,37 @@ internal sealed record Schedule(
             days.AddRange(moved is null ? [] : [moved]);
         }
 
-        var (sessions, misplanned) = ActivityDraft.SessionsOf(added is null ? [] : [added]);
+        var (sessions, misplanned) = ActivityInputValidation.ParseSessions(added is null ? [] : [added]);
         if (misplanned is not null || sessions.Any(it => it.Starts <= now))
         {
             return misplanned ?? ActivityRefusals.DateToCome;
         }
 
         days.AddRange(sessions.Select(it => new ProgrammeDay(it.Starts, it.Ends, [it])));
-        if (ProgrammeDay.Compose(Facts, days) is not { } facts)
+        if (ProgrammeDay.ComposeCourse(Facts, days) is not { } facts)
         {
             return ActivityRefusals.WrongDays;
         }
 
         if (moves.Count(it => it.Starts is not null) == before.Length)
         {
-            facts = facts with { SignUpUntil = SignUpUntilFrom(facts.Times.Starts, now) };
+            facts = facts with { SignUpUntil = SignUpUntilWhenMovedTo(facts.Times.Starts, now) };
         }
 
-        return WithRoomKept(facts);
+        return KeepSpareStartAndEnd(facts);
     }
 
     /// <summary>
     /// The day at its new time; null if it is dropped. One that is under way can still get another end.
     /// </summary>
-    private (ProgrammeDay? Day, Refusal? Refusal) Move(ProgrammeDay day, DayMove move, DateTimeOffset now)
+    private (ProgrammeDay? Day, Refusal? Refusal) MoveDay(ProgrammeDay day, DayMove move, DateTimeOffset now)
     {
         var (starts, startRefusal) = move.Starts is { } start ? Oslo.InstantOf(start) : (null, null);
         var (ends, endRefusal) = move.Ends is { } end ? Oslo.InstantOf(end) : (null, null);
         var goesOn = starts == day.Starts && ends > now;
         var refusal = (startRefusal ?? endRefusal) switch
         {
-            _ when !goesOn && WasAttended(day.Sessions[0].Starts, now) => ActivityRefusals.DayWasHeld,
+            _ when !goesOn && WasDayAttended(day.Sessions[0].Starts, now) => ActivityRefusals.DayWasHeld,
             { } mistimed => mistimed,
             _ when !goesOn && starts <= now => ActivityRefusals.DateToCome,
             _ when ends <= starts => ActivityRefusals.EndsBefore,
@@ -448,23 +448,23 @@ internal sealed record Schedule(
             return (null, refusal);
         }
 
-        return day.At(starts.Value, ends) is { } moved ? (moved, null) : (null, ActivityRefusals.OutsideOfIt);
+        return day.Reschedule(starts.Value, ends) is { } moved ? (moved, null) : (null, ActivityRefusals.OutsideOfIt);
     }
 
     /// <summary>
     /// A start or an end that only makes room for more sessions stays until the day next to it changes.
     /// </summary>
-    private ActivityFacts WithRoomKept(ActivityFacts facts)
+    private ActivityFacts KeepSpareStartAndEnd(ActivityFacts facts)
     {
-        var starts = facts.Times.Starts == Meetings[0].Starts ? Times.Starts : facts.Times.Starts;
-        var ends = facts.Times.Ends == Meetings[^1].Ends ? Times.Ends : facts.Times.Ends;
+        var starts = facts.Times.Starts == MeetingDays[0].Starts ? Times.Starts : facts.Times.Starts;
+        var ends = facts.Times.Ends == MeetingDays[^1].Ends ? Times.Ends : facts.Times.Ends;
         PlannedTime times = new(starts, ends, Period: null);
-        var days = PlannedDays.Meetings(facts.Times, facts.Programme);
-        return PlannedDays.Meetings(times, facts.Programme).SequenceEqual(days) ? facts with { Times = times } : facts;
+        var days = PlannedDays.MeetingDays(facts.Times, facts.Programme);
+        return PlannedDays.MeetingDays(times, facts.Programme).SequenceEqual(days) ? facts with { Times = times } : facts;
     }
 
     /// <summary>True if a new programme cancels days. An empty one, or one for something that is over, cancels none.</summary>
-    private bool LosesDays(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
+    private bool WouldCancelDays(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
         if (sessions.IsEmpty || IsPast(now))
         {
@@ -472,20 +472,20 @@ internal sealed record Schedule(
         }
 
         var days = sessions.DistinctBy(it => PlannedDays.Of(it.Starts, sessions[0].Starts));
-        return days.Count() < Meetings.Length;
+        return days.Count() < MeetingDays.Length;
     }
 
     /// <summary>
     /// The start and the end of a course with other sessions. They make room, and otherwise move only with a day that is
     /// one session, or when the course loses days.
     /// </summary>
-    private PlannedTime TimesAround(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
+    private PlannedTime TimesAroundSessions(ImmutableArray<ShownSession> sessions, DateTimeOffset now)
     {
         var days = ProgrammeDay.AllOf(Facts);
         var first = sessions[0].Starts;
         var last = sessions.Max(it => it.Ends);
-        var hasBreaks = PlannedDays.HasBreaks(Meetings);
-        var losesDays = LosesDays(sessions, now);
+        var hasBreaks = PlannedDays.HasGapsBetweenDays(MeetingDays);
+        var losesDays = WouldCancelDays(sessions, now);
         var movesStart =
             first < Times.Starts
             || (losesDays && first > days[0].Sessions[0].Starts)

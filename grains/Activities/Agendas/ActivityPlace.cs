@@ -12,10 +12,10 @@ namespace NetworkBackend.Agendas;
 /// the venue but enter an address somewhere else, the desk rejects the form. The API accepts both a missing town and a
 /// conflicting address, and the organisation that owns the activity then gets a task to correct the location.
 /// </remarks>
-/// <param name="Shown">What people are told.</param>
-/// <param name="Host">The centre whose closings apply.</param>
-/// <param name="OnMap">The town in which people find it.</param>
-internal sealed record ActivityPlace(OccurrencePlace Shown, CentreWithHours? Host, Place? OnMap)
+/// <param name="Displayed">What people are told.</param>
+/// <param name="VenueCentre">The centre whose closings apply.</param>
+/// <param name="MapPosition">The town in which people find it.</param>
+internal sealed record ActivityPlace(OccurrencePlace Displayed, CentreWithHours? VenueCentre, Place? MapPosition)
 {
     /// <param name="line">The place as staff wrote it.</param>
     /// <param name="location">Whether that is in a house; null if nobody has said.</param>
@@ -33,24 +33,24 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, CentreWithHours? Hos
         var owner = houses(organisers[0]);
         return (format, location, line) switch
         {
-            (ActivityFormat.Digital, _, _) => new(written with { Venue = null }, Host: null, OnMap: null),
-            (_, { Centre: { } centre }, _) => InHouse(written, centre, houses(centre)),
-            (_, null, null) when owner is not null => InHouse(written, owner.Id, owner),
-            (_, null, not null) => Guessed(Elsewhere(written, owner), owner, organisers.Select(houses).OfType<CentreWithHours>()),
-            _ => Elsewhere(written, owner),
+            (ActivityFormat.Digital, _, _) => new(written with { Venue = null }, VenueCentre: null, MapPosition: null),
+            (_, { Centre: { } centre }, _) => AtCentre(written, centre, houses(centre)),
+            (_, null, null) when owner is not null => AtCentre(written, owner.Id, owner),
+            (_, null, not null) => WithGuessedHost(AwayFromCentre(written, owner), owner, organisers.Select(houses).OfType<CentreWithHours>()),
+            _ => AwayFromCentre(written, owner),
         };
     }
 
-    /// <summary>What is missing or contradictory in a place. The house is that of the location.</summary>
-    public static PlaceDoubt WarningFor(Location location, string? line, CentreWithHours? house)
+    /// <summary>What is missing or contradictory in a place. The given centre is that of the location.</summary>
+    public static PlaceDoubt PlaceWarningFor(Location location, string? line, CentreWithHours? house)
     {
-        var town = line is null ? null : Premises.Locate(house, town: null, line);
+        var town = line is null ? null : CentrePremisesMatching.LocateOnMap(house, town: null, line);
         if (location.Kind == LocationKind.House)
         {
             // Only what the centre has stored of its house can be contradicted.
             var isOtherTown = town is not null && house?.Place is not null && town != house.Place;
             var isComparable = isOtherTown || house?.Address is not null;
-            var leadsAway = isComparable && line is not null && Premises.LeadsAway(house!, line);
+            var leadsAway = isComparable && line is not null && CentrePremisesMatching.NamesOtherPlace(house!, line);
             return leadsAway ? PlaceDoubt.OutsideHouse : PlaceDoubt.None;
         }
 
@@ -59,12 +59,12 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, CentreWithHours? Hos
             return PlaceDoubt.None;
         }
 
-        return line is not null && Premises.EndsWithName(line) ? PlaceDoubt.UnknownTown : PlaceDoubt.NoTown;
+        return line is not null && CentrePremisesMatching.EndsWithPossibleTown(line) ? PlaceDoubt.UnknownTown : PlaceDoubt.NoTown;
     }
 
-    private static ActivityPlace InHouse(OccurrencePlace written, OrganisationId centre, CentreWithHours? house)
+    private static ActivityPlace AtCentre(OccurrencePlace written, OrganisationId centre, CentreWithHours? house)
     {
-        var hasAddress = house is not null && Premises.HasAddress(house, written.Venue);
+        var hasAddress = house is not null && CentrePremisesMatching.MatchesCentreAddress(house, written.Venue);
         var shown = written with
         {
             Town = house?.Place?.Name,
@@ -76,27 +76,27 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, CentreWithHours? Hos
     }
 
     /// <summary>A street without a town is in the owner's town. A place that is not recognised is on no map.</summary>
-    private static ActivityPlace Elsewhere(OccurrencePlace written, CentreWithHours? owner)
+    private static ActivityPlace AwayFromCentre(OccurrencePlace written, CentreWithHours? owner)
     {
-        var named = written.Venue is null ? null : Premises.Locate(owner, null, written.Venue);
-        var hasStreet = written.Venue is not null && Premises.HasStreetBesidesRooms(written.Venue);
-        var isLocal = hasStreet && !Premises.EndsWithName(written.Venue!);
+        var named = written.Venue is null ? null : CentrePremisesMatching.LocateOnMap(owner, null, written.Venue);
+        var hasStreet = written.Venue is not null && CentrePremisesMatching.HasStreetBesidesRooms(written.Venue);
+        var isLocal = hasStreet && !CentrePremisesMatching.EndsWithPossibleTown(written.Venue!);
         var onMap = isLocal ? named ?? owner?.Place : named;
-        return new(written with { Town = onMap?.Name, IsNamed = hasStreet || named is not null }, Host: null, onMap);
+        return new(written with { Town = onMap?.Name, IsNamed = hasStreet || named is not null }, VenueCentre: null, onMap);
     }
 
-    /// <summary>A guess may warn of a closed door. Only a matching street address leads people to the house.</summary>
-    private static ActivityPlace Guessed(ActivityPlace place, CentreWithHours? owner, IEnumerable<CentreWithHours> organisers)
+    /// <summary>A guess may warn of a closed centre. Only a matching street address leads people to its premises.</summary>
+    private static ActivityPlace WithGuessedHost(ActivityPlace place, CentreWithHours? owner, IEnumerable<CentreWithHours> organisers)
     {
-        var line = place.Shown.Venue!;
-        if (!Premises.HasStreet(line))
+        var line = place.Displayed.Venue!;
+        if (!CentrePremisesMatching.ContainsStreetAndNumber(line))
         {
-            var nearby = organisers.FirstOrDefault(it => Premises.Contain(it, line, place.OnMap));
-            return place with { Host = place.Shown.IsNamed ? nearby : owner };
+            var nearby = organisers.FirstOrDefault(it => CentrePremisesMatching.IsAtCentre(it, line, place.MapPosition));
+            return place with { VenueCentre = place.Displayed.IsNamed ? nearby : owner };
         }
 
-        var host = organisers.FirstOrDefault(it => Premises.HasAddress(it, line, place.OnMap ?? owner?.Place));
-        var onMap = place.OnMap ?? host?.Place;
-        return new(place.Shown with { Town = onMap?.Name, House = host?.Id }, host, onMap);
+        var host = organisers.FirstOrDefault(it => CentrePremisesMatching.MatchesCentreAddress(it, line, place.MapPosition ?? owner?.Place));
+        var onMap = place.MapPosition ?? host?.Place;
+        return new(place.Displayed with { Town = onMap?.Name, House = host?.Id }, host, onMap);
     }
 }

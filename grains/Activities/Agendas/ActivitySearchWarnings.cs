@@ -13,20 +13,20 @@ internal sealed class ActivitySearchWarnings(
     TimeProvider clock
 ) : ISearchWarnings
 {
-    public async Task<ImmutableArray<FoundThing>> AddTo(ImmutableArray<FoundThing> hits, CancellationToken cancellation)
+    public async Task<ImmutableArray<FoundThing>> AddWarningsTo(ImmutableArray<FoundThing> hits, CancellationToken cancellation)
     {
         if (hits.IsEmpty)
         {
             return hits;
         }
 
-        var sources = await agenda.Current(cancellation);
+        var sources = await agenda.CurrentDirectory(cancellation);
         var updates = hits.Where(it => it.Kind == ThingKind.Update).Select(it => new UpdateId(it.Id));
-        var announced = await announcements.Public(updates, cancellation);
-        return [.. hits.Select(it => it with { Days = DaysOf(it, sources, announced) })];
+        var announced = await announcements.PublicSourcesOf(updates, cancellation);
+        return [.. hits.Select(it => it with { Days = RemainingDays(it, sources, announced) })];
     }
 
-    private ImmutableArray<Occurrence> DaysOf(
+    private ImmutableArray<Occurrence> RemainingDays(
         FoundThing hit,
         AgendaSources sources,
         Dictionary<UpdateId, Announced> announced
@@ -38,7 +38,7 @@ internal sealed class ActivitySearchWarnings(
             ThingKind.Update => announced.GetValueOrDefault(new(hit.Id))?.Activity,
             _ => null,
         };
-        if (id is null || sources.Listed(id.Value) is not { } activity)
+        if (id is null || sources.FindListedActivity(id.Value) is not { } activity)
         {
             return [];
         }

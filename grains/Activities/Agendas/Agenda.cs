@@ -6,7 +6,7 @@ namespace NetworkBackend.Agendas;
 /// <summary>The one answer to "what is on?". Pure.</summary>
 internal static class Agenda
 {
-    public static IComparer<AgendaCursor> Order { get; } =
+    public static IComparer<AgendaCursor> ByStartThenId { get; } =
         Comparer<AgendaCursor>.Create(
             (one, other) =>
                 one.Starts == other.Starts
@@ -19,10 +19,10 @@ internal static class Agenda
     /// <param name="activities">The activities that are wanted.</param>
     /// <param name="standIns">The dates of offerings whose place any activity takes, wanted or not.</param>
     /// <param name="period">The days.</param>
-    public static IEnumerable<Occurrence> Of(
+    public static IEnumerable<Occurrence> OccurrencesInPeriod(
         ImmutableArray<PlacedOffering> offerings,
         IEnumerable<PlacedActivity> activities,
-        StandIns standIns,
+        ReplacedOfferingDates standIns,
         Period period,
         DateTimeOffset now
     )
@@ -32,46 +32,46 @@ internal static class Agenda
         var days = activities
             .Where(it => it.Starts < ends && it.Ends >= begins)
             .SelectMany(it => ActivityOccurrences.Of(it, now))
-            .OrderBy(it => it.Cursor, Order);
-        return Merged(DatesOf(offerings, standIns, period, Oslo.DayOf(now)), days)
+            .OrderBy(it => it.Cursor, ByStartThenId);
+        return MergeInOrder(DatesOfOfferings(offerings, standIns, period, Oslo.DayOf(now)), days)
             .TakeWhile(it => it.Starts < ends)
             .Where(it => it.Ends > begins || it.Starts >= begins);
     }
 
     /// <summary>Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.</summary>
-    private static IEnumerable<Occurrence> DatesOf(
+    private static IEnumerable<Occurrence> DatesOfOfferings(
         ImmutableArray<PlacedOffering> offerings,
-        StandIns standIns,
+        ReplacedOfferingDates standIns,
         Period period,
         DateOnly today
     )
     {
         var begins = period.Begins;
-        for (var day = period.First.AddDays(-1); day <= period.Last; )
+        for (var day = period.FirstDay.AddDays(-1); day <= period.LastDay; )
         {
             List<Occurrence> dates = [];
             foreach (var offering in offerings)
             {
                 if (offering.MayBeOn(day))
                 {
-                    dates.AddRange(standIns.LeftOf(offering.DatesOn(day, today), offering.View.Id, day));
+                    dates.AddRange(standIns.RemainingDates(offering.OccurrencesStartingOn(day, today), offering.View.Id, day));
                 }
             }
 
             foreach (
-                var date in dates.Where(it => it.Ends >= begins || it.Starts >= begins).OrderBy(it => it.Cursor, Order)
+                var date in dates.Where(it => it.Ends >= begins || it.Starts >= begins).OrderBy(it => it.Cursor, ByStartThenId)
             )
             {
                 yield return date;
             }
 
             var next = day.AddDays(1);
-            var goesOn = dates.Count > 0 || offerings.Any(it => it.PossibleFrom(next) == next);
-            day = goesOn ? next : offerings.Min(it => it.PossibleFrom(next)) ?? DateOnly.MaxValue;
+            var goesOn = dates.Count > 0 || offerings.Any(it => it.FirstPossibleDayFrom(next) == next);
+            day = goesOn ? next : offerings.Min(it => it.FirstPossibleDayFrom(next)) ?? DateOnly.MaxValue;
         }
     }
 
-    private static IEnumerable<Occurrence> Merged(IEnumerable<Occurrence> first, IEnumerable<Occurrence> second)
+    private static IEnumerable<Occurrence> MergeInOrder(IEnumerable<Occurrence> first, IEnumerable<Occurrence> second)
     {
         using var others = second.GetEnumerator();
         var hasOther = others.MoveNext();
@@ -79,7 +79,7 @@ internal static class Agenda
         {
             for (
                 ;
-                hasOther && Order.Compare(others.Current.Cursor, occurrence.Cursor) < 0;
+                hasOther && ByStartThenId.Compare(others.Current.Cursor, occurrence.Cursor) < 0;
                 hasOther = others.MoveNext()
             )
             {

@@ -27,7 +27,7 @@ internal sealed class AgendaQueries(
         CancellationToken cancellation
     )
     {
-        var page = (await selector.Of(selection, cancellation)).Page(after, limit);
+        var page = (await selector.Select(selection, cancellation)).UpcomingPage(after, limit);
         return page with { Items = await rows.WithCurrentSeats(page.Items, cancellation) };
     }
 
@@ -36,16 +36,16 @@ internal sealed class AgendaQueries(
         AgendaCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => (await selector.Of(selection, cancellation)).Held(before, limit);
+    ) => (await selector.Select(selection, cancellation)).HeldActivitiesPage(before, limit);
 
     public async Task<ImmutableArray<string>> Venues(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
         return
         [
-            .. (await copy.Current(cancellation))
+            .. (await copy.CurrentDirectory(cancellation))
                 .Activities.Where(activity =>
-                    activity.HasCentre
+                    activity.HasOrganisingCentre
                     && activity.Ends > now
                     && activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
                 )
@@ -58,7 +58,7 @@ internal sealed class AgendaQueries(
 
     public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
         await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
-            ActivityOccurrences.Of((await copy.Current(cancellation)).Placed(it), clock.GetUtcNow()).ToImmutableArray()
+            ActivityOccurrences.Of((await copy.CurrentDirectory(cancellation)).Locate(it), clock.GetUtcNow()).ToImmutableArray()
         );
 
     public async Task<ImmutableArray<Occurrence>> InDoubt(
@@ -74,9 +74,9 @@ internal sealed class AgendaQueries(
             return [];
         }
 
-        var sources = await copy.Current(cancellation);
+        var sources = await copy.CurrentDirectory(cancellation);
         var now = clock.GetUtcNow();
-        return [.. expected.SelectMany(it => ActivityOccurrences.InDoubt(sources.Placed(it), now))];
+        return [.. expected.SelectMany(it => ActivityOccurrences.DaysInDoubt(sources.Locate(it), now))];
     }
 
     public async Task<ImmutableArray<Occurrence>> OfStaff(
@@ -101,13 +101,13 @@ internal sealed class AgendaQueries(
             cancellation
         );
         var offerings = ofCentre.Offerings;
-        var planned = await Planned(by, centre, cancellation);
-        var sources = await copy.Current(cancellation);
-        PlacedActivity[] activities = [.. planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre))];
+        var planned = await LoadPlannedActivities(by, centre, cancellation);
+        var sources = await copy.CurrentDirectory(cancellation);
+        PlacedActivity[] activities = [.. planned.Select(sources.Locate).Where(it => it.OrganisingCentres.Contains(centre))];
         return
         [
-            .. Agenda.Of(
-                [.. offerings.Select(sources.Placed)],
+            .. Agenda.OccurrencesInPeriod(
+                [.. offerings.Select(sources.Locate)],
                 activities,
                 sources.StandIns,
                 new(from, until),
@@ -118,30 +118,30 @@ internal sealed class AgendaQueries(
 
     public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)
     {
-        var sources = await copy.Current(cancellation);
+        var sources = await copy.CurrentDirectory(cancellation);
         var now = clock.GetUtcNow();
         return
         [
             .. sources
-                .OfferingsOf[centre]
+                .OfferingsByCentre[centre]
                 .Where(it => !it.IsInDoubt(Oslo.DayOf(now)))
                 .OrderBy(it => it.View.Id.Value, StringComparer.Ordinal)
-                .Select(it => CalendarSeries.Of(it, sources.ActivitiesOf[centre], now)),
+                .Select(it => CalendarSeries.BuildCalendar(it, sources.ActivitiesByCentre[centre], now)),
         ];
     }
 
     public async Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation) =>
         await (await GrainFactory.Offering(id).Get(Caller.Public, cancellation)).Then(async offering =>
         {
-            var sources = await copy.Current(cancellation);
-            return CalendarSeries.Of(sources.Placed(offering), sources.ActivitiesOf[offering.Owner], clock.GetUtcNow());
+            var sources = await copy.CurrentDirectory(cancellation);
+            return CalendarSeries.BuildCalendar(sources.Locate(offering), sources.ActivitiesByCentre[offering.Owner], clock.GetUtcNow());
         });
 
     public async Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation)
     {
-        var surroundings = (await copy.Current(cancellation)).Surroundings;
-        var house = location.Centre is { } centre ? surroundings.House(centre) : null;
-        return ActivityPlace.WarningFor(location, place, house);
+        var surroundings = (await copy.CurrentDirectory(cancellation)).Venues;
+        var house = location.Centre is { } centre ? surroundings.FindCentre(centre) : null;
+        return ActivityPlace.PlaceWarningFor(location, place, house);
     }
 
     public async Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation)
@@ -152,21 +152,21 @@ internal sealed class AgendaQueries(
         }
 
         var now = clock.GetUtcNow();
-        var sources = await copy.Current(cancellation);
-        var own = (await Planned(by, centre, cancellation))
+        var sources = await copy.CurrentDirectory(cancellation);
+        var own = (await LoadPlannedActivities(by, centre, cancellation))
             .Where(it => it.Owner == centre)
-            .Select(sources.Placed)
+            .Select(sources.Locate)
             .ToArray();
 
         // A lost date may be still to come, although the one that the restore brought back has passed.
         var inDoubt = own.Where(it => it.Ends > now || it.View.Doubts.IsScheduleLost)
-            .SelectMany(it => ActivityOccurrences.InDoubt(it, now));
+            .SelectMany(it => ActivityOccurrences.DaysInDoubt(it, now));
         return new(
-            [.. own.Where(it => it.Ends > now && it.IsUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
+            [.. own.Where(it => it.Ends > now && it.IsPlaceOrJoiningUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
             [
                 .. sources
-                    .OfferingsOf[centre]
-                    .Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null)
+                    .OfferingsByCentre[centre]
+                    .Where(it => it.IsVenueAmbiguous && it.FirstPossibleDayFrom(Oslo.DayOf(now)) is not null)
                     .Select(it => it.View),
             ]
         )
@@ -181,14 +181,14 @@ internal sealed class AgendaQueries(
         CancellationToken cancellation
     )
     {
-        var change = PlannedChanges.Resolve(planned, await copy.Current(cancellation), Oslo.DayOf(clock.GetUtcNow()));
+        var change = PlannedChanges.ToWatchedChange(planned, await copy.CurrentDirectory(cancellation), Oslo.DayOf(clock.GetUtcNow()));
         if (!by.MayEditFor(planned.Centre) || change is null || change.Before == change.After)
         {
             return [];
         }
 
         List<AffectedActivity> all = [];
-        foreach (var id in await watched.Activities(change, cancellation))
+        foreach (var id in await watched.FindAffectedActivities(change, cancellation))
         {
             all.Add(await GrainFactory.Activity(id).PreviewFollow(by, change, cancellation));
         }
@@ -197,7 +197,7 @@ internal sealed class AgendaQueries(
     }
 
     /// <summary>All activities of a centre that people expect to take place.</summary>
-    private async Task<List<ActivityView>> Planned(Caller by, OrganisationId centre, CancellationToken cancellation)
+    private async Task<List<ActivityView>> LoadPlannedActivities(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
         ActivityFilter filter = new(centre, Network: null, Kind: null, State: null, From: null, To: null)
         {

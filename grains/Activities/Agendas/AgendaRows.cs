@@ -18,7 +18,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         WHERE o.members_of = ''
         """;
 
-    public async Task<ImmutableArray<CentreWithHours>> Houses(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<CentreWithHours>> LoadCentres(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
     {
         const string Query = """
             SELECT c.id AS id, c.profile AS profile, h.hours AS hours, t.hash AS hash, t.title AS title, t.body AS body,
@@ -27,14 +27,14 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             WHERE c.closing IS NULL
             """;
         var found = await readModel.Query(
-            Of(Query, "c.id", ids),
+            RestrictToIds(Query, "c.id", ids),
             row =>
                 (
                     Id: row.Text("id"),
                     Profile: row.Text("profile"),
                     Hours: row.TextOrNull("hours"),
                     Changed: row.TimeOrNull("changed"),
-                    Text: TextOf(row)
+                    Text: ReadText(row)
                 ),
             cancellation
         );
@@ -44,21 +44,21 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             let row = rows.First()
             let hours = row.Hours is null
                 ? null
-                : HoursTexts.Whole(JournalJson.Read<CentreHours>(row.Hours), Among(rows.Select(it => it.Text)))
+                : HoursTexts.WithTexts(JournalJson.Read<CentreHours>(row.Hours), LookupByHash(rows.Select(it => it.Text)))
             select new CentreWithHours(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
             {
-                Changed = row.Changed ?? default,
+                LastChanged = row.Changed ?? default,
             },
         ];
     }
 
-    public Task<ImmutableArray<OfferingView>> Offerings(
+    public Task<ImmutableArray<OfferingView>> LoadOfferings(
         IReadOnlyCollection<string>? ids,
         CancellationToken cancellation
-    ) => Offerings(Of($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
+    ) => LoadOfferings(RestrictToIds($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
 
     /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
-    public async Task<ImmutableArray<PlacedOffering>> WithDroppedDates(
+    public async Task<ImmutableArray<PlacedOffering>> LoadOfferingsWithDroppedDates(
         DateTimeOffset now,
         AgendaSources sources,
         CancellationToken cancellation
@@ -70,17 +70,17 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             cancellation
         );
         var dates = found.ToDictionary();
-        var offerings = found.IsEmpty ? [] : await Offerings(Of(PublicOfferings, "o.id", dates.Keys), cancellation);
+        var offerings = found.IsEmpty ? [] : await LoadOfferings(RestrictToIds(PublicOfferings, "o.id", dates.Keys), cancellation);
         return
         [
-            .. offerings.Select(offering => new PlacedOffering(offering, sources.Placed(offering).House)
+            .. offerings.Select(offering => new PlacedOffering(offering, sources.Locate(offering).VenueCentre)
             {
-                Dropped = dates[offering.Id.Value],
+                DroppedFromSchedule = dates[offering.Id.Value],
             }),
         ];
     }
 
-    private async Task<ImmutableArray<OfferingView>> Offerings(Statement query, CancellationToken cancellation)
+    private async Task<ImmutableArray<OfferingView>> LoadOfferings(Statement query, CancellationToken cancellation)
     {
         var found = await readModel.Query(
             query,
@@ -92,7 +92,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
                     Facts: row.Text("facts"),
                     Changed: row.Time("changed"),
                     IsHouseDeclined: row.TextOrNull("declined_house") is not null,
-                    Text: TextOf(row)
+                    Text: ReadText(row)
                 ),
             cancellation
         );
@@ -100,9 +100,9 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         [
             .. from rows in found.GroupBy(it => it.Id)
             let row = rows.First()
-            let facts = OfferingTexts.Whole(
+            let facts = OfferingTexts.WithTexts(
                 JournalJson.Read<OfferingFacts>(row.Facts),
-                Among(rows.Select(it => it.Text))
+                LookupByHash(rows.Select(it => it.Text))
             )
             select new OfferingView(
                 new(row.Id),
@@ -120,7 +120,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         ];
     }
 
-    public Task<ImmutableArray<ActivityView>> Activities(
+    public Task<ImmutableArray<ActivityView>> LoadActivities(
         IReadOnlyCollection<string>? ids,
         CancellationToken cancellation
     )
@@ -129,7 +129,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             SELECT {ActivityListQuery.Columns} FROM activity_row a {ActivityListQuery.WithReason}
             WHERE EXISTS (SELECT 1 FROM activity_label l WHERE l.activity = a.id AND l.kind = 'all' AND l.value = '')
             """;
-        return readModel.Query(Of(Query, "a.id", ids), row => ActivityQueries.View(row, Caller.Public), cancellation);
+        return readModel.Query(RestrictToIds(Query, "a.id", ids), row => ActivityQueries.ReadView(row, Caller.Public), cancellation);
     }
 
     /// <summary>
@@ -185,12 +185,12 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         }
     }
 
-    private static Statement Of(string query, string key, IReadOnlyCollection<string>? ids) =>
+    private static Statement RestrictToIds(string query, string key, IReadOnlyCollection<string>? ids) =>
         ids is null ? new(query, []) : Statements.WithInList($"{query} AND {key} IN", ids);
 
-    private static StoredText? TextOf(IRow row) =>
+    private static StoredText? ReadText(IRow row) =>
         row.TextOrNull("hash") is { } hash ? new(hash, row.Text("title"), "", row.Text("body")) : null;
 
-    private static Func<string, StoredText?> Among(IEnumerable<StoredText?> texts) =>
+    private static Func<string, StoredText?> LookupByHash(IEnumerable<StoredText?> texts) =>
         texts.OfType<StoredText>().ToDictionary(it => it.Hash).GetValueOrDefault;
 }

@@ -14,19 +14,19 @@ internal sealed class AgendaSelector(
     TimeProvider clock
 ) : ISingleton
 {
-    public async Task<SelectedAgenda> Of(AgendaSelection selection, CancellationToken cancellation)
+    public async Task<SelectedAgenda> Select(AgendaSelection selection, CancellationToken cancellation)
     {
-        var inFormerRegions = await selector.InFormerRegions(selection.Selection, cancellation);
+        var inFormerRegions = await selector.CentresInFormerRegions(selection.Selection, cancellation);
         HashSet<string>? withWords = null;
         if (selection.Selection.Words is { } words)
         {
-            var offerings = await new WordFilter(search, ThingKind.Offering, words).All(cancellation);
-            var activities = await new WordFilter(search, ThingKind.Activity, words).All(cancellation);
+            var offerings = await new WordFilter(search, ThingKind.Offering, words).AllMatchingIds(cancellation);
+            var activities = await new WordFilter(search, ThingKind.Activity, words).AllMatchingIds(cancellation);
             withWords = [.. offerings, .. activities];
         }
 
-        var sources = await copy.Current(cancellation);
-        var dropped = selection.WithDropped ? await rows.WithDroppedDates(clock.Now(), sources, cancellation) : [];
-        return new(sources, selection, clock.GetUtcNow(), withWords, inFormerRegions) { WithDroppedDates = dropped };
+        var sources = await copy.CurrentDirectory(cancellation);
+        var dropped = selection.WithDropped ? await rows.LoadOfferingsWithDroppedDates(clock.Now(), sources, cancellation) : [];
+        return new(sources, selection, clock.GetUtcNow(), withWords, inFormerRegions) { OfferingsWithDroppedDates = dropped };
     }
 }

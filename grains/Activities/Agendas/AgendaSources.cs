@@ -7,7 +7,7 @@ using NetworkBackend.OpenDoors;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>All that doors and the public agenda follow from. Immutable, apart from what it remembers of its own results. Thread-safe.</summary>
+/// <summary>Everything from which the centres' opening status and the public agenda follow. Immutable, apart from what it remembers of its own results. Thread-safe.</summary>
 internal sealed class AgendaSources
 {
     private readonly Lazy<Dictionary<ActivityId, PlacedActivity>> byId;
@@ -23,21 +23,21 @@ internal sealed class AgendaSources
         AgendaSources? earlier = null
     )
     {
-        Directory = new(houses, now => WalkIns.At(this, now));
+        Directory = new(houses, now => WalkIns.ByCentreAt(this, now));
         var knownOfferings = earlier?.Offerings.ToDictionary(it => it.View.Id);
         var knownActivities = earlier?.Activities.ToDictionary(it => it.View.Id);
         bool IsSame(OrganisationId centre) =>
-            ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
+            ReferenceEquals(CentresById.GetValueOrDefault(centre), earlier?.CentresById.GetValueOrDefault(centre));
         Offerings =
         [
             .. from view in offerings
             let known = knownOfferings?.GetValueOrDefault(view.Id)
-            select ReferenceEquals(known?.View, view) && IsSame(HouseOf(view)) ? known : Placed(view),
+            select ReferenceEquals(known?.View, view) && IsSame(VenueCentreOf(view)) ? known : Locate(view),
         ];
-        OfferingsOf = Offerings.ToLookup(it => it.View.Owner);
+        OfferingsByCentre = Offerings.ToLookup(it => it.View.Owner);
         Activities = [.. activities.Select(ReuseOrPlace)];
-        ActivitiesOf = Activities
-            .SelectMany(it => it.Centres, (activity, centre) => (activity, centre))
+        ActivitiesByCentre = Activities
+            .SelectMany(it => it.OrganisingCentres, (activity, centre) => (activity, centre))
             .ToLookup(it => it.centre, it => it.activity);
         StandIns = new(Activities);
         byId = new(() => Activities.ToDictionary(it => it.View.Id));
@@ -47,48 +47,48 @@ internal sealed class AgendaSources
             var known = knownActivities?.GetValueOrDefault(view.Id);
             if (!ReferenceEquals(known?.View, view) || view.Profile.Offering is not null)
             {
-                return Placed(view);
+                return Locate(view);
             }
 
             var house = view.Profile.Location?.Centre ?? view.Owner;
-            return IsSame(house) && known.Centres.All(IsSame) ? known : Placed(view);
+            return IsSame(house) && known.OrganisingCentres.All(IsSame) ? known : Locate(view);
         }
     }
 
-    public HouseDirectory Directory { get; }
+    public CentreDirectory Directory { get; }
 
-    public FrozenDictionary<OrganisationId, CentreWithHours> Houses => Directory.Houses;
+    public FrozenDictionary<OrganisationId, CentreWithHours> CentresById => Directory.CentresById;
 
     public ImmutableArray<PlacedOffering> Offerings { get; }
 
     public ImmutableArray<PlacedActivity> Activities { get; }
 
-    public ILookup<OrganisationId, PlacedOffering> OfferingsOf { get; }
+    public ILookup<OrganisationId, PlacedOffering> OfferingsByCentre { get; }
 
-    public ILookup<OrganisationId, PlacedActivity> ActivitiesOf { get; }
+    public ILookup<OrganisationId, PlacedActivity> ActivitiesByCentre { get; }
 
     /// <summary>The dates of offerings that activities take the place of.</summary>
-    public StandIns StandIns { get; }
+    public ReplacedOfferingDates StandIns { get; }
 
-    public PlacedOffering Placed(OfferingView offering) => new(offering, Houses.GetValueOrDefault(HouseOf(offering)));
+    public PlacedOffering Locate(OfferingView offering) => new(offering, CentresById.GetValueOrDefault(VenueCentreOf(offering)));
 
-    public VenueLookup Surroundings => new(it => Houses.GetValueOrDefault(it), OfferingOf);
+    public VenueLookup Venues => new(it => CentresById.GetValueOrDefault(it), FindLinkedOffering);
 
-    public PlacedActivity Placed(ActivityView activity) => Surroundings.Placed(activity);
+    public PlacedActivity Locate(ActivityView activity) => Venues.Locate(activity);
 
     /// <summary>The activities that give seats to dates of an offering.</summary>
-    public IEnumerable<PlacedActivity> StandingInFor(OfferingView offering) =>
-        ActivitiesOf[offering.Owner].Where(it => it.IsStandIn && it.Offering!.Id == offering.Id);
+    public IEnumerable<PlacedActivity> ActivitiesReplacingDatesOf(OfferingView offering) =>
+        ActivitiesByCentre[offering.Owner].Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == offering.Id);
 
     /// <summary>Null for an activity that is in no list.</summary>
-    public PlacedActivity? Listed(ActivityId id) => byId.Value.GetValueOrDefault(id);
+    public PlacedActivity? FindListedActivity(ActivityId id) => byId.Value.GetValueOrDefault(id);
 
-    /// <summary>The centre whose house an offering names, or else its own.</summary>
-    public static OrganisationId HouseOf(OfferingView offering) =>
+    /// <summary>The centre whose premises an offering names, or else its own.</summary>
+    public static OrganisationId VenueCentreOf(OfferingView offering) =>
         offering.Facts.Place.Location?.Centre ?? offering.Owner;
 
-    private OfferingView? OfferingOf(ActivityView activity) =>
+    private OfferingView? FindLinkedOffering(ActivityView activity) =>
         activity.Profile.Offering is { } id
-            ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View
+            ? activity.Organisers.SelectMany(it => OfferingsByCentre[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View
             : null;
 }

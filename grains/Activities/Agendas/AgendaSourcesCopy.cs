@@ -20,7 +20,7 @@ namespace NetworkBackend.Agendas;
 /// query it before it had learned of a change, and it would be a bottleneck.</para>
 /// </remarks>
 internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock)
-    : IHouseSource,
+    : ICentreDirectorySource,
         ISingleton,
         IDisposable
 {
@@ -31,46 +31,46 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     private static readonly TimeSpan longest = TimeSpan.FromMinutes(5);
 
     private readonly SemaphoreSlim renewing = new(1);
-    private Copy? copy;
+    private LoadedSources? copy;
     private volatile VersionCheck? lastCheck;
 
-    public async Task<AgendaSources> Current(CancellationToken cancellation)
+    public async Task<AgendaSources> CurrentDirectory(CancellationToken cancellation)
     {
         var check = VersionCheck.Begin(clock.GetUtcNow());
         if (check is null)
         {
-            return await CatchUp(cancellation);
+            return await GetUpToDateSources(cancellation);
         }
 
         if (!check.IsCoveredBy(lastCheck))
         {
-            await CatchUp(cancellation);
+            await GetUpToDateSources(cancellation);
             lastCheck = check;
         }
 
         return Volatile.Read(ref copy)!.Sources;
     }
 
-    async Task<HouseDirectory> IHouseSource.Current(CancellationToken cancellation) =>
-        (await Current(cancellation)).Directory;
+    async Task<CentreDirectory> ICentreDirectorySource.CurrentDirectory(CancellationToken cancellation) =>
+        (await CurrentDirectory(cancellation)).Directory;
 
     public void Dispose() => renewing.Dispose();
 
-    private async Task<AgendaSources> CatchUp(CancellationToken cancellation)
+    private async Task<AgendaSources> GetUpToDateSources(CancellationToken cancellation)
     {
         // The position that the result must include: the newest one that this call saw first.
         long? needed = null;
         while (true)
         {
             var known = Volatile.Read(ref copy);
-            if (known?.Position >= needed)
+            if (known?.ChangeLogPosition >= needed)
             {
                 return known.Sources;
             }
 
             var changes =
-                known is not null && clock.GetElapsedTime(known.Loaded) < longest
-                    ? await ChangesAfter(known, cancellation)
+                known is not null && clock.GetElapsedTime(known.LoadedAt) < longest
+                    ? await LoadChangesSince(known, cancellation)
                     : null;
             if (changes is [])
             {
@@ -78,7 +78,7 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             }
 
             needed ??= changes?[^1].Position;
-            if (await Renew(known, changes, cancellation) is { } renewed)
+            if (await RenewCopy(known, changes, cancellation) is { } renewed)
             {
                 return renewed.Sources;
             }
@@ -86,7 +86,7 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     }
 
     /// <summary>Applies the changes, or reads everything if there is no list of them. Null if another caller has replaced the copy meanwhile.</summary>
-    private async Task<Copy?> Renew(Copy? known, IReadOnlyList<Entry>? changes, CancellationToken cancellation)
+    private async Task<LoadedSources?> RenewCopy(LoadedSources? known, IReadOnlyList<ChangeLogEntry>? changes, CancellationToken cancellation)
     {
         await renewing.WaitAsync(cancellation);
         try
@@ -96,16 +96,16 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
                 return null;
             }
 
-            Copy renewed;
+            LoadedSources renewed;
             if (known is null || changes is null)
             {
-                renewed = await Load(cancellation);
+                renewed = await LoadAll(cancellation);
             }
             else
             {
-                var changedIds = changes.ToLookup(it => it.Resource, it => it.Id);
-                var sources = await Changed(known.Sources, changedIds, cancellation);
-                renewed = new(sources, changes[^1].Position, known.Loaded);
+                var changedIds = changes.ToLookup(it => it.ResourceType, it => it.ResourceId);
+                var sources = await ApplyChanges(known.Sources, changedIds, cancellation);
+                renewed = new(sources, changes[^1].Position, known.LoadedAt);
             }
 
             Volatile.Write(ref copy, renewed);
@@ -118,7 +118,7 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     }
 
     /// <summary>The position is read first: rows that are newer than it are merely read once more.</summary>
-    private async Task<Copy> Load(CancellationToken cancellation)
+    private async Task<LoadedSources> LoadAll(CancellationToken cancellation)
     {
         var started = clock.GetTimestamp();
         var last = await readModel.Query(
@@ -127,25 +127,25 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
             cancellation
         );
         AgendaSources sources = new(
-            await rows.Houses(null, cancellation),
-            await rows.Offerings(null, cancellation),
-            await rows.Activities(null, cancellation)
+            await rows.LoadCentres(null, cancellation),
+            await rows.LoadOfferings(null, cancellation),
+            await rows.LoadActivities(null, cancellation)
         );
         return new(sources, last.SingleOrDefault(), started);
     }
 
     /// <summary>Null if too much has changed.</summary>
-    private async Task<IReadOnlyList<Entry>?> ChangesAfter(Copy known, CancellationToken cancellation)
+    private async Task<IReadOnlyList<ChangeLogEntry>?> LoadChangesSince(LoadedSources known, CancellationToken cancellation)
     {
         var changes = await readModel.Query(
-            $"SELECT seq, resource, id FROM change WHERE seq > {known.Position} ORDER BY seq LIMIT {MaxChanges + 1L}",
-            row => new Entry(row.Long("seq"), row.Text("resource"), row.Text("id")),
+            $"SELECT seq, resource, id FROM change WHERE seq > {known.ChangeLogPosition} ORDER BY seq LIMIT {MaxChanges + 1L}",
+            row => new ChangeLogEntry(row.Long("seq"), row.Text("resource"), row.Text("id")),
             cancellation
         );
         return changes.Length > MaxChanges ? null : changes;
     }
 
-    private async Task<AgendaSources> Changed(
+    private async Task<AgendaSources> ApplyChanges(
         AgendaSources sources,
         ILookup<string, string> changed,
         CancellationToken cancellation
@@ -157,30 +157,30 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
         }
 
         return new(
-            await Replaced(
-                sources.Houses.Values,
+            await ReloadChanged(
+                sources.CentresById.Values,
                 it => it.Id.Value,
                 [.. changed["centre"]],
-                ids => rows.Houses(ids, cancellation)
+                ids => rows.LoadCentres(ids, cancellation)
             ),
-            await Replaced(
+            await ReloadChanged(
                 sources.Offerings.Select(it => it.View),
                 it => it.Id.Value,
                 [.. changed["offering"]],
-                ids => rows.Offerings(ids, cancellation)
+                ids => rows.LoadOfferings(ids, cancellation)
             ),
-            await Replaced(
+            await ReloadChanged(
                 sources.Activities.Select(it => it.View),
                 it => it.Id.Value,
                 [.. changed["activity"]],
-                ids => rows.Activities(ids, cancellation)
+                ids => rows.LoadActivities(ids, cancellation)
             ),
             sources
         );
     }
 
     /// <summary>What is no longer public is not read again, and so leaves.</summary>
-    private static async Task<IEnumerable<T>> Replaced<T>(
+    private static async Task<IEnumerable<T>> ReloadChanged<T>(
         IEnumerable<T> known,
         Func<T, string> idOf,
         HashSet<string> changed,
@@ -188,9 +188,9 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     ) => changed.Count == 0 ? known : known.Where(it => !changed.Contains(idOf(it))).Concat(await read(changed));
 
     /// <summary>An entry of the change log.</summary>
-    private sealed record Entry(long Position, string Resource, string Id);
+    private sealed record ChangeLogEntry(long Position, string ResourceType, string ResourceId);
 
-    /// <param name="Position">They include all public changes up to this one.</param>
-    /// <param name="Loaded">When they were last read whole, as a timestamp of the clock.</param>
-    private sealed record Copy(AgendaSources Sources, long Position, long Loaded);
+    /// <param name="ChangeLogPosition">They include all public changes up to this one.</param>
+    /// <param name="LoadedAt">When they were last read whole, as a timestamp of the clock.</param>
+    private sealed record LoadedSources(AgendaSources Sources, long ChangeLogPosition, long LoadedAt);
 }

@@ -17,7 +17,7 @@ internal static class CalendarSeries
     private const int FirstPlausibleYear = 2001;
 
     /// <param name="activities">The activities of its centre, some of which may give seats to its dates.</param>
-    public static OfferingCalendar Of(
+    public static OfferingCalendar BuildCalendar(
         PlacedOffering offering,
         IEnumerable<PlacedActivity> activities,
         DateTimeOffset now
@@ -31,17 +31,17 @@ internal static class CalendarSeries
             return new(view, state, Series: [], Others: [], view.Changed);
         }
 
-        PlacedActivity[] standIns = [.. activities.Where(it => it.IsStandIn && it.Offering!.Id == view.Id)];
-        var period = PeriodOf(view, today);
+        PlacedActivity[] standIns = [.. activities.Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == view.Id)];
+        var period = PeriodToExport(view, today);
         var unwritten = Agenda
-            .Of([offering], standIns, new(standIns), period, now)
-            .Where(it => it.Day >= period.First)
+            .OccurrencesInPeriod([offering], standIns, new(standIns), period, now)
+            .Where(it => it.Day >= period.FirstDay)
             .DistinctBy(it => it.Starts)
             .ToDictionary(it => (it.Starts, it.Ends));
         var series = ImmutableArray.CreateBuilder<OfferingSeries>();
         for (var number = 0; number < view.Facts.Times.Times.Length; number++)
         {
-            if (TakeSeries(view.Facts.Times, number, period, state, unwritten) is { } taken)
+            if (ExtractSeries(view.Facts.Times, number, period, state, unwritten) is { } taken)
             {
                 series.Add(taken);
             }
@@ -52,7 +52,7 @@ internal static class CalendarSeries
             state,
             series.ToImmutable(),
             [.. unwritten.Values.OrderBy(it => it.Starts)],
-            Modified(offering, standIns, today)
+            LastModified(offering, standIns, today)
         );
     }
 
@@ -60,7 +60,7 @@ internal static class CalendarSeries
     /// The days to write. For an offering without a first day they begin in the week of its last change, so that the start of a series moves only
     /// when its sequence number grows. They never begin after that week, because an activity can add a date before the offering's first day.
     /// </summary>
-    private static Period PeriodOf(OfferingView offering, DateOnly today)
+    private static Period PeriodToExport(OfferingView offering, DateOnly today)
     {
         var times = offering.Facts.Times;
         var changed = new[] { Oslo.DayOf(offering.Changed), today }.Min();
@@ -74,7 +74,7 @@ internal static class CalendarSeries
     }
 
     /// <summary>The rule of one time; null if it has no date. The occurrences that it gives are removed from <paramref name="unwritten"/>.</summary>
-    private static OfferingSeries? TakeSeries(
+    private static OfferingSeries? ExtractSeries(
         WeeklyTimes times,
         int number,
         Period period,
@@ -83,7 +83,7 @@ internal static class CalendarSeries
     )
     {
         var time = times.Times[number];
-        DateOnly[] days = [.. period.Days.Where(it => times.Applies(it) && time.Falls(it, times.From))];
+        DateOnly[] days = [.. period.Days.Where(it => times.AppliesOn(it) && time.FallsOn(it, times.From))];
         if (days.Length == 0)
         {
             return null;
@@ -91,7 +91,7 @@ internal static class CalendarSeries
 
         var without = ImmutableArray.CreateBuilder<DateTimeOffset>();
         var differing = ImmutableArray.CreateBuilder<Occurrence>();
-        var dates = Array.ConvertAll(days, it => WeeklyDates.InstantsOf(it, time.TimeOfDay));
+        var dates = Array.ConvertAll(days, it => WeeklyDates.StartAndEndInstants(it, time.TimeOfDay));
         foreach (var date in dates)
         {
             if (!unwritten.Remove(date, out var occurrence))
@@ -104,7 +104,7 @@ internal static class CalendarSeries
             }
         }
 
-        DateTimeOffset? until = times.Until is null ? null : Oslo.EndOf(days[^1]).AddSeconds(-1);
+        DateTimeOffset? until = times.Until is null ? null : Oslo.EndOfDay(days[^1]).AddSeconds(-1);
         return new(number, time, dates[0].Starts, dates[0].Ends, until, without.ToImmutable(), differing.ToImmutable());
     }
 
@@ -112,7 +112,7 @@ internal static class CalendarSeries
     /// When the calendar last changed. An unchecked offering becomes doubtful at midnight. A check has only a date, so it counts from 00:00:01,
     /// which is later than a doubt that began on the same day.
     /// </summary>
-    private static DateTimeOffset Modified(
+    private static DateTimeOffset LastModified(
         PlacedOffering offering,
         IEnumerable<PlacedActivity> standIns,
         DateOnly today
@@ -123,13 +123,13 @@ internal static class CalendarSeries
         if (view.Facts.Checked is { Year: >= FirstPlausibleYear } day)
         {
             trustChanged = offering.IsInDoubt(today)
-                ? Oslo.EndOf(day.AddDays(OfferingView.DaysUntilDoubt))
-                : Oslo.EndOf(day.AddDays(-1)).AddSeconds(1);
+                ? Oslo.EndOfDay(day.AddDays(OfferingView.DaysUntilDoubt))
+                : Oslo.EndOfDay(day.AddDays(-1)).AddSeconds(1);
         }
 
         return standIns
             .Select(it => it.View.Changed)
-            .Concat([view.Changed, trustChanged, offering.House?.Changed ?? default])
+            .Concat([view.Changed, trustChanged, offering.VenueCentre?.LastChanged ?? default])
             .Max();
     }
 }

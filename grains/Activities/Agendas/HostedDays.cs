@@ -6,7 +6,7 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>When an item uses a borrowed house. Its host sees these days, and is told when they differ. Pure.</summary>
+/// <summary>When an item uses another centre's premises. Its host sees these days, and is notified when they differ. Pure.</summary>
 internal static class HostedDays
 {
     private const int DaysAhead = 400;
@@ -19,10 +19,10 @@ internal static class HostedDays
         DateTimeOffset now
     )
     {
-        var days = PlannedDays.Meetings(facts.Times, facts.Programme);
+        var days = PlannedDays.MeetingDays(facts.Times, facts.Programme);
         if (facts.Times.Starts is null && Period.TryParse(facts.Times.Period, out var period))
         {
-            days = [new(period.First, period.Begins, period.Ends)];
+            days = [new(period.FirstDay, period.Begins, period.Ends)];
         }
 
         return
@@ -39,24 +39,24 @@ internal static class HostedDays
         var today = Oslo.DayOf(now);
         var later = week.Exceptions.Select(it => it.Date).Where(it => it > today && it <= AgendaSelection.Latest);
         var days = new Period(today, today.AddDays(DaysAhead)).Days.Union(later);
-        return [.. days.SelectMany(day => On(week, day)).Where(it => it.Ends > now)];
+        return [.. days.SelectMany(day => HostedOnDay(week, day)).Where(it => it.Ends > now)];
     }
 
-    /// <summary>True if the house is needed at a time, or during a closing, for which it was not before.</summary>
-    public static bool AsksForMore(IEnumerable<HostedDay> before, IEnumerable<HostedDay> after) =>
-        Needed(after).Except(Needed(before)).Any();
+    /// <summary>True if the venue is needed at a time, or during a closing, for which it was not before.</summary>
+    public static bool NeedsAdditionalDays(IEnumerable<HostedDay> before, IEnumerable<HostedDay> after) =>
+        NeededDays(after).Except(NeededDays(before)).Any();
 
-    private static IEnumerable<HostedDay> Needed(IEnumerable<HostedDay> days) =>
+    private static IEnumerable<HostedDay> NeededDays(IEnumerable<HostedDay> days) =>
         days.Where(it => !it.IsCancelled).Select(it => it with { IsWeekly = false });
 
-    private static IEnumerable<HostedDay> On(WeeklyTimes week, DateOnly day)
+    private static IEnumerable<HostedDay> HostedOnDay(WeeklyTimes week, DateOnly day)
     {
-        var planned = week.On(day);
+        var planned = week.ScheduleOn(day);
         var isCancelled = planned is { Exception.IsClosing: true, Holiday: null };
         var isDespiteClosing = planned.Exception is { DespiteClosing: true };
-        foreach (var time in isCancelled ? week.Usual(day) : planned.Times)
+        foreach (var time in isCancelled ? week.UsualTimesOn(day) : planned.Times)
         {
-            var (starts, ends) = WeeklyDates.InstantsOf(day, time);
+            var (starts, ends) = WeeklyDates.StartAndEndInstants(day, time);
             yield return new(starts, ends, isCancelled, isDespiteClosing, IsWeekly: planned.Exception is null);
         }
     }

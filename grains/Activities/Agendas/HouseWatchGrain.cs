@@ -61,10 +61,10 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
         // An earlier move must not pass as a part of this correction.
         await Poll(cancellation);
-        var houses = await rows.Stored(WatchedRows.Centre, [planned.Centre.Value], cancellation);
-        var before = houses is [var house] ? Read(house.Facts) : null;
-        var digest = isCorrection ? Digest(before, profile.Place, profile.Contact?.Address) : "";
-        await rows.Save([new(WatchedRows.Correction, planned.Centre.Value, Facts: digest)], cancellation);
+        var houses = await rows.LoadStored(WatchedRows.Centre, [planned.Centre.Value], cancellation);
+        var before = houses is [var house] ? ParseFacts(house.FactsJson) : null;
+        var digest = isCorrection ? AddressChangeDigest(before, profile.Place, profile.Contact?.Address) : "";
+        await rows.Save([new(WatchedRows.Correction, planned.Centre.Value, FactsJson: digest)], cancellation);
     }
 
     protected override async Task Poll(CancellationToken cancellation)
@@ -75,24 +75,24 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             if (_passing.IsCompleted)
             {
                 _isAsked = false;
-                _passing = Pass(CancellationToken.None);
+                _passing = RunComparisonPass(CancellationToken.None);
             }
 
             await _passing;
         }
     }
 
-    private static WatchedFacts? Read(string json) => json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
+    private static WatchedFacts? ParseFacts(string json) => json.Length == 0 ? null : JournalJson.Read<WatchedFacts>(json);
 
     /// <summary>Identifies a change of address without keeping the old one, which staff may erase.</summary>
-    private static string Digest(WatchedFacts? before, string? town, string? address) =>
+    private static string AddressChangeDigest(WatchedFacts? before, string? town, string? address) =>
         WrittenText.Hash(before?.Address ?? "", $"{town}\n{address}");
 
-    private async Task Pass(CancellationToken cancellation)
+    private async Task RunComparisonPass(CancellationToken cancellation)
     {
         try
         {
-            var position = await rows.LastPosition(cancellation);
+            var position = await rows.LastChangeLogPosition(cancellation);
             if (_position is null)
             {
                 await StoreBaseline(cancellation);
@@ -101,15 +101,15 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             var isComplete = true;
             foreach (var resource in position == _position ? [] : resources.Append(WatchedRows.Member))
             {
-                var ids = _position is { } last ? (await rows.Changed(resource, last, cancellation)).ToArray() : null;
+                var ids = _position is { } last ? (await rows.LoadChangedIds(resource, last, cancellation)).ToArray() : null;
                 if (ids is [])
                 {
                     continue;
                 }
 
                 ids = ids?.Length > AtOnce ? null : ids;
-                isComplete &= resource == WatchedRows.Member || await Compare(resource, ids, cancellation);
-                isComplete &= resource == WatchedRows.Offering || await CompareNames(resource, ids, cancellation);
+                isComplete &= resource == WatchedRows.Member || await CompareAndPropagate(resource, ids, cancellation);
+                isComplete &= resource == WatchedRows.Offering || await CompareAndPropagateNames(resource, ids, cancellation);
             }
 
             _position = isComplete ? position : _position;
@@ -123,7 +123,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     /// <summary>What there is at the upgrade is no change.</summary>
     private async Task StoreBaseline(CancellationToken cancellation)
     {
-        if (!(await rows.Stored(WatchedRows.Centre, ids: null, cancellation)).IsEmpty)
+        if (!(await rows.LoadStored(WatchedRows.Centre, ids: null, cancellation)).IsEmpty)
         {
             return;
         }
@@ -131,8 +131,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         List<WatchedRow> all = [];
         foreach (var resource in resources)
         {
-            var current = await rows.Current(resource, ids: null, cancellation);
-            all.AddRange(current.Select(it => new WatchedRow(resource, it.Key, Facts: it.Value)));
+            var current = await rows.LoadCurrentFacts(resource, ids: null, cancellation);
+            all.AddRange(current.Select(it => new WatchedRow(resource, it.Key, FactsJson: it.Value)));
         }
 
         if (all.Count > 0)
@@ -142,10 +142,10 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
     }
 
     /// <summary>Returns false if a change is left for the next pass. It holds up no other.</summary>
-    private async Task<bool> Compare(string resource, string[]? ids, CancellationToken cancellation)
+    private async Task<bool> CompareAndPropagate(string resource, string[]? ids, CancellationToken cancellation)
     {
-        var stored = (await rows.Stored(resource, ids, cancellation)).ToDictionary(it => it.Id);
-        var current = await rows.Current(resource, ids, cancellation);
+        var stored = (await rows.LoadStored(resource, ids, cancellation)).ToDictionary(it => it.ResourceId);
+        var current = await rows.LoadCurrentFacts(resource, ids, cancellation);
         var isComplete = true;
         foreach (var id in stored.Keys.Union(current.Keys))
         {
@@ -153,8 +153,8 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             {
                 // An interrupted change is completed first: some have heard of it, also if it was taken back since.
                 var row = stored.GetValueOrDefault(id) ?? new(resource, id);
-                row = await PassOn(row, row.Pending ?? row.Facts, cancellation);
-                await PassOn(row, current.GetValueOrDefault(id, ""), cancellation);
+                row = await PropagateChange(row, row.PendingFactsJson ?? row.FactsJson, cancellation);
+                await PropagateChange(row, current.GetValueOrDefault(id, ""), cancellation);
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
@@ -166,20 +166,20 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return isComplete;
     }
 
-    /// <summary>The same for names. They reach only announcements, so nobody gets an e-mail.</summary>
-    private async Task<bool> CompareNames(string resource, string[]? ids, CancellationToken cancellation)
+    /// <summary>Compares names with those last passed on, and passes on the changes. They reach only announcements, so nobody gets an e-mail.</summary>
+    private async Task<bool> CompareAndPropagateNames(string resource, string[]? ids, CancellationToken cancellation)
     {
         var isComplete = true;
-        foreach (var (row, isNew) in await rows.Names(resource, ids, cancellation))
+        foreach (var (row, isNew) in await rows.LoadChangedNames(resource, ids, cancellation))
         {
             try
             {
-                WatchedChange change = new(new OrganisationId(row.Id), Offering: null, Before: null, After: null);
-                var activities = isNew ? await rows.Activities(change, cancellation) : [];
+                WatchedChange change = new(new OrganisationId(row.ResourceId), Offering: null, Before: null, After: null);
+                var activities = isNew ? await rows.FindAffectedActivities(change, cancellation) : [];
                 if (!activities.IsEmpty)
                 {
                     // After an interruption any name is new, also the former one.
-                    await rows.Save([new(row.Resource, row.Id)], cancellation);
+                    await rows.Save([new(row.ResourceType, row.ResourceId)], cancellation);
                 }
 
                 foreach (var id in activities)
@@ -199,27 +199,27 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return isComplete;
     }
 
-    private async Task<WatchedRow> PassOn(WatchedRow row, string facts, CancellationToken cancellation)
+    private async Task<WatchedRow> PropagateChange(WatchedRow row, string facts, CancellationToken cancellation)
     {
-        if (facts == row.Facts)
+        if (facts == row.FactsJson)
         {
             return row;
         }
 
-        var before = Read(row.Facts);
-        var after = Read(facts);
-        OfferingId? offering = row.Resource == WatchedRows.Offering ? new(row.Id) : null;
-        var corrections = await rows.Stored(WatchedRows.Correction, [row.Id], cancellation);
-        var isCorrection = corrections.Any(it => it.Facts == Digest(before, after?.Town, after?.Address));
+        var before = ParseFacts(row.FactsJson);
+        var after = ParseFacts(facts);
+        OfferingId? offering = row.ResourceType == WatchedRows.Offering ? new(row.ResourceId) : null;
+        var corrections = await rows.LoadStored(WatchedRows.Correction, [row.ResourceId], cancellation);
+        var isCorrection = corrections.Any(it => it.FactsJson == AddressChangeDigest(before, after?.Town, after?.Address));
         WatchedChange change = new((after ?? before)!.Centre, offering, before, after, isCorrection);
-        var activities = await rows.Activities(change, cancellation);
-        var offerings = await rows.Offerings(change, cancellation);
+        var activities = await rows.FindAffectedActivities(change, cancellation);
+        var offerings = await rows.FindAffectedOfferings(change, cancellation);
         if (activities.Length + offerings.Length > 0)
         {
-            await rows.Save([row with { Pending = facts }], cancellation);
+            await rows.Save([row with { PendingFactsJson = facts }], cancellation);
         }
 
-        Command For(string follower) => new(Caller.System, $"{follower}:follow:{row.Id}@{row.Version}", "");
+        Command For(string follower) => new(Caller.System, $"{follower}:follow:{row.ResourceId}@{row.PropagatedChangeCount}", "");
         foreach (var id in offerings)
         {
             await GrainFactory.Offering(id).Follow(For(id.Value), change, cancellation);
@@ -230,7 +230,7 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
             await GrainFactory.Activity(id).Follow(For(id.Value), change, cancellation);
         }
 
-        WatchedRow passedOn = new(row.Resource, row.Id, row.Version + 1, facts);
+        WatchedRow passedOn = new(row.ResourceType, row.ResourceId, row.PropagatedChangeCount + 1, facts);
         await rows.Save([passedOn], cancellation);
         return passedOn;
     }

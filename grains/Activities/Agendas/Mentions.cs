@@ -9,7 +9,7 @@ namespace NetworkBackend.Agendas;
 /// <summary>An organisation that an item names without having invited it.</summary>
 internal readonly record struct NamedOrganisation(OrganisationId Id, bool IsHost);
 
-/// <summary>What a host is told after it was first named. Stored in events.</summary>
+/// <summary>What a host is notified of after it was first named. Stored in events.</summary>
 internal enum HostChange
 {
     /// <summary>Days have moved, are cancelled, or take place during a closing.</summary>
@@ -19,7 +19,7 @@ internal enum HostChange
     Left,
 }
 
-/// <summary>What the partners and hosts of an activity or an offering have said to being named. Pure.</summary>
+/// <summary>Whether the partners and hosts of an activity or an offering have accepted or declined being named. Pure.</summary>
 /// <param name="Unanswered">Those that were told, and have not answered.</param>
 /// <param name="Declined">Those that have said no. That lasts until they agree, whatever the owner edits.</param>
 internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, ImmutableArray<OrganisationId> Declined)
@@ -44,22 +44,22 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Changes { get; init; }
 
-    public static IEnumerable<Removal> Steps(Mentions before, Mentions after) =>
-        Removal.OfList(Step, after.Declined, before.Declined);
+    public static IEnumerable<Removal> RemovalsBetween(Mentions before, Mentions after) =>
+        Removal.ForListChange(Step, after.Declined, before.Declined);
 
-    /// <summary>Who has to hear of a change.</summary>
-    public ImmutableArray<OrganisationId> ToTell(
+    /// <summary>The organisations that have to be notified of a change.</summary>
+    public ImmutableArray<OrganisationId> OrganisationsToNotify(
         IEnumerable<NamedOrganisation> before,
         IEnumerable<NamedOrganisation> after
     ) => [.. after.Except(before).Select(it => it.Id).Except(Declined)];
 
-    /// <summary>What a host has to hear; null for nothing. After a no, it is asked only about new days.</summary>
+    /// <summary>What a host has to be notified of; null for nothing. After it has declined, it is asked only about new days.</summary>
     /// <param name="host">The centre whose house was named before the change.</param>
     /// <param name="before">The days before the change.</param>
     /// <param name="after">The days after it.</param>
     /// <param name="hasLeft">True if the house is no longer named.</param>
     /// <param name="isGivenUp">True if the item was on hold, so had no days to lose, and will not come back.</param>
-    public HostChange? ChangeFor(
+    public HostChange? HostChangeToNotify(
         OrganisationId host,
         ImmutableArray<HostedDay> before,
         ImmutableArray<HostedDay> after,
@@ -67,12 +67,12 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         bool isGivenUp
     )
     {
-        if (!hasLeft && HostedDays.AsksForMore(before, after))
+        if (!hasLeft && HostedDays.NeedsAdditionalDays(before, after))
         {
             return HostChange.Days;
         }
 
-        var hasLostDays = isGivenUp || HostedDays.AsksForMore(hasLeft ? [] : after, before);
+        var hasLostDays = isGivenUp || HostedDays.NeedsAdditionalDays(hasLeft ? [] : after, before);
         if (!hasLostDays || Declined.Contains(host))
         {
             return null;
@@ -82,7 +82,7 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     }
 
     /// <summary>Opens their tasks. An earlier answer applies until they give another.</summary>
-    public Mentions Told(ImmutableArray<OrganisationId> named, HostChange? change = null)
+    public Mentions WithNotified(ImmutableArray<OrganisationId> named, HostChange? change = null)
     {
         var told = this with
         {
@@ -97,16 +97,16 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         };
     }
 
-    public bool MayAnswer(OrganisationId organisation, IEnumerable<NamedOrganisation> named) =>
+    public bool IsNamedOrFormerHost(OrganisationId organisation, IEnumerable<NamedOrganisation> named) =>
         FormerHosts.Contains(organisation) || named.Any(it => it.Id == organisation);
 
-    public bool HasAnswered(OrganisationId organisation, bool agrees) =>
+    public bool HasGivenSameAnswer(OrganisationId organisation, bool agrees) =>
         StateOf(organisation) == (agrees ? MentionState.Standing : MentionState.Declined);
 
-    /// <summary>False for a first yes, of which readers see nothing.</summary>
-    public bool IsChangedBy(OrganisationId organisation, bool agrees) => agrees == Declined.Contains(organisation);
+    /// <summary>False for a first acceptance, of which readers see nothing.</summary>
+    public bool IsVisiblyChangedBy(OrganisationId organisation, bool agrees) => agrees == Declined.Contains(organisation);
 
-    public Mentions Answer(OrganisationId organisation, bool agrees) =>
+    public Mentions WithAnswer(OrganisationId organisation, bool agrees) =>
         this with
         {
             Unanswered = Unanswered.Remove(organisation),
@@ -115,7 +115,7 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
         };
 
     /// <summary>Replaces the rows of an item. Of an organisation's roles, the first counts.</summary>
-    public IEnumerable<Statement> Rows(string item, OrganisationId owner, IEnumerable<NamedOrganisation> named)
+    public IEnumerable<Statement> ReplaceRows(string item, OrganisationId owner, IEnumerable<NamedOrganisation> named)
     {
         yield return Statement.Of($"DELETE FROM mention WHERE item = {item}");
         var roles = FormerHosts

@@ -29,10 +29,10 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         }
 
         List<Mention> mentions = [];
-        foreach (var (item, mention) in await Read(organisation, state, cancellation))
+        foreach (var (item, mention) in await LoadMentions(organisation, state, cancellation))
         {
             mentions.Add(
-                OfferingId.TryFrom(item, out var id) ? await WithOffering(mention, id, cancellation) : mention
+                OfferingId.TryFrom(item, out var id) ? await WithOfferingTitleAndTimes(mention, id, cancellation) : mention
             );
         }
 
@@ -50,7 +50,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         string key,
         bool agrees,
         CancellationToken cancellation
-    ) => Record(command, organisation, key, agrees, changesSeen: null, cancellation);
+    ) => RecordAnswer(command, organisation, key, agrees, changesSeen: null, cancellation);
 
     public Task<Refusal?> Agree(
         Command command,
@@ -58,9 +58,9 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         string key,
         int changesSeen,
         CancellationToken cancellation
-    ) => Record(command, organisation, key, agrees: true, changesSeen, cancellation);
+    ) => RecordAnswer(command, organisation, key, agrees: true, changesSeen, cancellation);
 
-    private async Task<Refusal?> Record(
+    private async Task<Refusal?> RecordAnswer(
         Command command,
         OrganisationId organisation,
         string key,
@@ -74,7 +74,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
             return CommonRefusals.NotAnEditor;
         }
 
-        var all = await Read(organisation, state: null, cancellation);
+        var all = await LoadMentions(organisation, state: null, cancellation);
         if (all.RemoveAll(it => it.Mention.Key != key) is not [var (item, mention)])
         {
             return null;
@@ -98,7 +98,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         return await GrainFactory.Activity(new(item)).AnswerMention(recorded, organisation, agrees, cancellation);
     }
 
-    private Task<ImmutableArray<(string Item, Mention Mention)>> Read(
+    private Task<ImmutableArray<(string Item, Mention Mention)>> LoadMentions(
         OrganisationId organisation,
         MentionState? state,
         CancellationToken cancellation
@@ -113,10 +113,10 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
             FROM mention m LEFT JOIN activity_row a ON a.id = m.item WHERE {where} ORDER BY m.item
             """
         );
-        return readModel.Query(query, row => (row.Text("item"), View(row, organisation)), cancellation);
+        return readModel.Query(query, row => (row.Text("item"), ReadMention(row, organisation)), cancellation);
     }
 
-    private Mention View(IRow row, OrganisationId organisation)
+    private Mention ReadMention(IRow row, OrganisationId organisation)
     {
         var item = row.Text("item");
         var role = row.Text("role");
@@ -130,7 +130,7 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
             HasLeft = role == Mentions.FormerHostRole,
             Changes = (int)row.Long("changes"),
         };
-        if (Json<ActivityFacts>(row, "facts") is not { } facts)
+        if (ReadJson<ActivityFacts>(row, "facts") is not { } facts)
         {
             return mention;
         }
@@ -141,17 +141,17 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         }
 
         // A former host learns nothing of the new times.
-        return mention.HasLeft ? mention : WithTimes(mention, row, facts, organisation);
+        return mention.HasLeft ? mention : WithActivityTimes(mention, row, facts, organisation);
     }
 
-    private Mention WithTimes(Mention mention, IRow row, ActivityFacts facts, OrganisationId organisation)
+    private Mention WithActivityTimes(Mention mention, IRow row, ActivityFacts facts, OrganisationId organisation)
     {
         var now = clock.GetUtcNow();
         var state = row.ReadEnum<ActivityState>("activity_state");
-        var doubts = Json<ActivityDoubts>(row, "doubts") ?? ActivityDoubts.None;
+        var doubts = ReadJson<ActivityDoubts>(row, "doubts") ?? ActivityDoubts.None;
         var isHalted = state is ActivityState.Cancelled or ActivityState.Postponed;
         var dropped =
-            from day in Json<CourseHistory>(row, "history")?.Dropped ?? []
+            from day in ReadJson<CourseHistory>(row, "history")?.Dropped ?? []
             where day.Ends > now
             select new HostedDay(day.Starts, day.Ends, IsCancelled: true, IsDespiteClosing: false);
         var days = HostedDays.OfActivity(facts, doubts, organisation, isHalted, now).Concat(dropped);
@@ -161,13 +161,13 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
             Ends = state == ActivityState.Postponed ? null : row.Time("ends"),
             IsCancelled = state == ActivityState.Cancelled,
             IsPaused = state == ActivityState.Postponed,
-            IsDeclined = Json<OrganisationId[]>(row, "declined")?.Contains(organisation) == true,
+            IsDeclined = ReadJson<OrganisationId[]>(row, "declined")?.Contains(organisation) == true,
             Days = mention.IsHost ? [.. days.OrderBy(it => it.Starts)] : [],
         };
     }
 
     /// <summary>Of an offering that only members see, the host gets the times, and no text.</summary>
-    private async Task<Mention> WithOffering(Mention mention, OfferingId id, CancellationToken cancellation)
+    private async Task<Mention> WithOfferingTitleAndTimes(Mention mention, OfferingId id, CancellationToken cancellation)
     {
         var grain = GrainFactory.Offering(id);
         var offering = (await grain.Get(Caller.Public, cancellation)).Value;
@@ -192,6 +192,6 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         };
     }
 
-    private static T? Json<T>(IRow row, string column)
+    private static T? ReadJson<T>(IRow row, string column)
         where T : class => row.TextOrNull(column) is { } json ? JournalJson.Read<T>(json) : null;
 }

@@ -17,7 +17,7 @@ internal sealed class PlacedOffering
     private const int DaysKept = 8;
 
     /// <summary>By their distance from yesterday. Concurrent readers may compute a day twice.</summary>
-    private readonly KeptDay?[] kept = new KeptDay?[DaysKept];
+    private readonly CachedDay?[] kept = new CachedDay?[DaysKept];
 
     /// <summary>A bit for each weekday on which it can have a date.</summary>
     private readonly int weekdays;
@@ -29,14 +29,14 @@ internal sealed class PlacedOffering
         var place = view.Facts.Place;
         var times = view.Facts.Times;
         View = view;
-        House = house;
-        OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
+        VenueCentre = house;
+        MapPosition = place.Town is null ? null : CentrePremisesMatching.LocateOnMap(house, place.Town, place.Address);
         IsAtCentre = place.Location is { } location
             ? location.Kind == LocationKind.House
-            : house is not null && Premises.Contain(house, place, OnMap);
+            : house is not null && CentrePremisesMatching.IsAtCentre(house, place, MapPosition);
         var isElsewhere =
             !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
-        Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
+        DisplayedPlace = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
         if (view.State == OfferingState.Published)
         {
             var usual = times.Times.SelectMany(it => it.Days).Aggregate(0, (all, day) => all | (1 << (int)day));
@@ -46,45 +46,45 @@ internal sealed class PlacedOffering
 
     public OfferingView View { get; }
 
-    public CentreWithHours? House { get; }
+    public CentreWithHours? VenueCentre { get; }
 
     /// <summary>Null if it is online or on the telephone.</summary>
-    public Place? OnMap { get; }
+    public Place? MapPosition { get; }
 
-    public OccurrencePlace Place { get; }
+    public OccurrencePlace DisplayedPlace { get; }
 
     public bool IsAtCentre { get; }
 
-    /// <summary>True if its venue can be a room at the centre, or another house in the same town.</summary>
-    public bool IsUnclear => IsAtCentre && View.Facts.Place is { Location: null, Address: null, Venue: not null };
+    /// <summary>True if its venue can be a room at the centre, or another building in the same town.</summary>
+    public bool IsVenueAmbiguous => IsAtCentre && View.Facts.Place is { Location: null, Address: null, Venue: not null };
 
     /// <summary>The dates that have left its schedule, where they were asked for.</summary>
-    public ImmutableArray<DroppedDate> Dropped { get; init; } = [];
+    public ImmutableArray<DroppedDate> DroppedFromSchedule { get; init; } = [];
 
     /// <summary>False if it certainly has no date on a day. Most offerings have none on most days, and this finds out quickly.</summary>
     public bool MayBeOn(DateOnly day) => (weekdays & (1 << (int)day.DayOfWeek)) != 0;
 
     /// <summary>The dates that start on a day. Those of the coming week are kept, because most pages need them.</summary>
-    public IEnumerable<Occurrence> DatesOn(DateOnly day, DateOnly today)
+    public IEnumerable<Occurrence> OccurrencesStartingOn(DateOnly day, DateOnly today)
     {
         var index = day.DayNumber - today.DayNumber + 1;
         if (index is < 0 or >= DaysKept)
         {
-            return OfferingOccurrences.On(this, day, today);
+            return OfferingOccurrences.DatesOn(this, day, today);
         }
 
         var known = kept[index];
         if (known is null || known.Day != day)
         {
-            known = new(day, [.. OfferingOccurrences.On(this, day, today)]);
+            known = new(day, [.. OfferingOccurrences.DatesOn(this, day, today)]);
             kept[index] = known;
         }
 
-        return known.Dates;
+        return known.Occurrences;
     }
 
     /// <summary>The first day from one on that is within its season or an exception with times; null if it has no more dates.</summary>
-    public DateOnly? PossibleFrom(DateOnly day)
+    public DateOnly? FirstPossibleDayFrom(DateOnly day)
     {
         if (View.State != OfferingState.Published)
         {
@@ -104,60 +104,60 @@ internal sealed class PlacedOffering
     /// <summary>True if nobody has confirmed it for so long that it may have stopped meeting.</summary>
     public bool IsInDoubt(DateOnly today) => View.IsUncheckedFor(OfferingView.DaysUntilDoubt, today);
 
-    private sealed record KeptDay(DateOnly Day, IReadOnlyList<Occurrence> Dates);
+    private sealed record CachedDay(DateOnly Day, IReadOnlyList<Occurrence> Occurrences);
 }
 
 /// <summary>The dates of an offering, each with its state. Pure.</summary>
 internal static class OfferingOccurrences
 {
     /// <summary>The dates that start on a day. One that is cancelled is among them; a public holiday has none.</summary>
-    public static IEnumerable<Occurrence> On(PlacedOffering offering, DateOnly day, DateOnly today)
+    public static IEnumerable<Occurrence> DatesOn(PlacedOffering offering, DateOnly day, DateOnly today)
     {
         var view = offering.View;
         var week = offering.View.Facts.Times;
-        var planned = week.On(day);
+        var planned = week.ScheduleOn(day);
         var isCalledOff = planned is { Exception.IsClosing: true, Holiday: null };
-        foreach (var (number, time) in (isCalledOff ? week.Usual(day) : planned.Times).Index())
+        foreach (var (number, time) in (isCalledOff ? week.UsualTimesOn(day) : planned.Times).Index())
         {
-            var (starts, ends) = WeeklyDates.InstantsOf(day, time);
-            Occurrence date = new(IdOf(view, day, number), starts, ends, [view.Owner], offering.Place, view.Way)
+            var (starts, ends) = WeeklyDates.StartAndEndInstants(day, time);
+            Occurrence date = new(OccurrenceIdOf(view, day, number), starts, ends, [view.Owner], offering.DisplayedPlace, view.Way)
             {
                 Offering = view,
                 Day = day,
                 Reason = planned.Exception?.Reason,
-                Modified = offering.House?.Changed > view.Changed ? offering.House.Changed : view.Changed,
+                Modified = offering.VenueCentre?.LastChanged > view.Changed ? offering.VenueCentre.LastChanged : view.Changed,
             };
             yield return isCalledOff
-                ? date.Cancelled(OccurrenceCause.CalledOff, date.Reason)
-                : WithState(date, offering, planned.Exception, today);
+                ? date.AsCancelled(OccurrenceCause.CalledOff, date.Reason)
+                : WithOccurrenceState(date, offering, planned.Exception, today);
         }
     }
 
-    public static IEnumerable<Occurrence> Dropped(PlacedOffering offering) =>
-        from date in offering.Dropped
+    public static IEnumerable<Occurrence> DroppedOccurrences(PlacedOffering offering) =>
+        from date in offering.DroppedFromSchedule
         let view = offering.View
         select new Occurrence(
-            IdOf(view, date.Day, date.Number),
+            OccurrenceIdOf(view, date.Day, date.Number),
             date.Starts,
             date.Ends,
             [view.Owner],
-            offering.Place,
+            offering.DisplayedPlace,
             view.Way
         )
         {
             Offering = view,
             Day = date.Day,
             Modified = view.Changed,
-        }.Cancelled(OccurrenceCause.CalledOff, reason: null);
+        }.AsCancelled(OccurrenceCause.CalledOff, reason: null);
 
-    private static string IdOf(OfferingView offering, DateOnly day, int number) =>
+    private static string OccurrenceIdOf(OfferingView offering, DateOnly day, int number) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"{offering.Id.Value}-{day:yyyyMMdd}{(number == 0 ? "" : $"-{number + 1}")}"
         );
 
     /// <summary>The strongest reason against a date decides.</summary>
-    private static Occurrence WithState(
+    private static Occurrence WithOccurrenceState(
         Occurrence date,
         PlacedOffering offering,
         WeeklyException? exception,
@@ -167,22 +167,22 @@ internal static class OfferingOccurrences
         var week = offering.View.Facts.Times;
         var closing = exception is { DespiteClosing: true }
             ? null
-            : Closings.Of(offering.House, date.Day, date.Starts, date.Ends);
+            : VenueClosings.FindFor(offering.VenueCentre, date.Day, date.Starts, date.Ends);
         return closing switch
         {
-            _ when offering is { IsAtCentre: true, House: null } => date.Cancelled(
+            _ when offering is { IsAtCentre: true, VenueCentre: null } => date.AsCancelled(
                 OccurrenceCause.CentreClosed,
                 reason: null
             ),
-            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(
+            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.AsCancelled(
                 closing.Cause,
                 closing.Reason
             ),
-            _ when offering.View.IsHouseDeclined => date.InDoubt(OccurrenceCause.HostDeclined, date.Reason),
-            { Cause: OccurrenceCause.CentreClosed } => date.InDoubt(closing.Cause, closing.Reason),
-            not null when offering.IsAtCentre => date.InDoubt(closing.Cause, closing.Reason),
-            _ when offering.IsInDoubt(today) => date.InDoubt(OccurrenceCause.Unchecked, date.Reason),
-            _ when !week.OnHolidays && DoorDays.IsLeftOpen(week, date.Day) => date.InDoubt(
+            _ when offering.View.IsHouseDeclined => date.AsRingFirst(OccurrenceCause.HostDeclined, date.Reason),
+            { Cause: OccurrenceCause.CentreClosed } => date.AsRingFirst(closing.Cause, closing.Reason),
+            not null when offering.IsAtCentre => date.AsRingFirst(closing.Cause, closing.Reason),
+            _ when offering.IsInDoubt(today) => date.AsRingFirst(OccurrenceCause.Unchecked, date.Reason),
+            _ when !week.OnHolidays && OpeningDays.IsUnansweredEve(week, date.Day) => date.AsRingFirst(
                 OccurrenceCause.Eve,
                 date.Reason
             ),

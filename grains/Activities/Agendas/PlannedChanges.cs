@@ -3,13 +3,13 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>Works out what activities would hear of a change that is not saved yet. Pure.</summary>
+/// <summary>Works out what activities would be notified of by a change that is not saved yet. Pure.</summary>
 internal static class PlannedChanges
 {
-    /// <summary>Null if nothing depends on the house or the offering, or if saving will be refused.</summary>
-    public static WatchedChange? Resolve(PlannedChange planned, AgendaSources sources, DateOnly today)
+    /// <summary>Null if nothing depends on the centre or the offering, or if saving will be refused.</summary>
+    public static WatchedChange? ToWatchedChange(PlannedChange planned, AgendaSources sources, DateOnly today)
     {
-        if (Current(planned, sources) is not { } before)
+        if (CurrentFacts(planned, sources) is not { } before)
         {
             return null;
         }
@@ -18,10 +18,10 @@ internal static class PlannedChanges
         var changed = planned switch
         {
             { Added: { } added } => times.Add(added, planned.Overlap, today).Value,
-            { ClosedDays: { } days } => days.Aggregate(times, (all, day) => all.GoingOn(day, planned.GoesOn)),
+            { ClosedDays: { } days } => days.Aggregate(times, (all, day) => all.OverruleClosing(day, planned.GoesOn)),
             _ => times,
         };
-        if (changed is null || changed.Error() is not null)
+        if (changed is null || changed.Check() is not null)
         {
             return null;
         }
@@ -36,7 +36,7 @@ internal static class PlannedChanges
     }
 
     /// <summary>The facts of now with all times, because new exceptions are compared with the usual ones.</summary>
-    private static WatchedFacts? Current(PlannedChange planned, AgendaSources sources)
+    private static WatchedFacts? CurrentFacts(PlannedChange planned, AgendaSources sources)
     {
         if (planned.IsResumed)
         {
@@ -45,11 +45,11 @@ internal static class PlannedChanges
 
         if (planned.Offering is { } id)
         {
-            var offering = sources.OfferingsOf[planned.Centre].FirstOrDefault(it => it.View.Id == id);
+            var offering = sources.OfferingsByCentre[planned.Centre].FirstOrDefault(it => it.View.Id == id);
             return offering is null ? null : new(planned.Centre, offering.View.Facts.Times);
         }
 
-        var house = sources.Houses.GetValueOrDefault(planned.Centre);
-        return house is null ? null : Watching.FactsOf(house) with { Times = house.Hours?.Week };
+        var house = sources.CentresById.GetValueOrDefault(planned.Centre);
+        return house is null ? null : WatchedFactsConversion.FactsOf(house) with { Times = house.Hours?.Week };
     }
 }

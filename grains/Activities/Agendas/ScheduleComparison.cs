@@ -15,14 +15,14 @@ namespace NetworkBackend.Agendas;
 /// </remarks>
 internal static class ScheduleComparison
 {
-    public static ScheduleDifference Of(
+    public static ScheduleDifference Compare(
         PlacedActivity before,
         PlacedActivity after,
         DateTimeOffset now,
         bool isPlaceCorrection = false
-    ) => new(Aspects(before, after, now, isPlaceCorrection), Days(Coming(before, now), Coming(after, now)));
+    ) => new(FindChangedAspects(before, after, now, isPlaceCorrection), FindChangedDays(UpcomingOccurrences(before, now), UpcomingOccurrences(after, now)));
 
-    private static ChangedDays Days(Occurrence[] earlier, Occurrence[] later)
+    private static ChangedDays FindChangedDays(Occurrence[] earlier, Occurrence[] later)
     {
         var changed = earlier.ExceptBy(later.Select(TimeAndState), TimeAndState).ToArray();
         var added = later.ExceptBy(earlier.Select(Time), Time).ToArray();
@@ -39,19 +39,19 @@ internal static class ScheduleComparison
             (day.Starts, day.Ends, day.State);
     }
 
-    private static ScheduleAspects Aspects(
+    private static ScheduleAspects FindChangedAspects(
         PlacedActivity before,
         PlacedActivity after,
         DateTimeOffset now,
         bool isPlaceCorrection
     )
     {
-        var earlier = Coming(before, now);
-        var later = Coming(after, now);
+        var earlier = UpcomingOccurrences(before, now);
+        var later = UpcomingOccurrences(after, now);
 
         // People wait for news of a postponed activity, also after its date has passed.
-        var aspects = HaltOf(before) == HaltOf(after) ? ScheduleAspects.None : ScheduleAspects.State;
-        if (HaltOf(after) is not null || earlier.Length + later.Length == 0)
+        var aspects = CancelledOrPostponedState(before) == CancelledOrPostponedState(after) ? ScheduleAspects.None : ScheduleAspects.State;
+        if (CancelledOrPostponedState(after) is not null || earlier.Length + later.Length == 0)
         {
             return aspects;
         }
@@ -71,44 +71,44 @@ internal static class ScheduleComparison
             aspects |= ScheduleAspects.Format;
         }
 
-        var hasOtherVenue = !isPlaceCorrection && before.Place.Venue != after.Place.Venue;
-        return hasOtherVenue || HasOtherHouse(before, after) ? aspects | ScheduleAspects.Place : aspects;
+        var hasOtherVenue = !isPlaceCorrection && before.DisplayedPlace.Venue != after.DisplayedPlace.Venue;
+        return hasOtherVenue || HasOtherVenue(before, after) ? aspects | ScheduleAspects.Place : aspects;
     }
 
-    private static Occurrence[] Coming(PlacedActivity activity, DateTimeOffset now) =>
+    private static Occurrence[] UpcomingOccurrences(PlacedActivity activity, DateTimeOffset now) =>
         [.. ActivityOccurrences.Of(activity, now).Where(it => it.Ends > now)];
 
     private static IEnumerable<DateOnly> DaysInDoubt(Occurrence[] days) =>
         days.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day);
 
-    private static ActivityState? HaltOf(PlacedActivity activity) =>
+    private static ActivityState? CancelledOrPostponedState(PlacedActivity activity) =>
         activity.View.State is ActivityState.Cancelled or ActivityState.Postponed ? activity.View.State : null;
 
     /// <summary>It moves nobody that staff say where an unclear place is, or that a centre spells its address anew.</summary>
-    private static bool HasOtherHouse(PlacedActivity before, PlacedActivity after)
+    private static bool HasOtherVenue(PlacedActivity before, PlacedActivity after)
     {
-        if (before.Place.House != after.Place.House)
+        if (before.DisplayedPlace.House != after.DisplayedPlace.House)
         {
             return IsKnown(before) && IsKnown(after);
         }
 
-        if (before is not { Place.House: not null, Host: { } earlier } || after.Host is not { } later)
+        if (before is not { DisplayedPlace.House: not null, VenueCentre: { } earlier } || after.VenueCentre is not { } later)
         {
             return false;
         }
 
         if (earlier.Address is not null && later.Address is not null)
         {
-            return !Premises.HasAddress(later, earlier.Address, earlier.Place);
+            return !CentrePremisesMatching.MatchesCentreAddress(later, earlier.Address, earlier.Place);
         }
 
         // A centre can move in two steps, by removing its address first.
-        var hasNewAddress = after.Place.Address is not null;
+        var hasNewAddress = after.DisplayedPlace.Address is not null;
         var hasOtherTown =
             later.Place is not null && earlier.Profile.Place != later.Profile.Place && earlier.Place != later.Place;
         return hasNewAddress || hasOtherTown;
 
         static bool IsKnown(PlacedActivity activity) =>
-            activity.Place.House is not null || activity.View.Profile.Location is not null;
+            activity.DisplayedPlace.House is not null || activity.View.Profile.Location is not null;
     }
 }

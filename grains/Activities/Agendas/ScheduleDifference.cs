@@ -20,8 +20,8 @@ internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays D
     public static ScheduleDifference None { get; } =
         new(ScheduleAspects.None, new(Dates: [], NewStarts: [], AreAll: false));
 
-    /// <summary>Two changes as one, for somebody who has heard of neither, and so of no date in between.</summary>
-    public ScheduleDifference Then(ScheduleDifference later)
+    /// <summary>Two changes as one, for somebody who was notified of neither, and so of no date in between.</summary>
+    public ScheduleDifference CombineWith(ScheduleDifference later)
     {
         var known = later.Days.Dates.Except(Days.NewStarts.Select(it => Oslo.DayOf(it)));
         ChangedDays days = new(

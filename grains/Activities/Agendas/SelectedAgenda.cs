@@ -22,45 +22,45 @@ internal sealed class SelectedAgenda(
 
     private readonly ImmutableArray<Criterion> criteria =
     [
-        .. Criterion.NamedBy(selection.Selection),
-        .. Selector.InRegions(selection.Selection, sources.Houses.Values, inFormerRegions ?? []),
+        .. Criterion.ExplicitIn(selection.Selection),
+        .. Selector.RegionCriteria(selection.Selection, sources.CentresById.Values, inFormerRegions ?? []),
     ];
 
-    private readonly AccessFilter access = new(
+    private readonly PlaceAndJoiningFilter access = new(
         selection.Venue is { } venue ? selection.Selection with { Place = venue } : selection.Selection
     );
 
     private readonly DateOnly today = Oslo.DayOf(now);
 
     /// <summary>The offerings with dropped dates, also paused and ended ones.</summary>
-    public ImmutableArray<PlacedOffering> WithDroppedDates { get; init; } = [];
+    public ImmutableArray<PlacedOffering> OfferingsWithDroppedDates { get; init; } = [];
 
     /// <summary>The occurrences after a cursor, earliest first.</summary>
-    public AgendaPage Page(AgendaCursor? after, int limit)
+    public AgendaPage UpcomingPage(AgendaCursor? after, int limit)
     {
-        var offerings = Offerings();
-        var activities = Activities();
+        var offerings = SelectedOfferings();
+        var activities = SelectedActivities();
         var found = selection.IsFirstOfEach
-            ? FirstOfEach(offerings, activities)
-            : InPeriod(offerings, activities, after).Concat(Later(activities));
+            ? FirstOccurrenceOfEach(offerings, activities)
+            : OccurrencesInPeriod(offerings, activities, after).Concat(ActivitiesAfterPeriod(activities));
         if (selection.WithDropped)
         {
-            found = found.UnionBy(Dropped(activities), it => it.Id).OrderBy(it => it.Cursor, Agenda.Order);
+            found = found.UnionBy(DroppedOccurrences(activities), it => it.Id).OrderBy(it => it.Cursor, Agenda.ByStartThenId);
         }
 
         if (selection.MostOfADay is { } most)
         {
-            found = Glimpse(found, most);
+            found = LimitPerDay(found, most);
         }
 
-        var remote = activities.Where(it => !access.IsNear(it.OnMap)).Select(it => it.View.Id).ToHashSet();
-        var page = PageOf(found.Where(it => after is null || Agenda.Order.Compare(it.Cursor, after) > 0), limit);
+        var remote = activities.Where(it => !access.IsInSelectedArea(it.MapPosition)).Select(it => it.View.Id).ToHashSet();
+        var page = ToPage(found.Where(it => after is null || Agenda.ByStartThenId.Compare(it.Cursor, after) > 0), limit);
         return page with
         {
             Items = access.Area is null
                 ? page.Items
                 : [.. page.Items.Select(it => it with { IsRemote = IsRemote(it) })],
-            AnyTime = selection.WithAnyTime ? AnyTime(offerings) : [],
+            AnyTime = selection.WithAnyTime ? OfferingsWithoutTimes(offerings) : [],
         };
 
         bool IsRemote(Occurrence occurrence) =>
@@ -68,33 +68,33 @@ internal sealed class SelectedAgenda(
     }
 
     /// <summary>The activities that were held before a cursor, each once, latest first.</summary>
-    public AgendaPage Held(AgendaCursor? before, int limit) =>
-        PageOf(
-            Activities()
+    public AgendaPage HeldActivitiesPage(AgendaCursor? before, int limit) =>
+        ToPage(
+            SelectedActivities()
                 .Where(it => it.View.State is ActivityState.Held or ActivityState.Reported)
                 .Select(it => (Activity: it, Cursor: new AgendaCursor(it.Starts, it.View.Id.Value)))
-                .Where(it => before is null || Agenda.Order.Compare(it.Cursor, before) < 0)
-                .OrderByDescending(it => it.Cursor, Agenda.Order)
-                .Select(it => ActivityOccurrences.Whole(it.Activity, now)),
+                .Where(it => before is null || Agenda.ByStartThenId.Compare(it.Cursor, before) < 0)
+                .OrderByDescending(it => it.Cursor, Agenda.ByStartThenId)
+                .Select(it => ActivityOccurrences.AsSingleOccurrence(it.Activity, now)),
             limit
         );
 
     /// <summary>The ids of the selected offerings and activities, and of their centres. Without a period, their dates do not matter.</summary>
-    public IEnumerable<(string Resource, string Id)> Resources()
+    public IEnumerable<(string Resource, string Id)> SelectedResourceIds()
     {
-        var offerings = Offerings();
-        var activities = Activities();
+        var offerings = SelectedOfferings();
+        var activities = SelectedActivities();
         if (selection.Selection is not { From: null, To: null })
         {
-            var dated = FirstOfEach(offerings, activities)
+            var dated = FirstOccurrenceOfEach(offerings, activities)
                 .SelectMany(it => new[] { it.Offering?.Id.Value, it.Activity?.Id.Value })
                 .ToHashSet();
-            dated.UnionWith(selection.Selection.WithAnyTime ? AnyTime(offerings).Select(it => it.Id.Value) : []);
+            dated.UnionWith(selection.Selection.WithAnyTime ? OfferingsWithoutTimes(offerings).Select(it => it.Id.Value) : []);
             offerings = offerings.RemoveAll(it => !dated.Contains(it.View.Id.Value));
             activities = activities.RemoveAll(it => !dated.Contains(it.View.Id.Value));
         }
 
-        var centres = offerings.Select(it => it.View.Owner).Union(activities.SelectMany(it => it.Centres));
+        var centres = offerings.Select(it => it.View.Owner).Union(activities.SelectMany(it => it.OrganisingCentres));
         return
         [
             .. offerings.Select(it => ("offering", it.View.Id.Value)),
@@ -103,40 +103,40 @@ internal sealed class SelectedAgenda(
         ];
     }
 
-    private AgendaPage PageOf(IEnumerable<Occurrence> found, int limit)
+    private AgendaPage ToPage(IEnumerable<Occurrence> found, int limit)
     {
         ImmutableArray<Occurrence> fetched = [.. found.Take(limit + 1)];
         return new(
             fetched[..Math.Min(limit, fetched.Length)],
             fetched.Length > limit ? fetched[limit - 1].Cursor : null,
             access.Area is { } area
-                ? new(area.Name, area.OnlyPlace?.Others ?? [], area.Around.Any(it => it.IsGuess))
+                ? new(area.Name, area.OnlyPlace?.OtherCandidates ?? [], area.AroundPlaces.Any(it => it.IsGuess))
                 : null,
             AnyTime: []
         );
     }
 
-    private IEnumerable<Occurrence> Dropped(ImmutableArray<PlacedActivity> activities)
+    private IEnumerable<Occurrence> DroppedOccurrences(ImmutableArray<PlacedActivity> activities)
     {
-        var offerings = Selected(
-            WithDroppedDates.Where(it => selection.Centres.IsEmpty || selection.Centres.Contains(it.View.Owner))
+        var offerings = FilterOfferings(
+            OfferingsWithDroppedDates.Where(it => selection.Centres.IsEmpty || selection.Centres.Contains(it.View.Owner))
         );
-        var days = activities.SelectMany(it => ActivityOccurrences.Dropped(it, now));
+        var days = activities.SelectMany(it => ActivityOccurrences.DroppedDays(it, now));
         return offerings
-            .SelectMany(OfferingOccurrences.Dropped)
+            .SelectMany(OfferingOccurrences.DroppedOccurrences)
             .Concat(days)
-            .Where(it => it.Ends > now && IsWanted(it));
+            .Where(it => it.Ends > now && IsOccurrenceSelected(it));
     }
 
-    private ImmutableArray<PlacedOffering> Offerings() =>
-        Selected(
+    private ImmutableArray<PlacedOffering> SelectedOfferings() =>
+        FilterOfferings(
             selection.Centres.IsEmpty
                 ? sources.Offerings
-                : selection.Centres.Distinct().SelectMany(it => sources.OfferingsOf[it])
+                : selection.Centres.Distinct().SelectMany(it => sources.OfferingsByCentre[it])
         );
 
     /// <summary>Lists leave out what nobody has confirmed for long, so that nobody travels to a group that has stopped meeting.</summary>
-    private ImmutableArray<PlacedOffering> Selected(IEnumerable<PlacedOffering> offerings)
+    private ImmutableArray<PlacedOffering> FilterOfferings(IEnumerable<PlacedOffering> offerings)
     {
         if (selection.Part == AgendaPart.Activities || selection.Venue is not null)
         {
@@ -146,37 +146,37 @@ internal sealed class SelectedAgenda(
         return
         [
             .. offerings
-                .Where(access.Admits)
+                .Where(access.Matches)
                 .Where(it => selection.Offering is { } named ? it.View.Id == named : !it.IsInDoubt(today))
-                .Where(it => IsSought(it.View))
-                .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && HasWords(offering.View.Id.Value)),
+                .Where(it => MatchesSoughtKind(it.View))
+                .Where(offering => criteria.All(it => it.IsMetBy(offering.View)) && MatchesSearchWords(offering.View.Id.Value)),
         ];
     }
 
-    private ImmutableArray<PlacedActivity> Activities()
+    private ImmutableArray<PlacedActivity> SelectedActivities()
     {
         var ofCentres = selection.Centres.IsEmpty
             ? sources.Activities
-            : selection.Centres.SelectMany(it => sources.ActivitiesOf[it]).Distinct();
+            : selection.Centres.SelectMany(it => sources.ActivitiesByCentre[it]).Distinct();
         return
         [
             .. ofCentres
-                .Where(it => selection.Part != AgendaPart.Offerings || it.IsStandIn)
-                .Where(access.Admits)
-                .Where(activity => activity.HasCentre || criteria.Any(it => it.AdmitsMembers))
-                .Where(activity => criteria.All(it => Meets(activity, it)))
-                .Where(HasWords)
+                .Where(it => selection.Part != AgendaPart.Offerings || it.ReplacesOfferingDates)
+                .Where(access.Matches)
+                .Where(activity => activity.HasOrganisingCentre || criteria.Any(it => it.AdmitsMemberOnlyItems))
+                .Where(activity => criteria.All(it => MeetsCriterion(activity, it)))
+                .Where(MatchesSearchWords)
                 .Where(it => selection.Offering is not { } offering || it.View.Profile.Offering == offering)
-                .Where(IsSought),
+                .Where(MatchesSoughtKind),
         ];
     }
 
-    private bool HasWords(PlacedActivity activity) =>
-        HasWords(activity.View.Id.Value) || (activity.Offering is { } offering && HasWords(offering.Id.Value));
+    private bool MatchesSearchWords(PlacedActivity activity) =>
+        MatchesSearchWords(activity.View.Id.Value) || (activity.LinkedOffering is { } offering && MatchesSearchWords(offering.Id.Value));
 
-    private bool HasWords(string id) => withWords?.Contains(id) ?? true;
+    private bool MatchesSearchWords(string id) => withWords?.Contains(id) ?? true;
 
-    private bool IsSought(OfferingView offering) =>
+    private bool MatchesSoughtKind(OfferingView offering) =>
         selection.Sought switch
         {
             Sought.JustCome => offering.Facts.Access == OfferingAccess.WalkIn,
@@ -185,17 +185,17 @@ internal sealed class SelectedAgenda(
             _ => true,
         };
 
-    /// <summary>Whether one can just come is decided for each occurrence, in <see cref="IsWanted"/>.</summary>
-    private bool IsSought(PlacedActivity activity) =>
+    /// <summary>Whether one can just come is decided for each occurrence, in <see cref="IsOccurrenceSelected"/>.</summary>
+    private bool MatchesSoughtKind(PlacedActivity activity) =>
         selection.Sought switch
         {
             null or Sought.JustCome => true,
-            _ when activity.Offering is { } offering && IsSought(offering) => true,
-            Sought.Relatives => Meets(activity, forRelatives),
+            _ when activity.LinkedOffering is { } offering && MatchesSoughtKind(offering) => true,
+            Sought.Relatives => MeetsCriterion(activity, forRelatives),
             _ => false,
         };
 
-    private bool IsWanted(Occurrence occurrence)
+    private bool IsOccurrenceSelected(Occurrence occurrence)
     {
         var isOver =
             occurrence.Ends <= now || occurrence.Activity?.State is ActivityState.Held or ActivityState.Reported;
@@ -214,7 +214,7 @@ internal sealed class SelectedAgenda(
     }
 
     /// <summary>A later page begins at the day of its cursor, so that it costs as much as the first.</summary>
-    private IEnumerable<Occurrence> InPeriod(
+    private IEnumerable<Occurrence> OccurrencesInPeriod(
         ImmutableArray<PlacedOffering> offerings,
         IEnumerable<PlacedActivity> activities,
         AgendaCursor? after
@@ -223,61 +223,61 @@ internal sealed class SelectedAgenda(
         Period period = new(selection.From, selection.Until);
         if (after is not null && after.Starts > period.Begins)
         {
-            period = period with { First = after.Starts < period.Ends ? Oslo.DayOf(after.Starts) : period.Last };
+            period = period with { FirstDay = after.Starts < period.Ends ? Oslo.DayOf(after.Starts) : period.LastDay };
         }
 
-        return Agenda.Of(offerings, activities, sources.StandIns, period, now).Where(IsWanted);
+        return Agenda.OccurrencesInPeriod(offerings, activities, sources.StandIns, period, now).Where(IsOccurrenceSelected);
     }
 
-    private IEnumerable<Occurrence> Later(ImmutableArray<PlacedActivity> activities)
+    private IEnumerable<Occurrence> ActivitiesAfterPeriod(ImmutableArray<PlacedActivity> activities)
     {
-        var ends = Oslo.EndOf(selection.Until);
+        var ends = Oslo.EndOfDay(selection.Until);
         var later = activities
             .Where(activity =>
                 activity.Starts >= ends
                 && activity.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
             )
-            .OrderBy(it => new AgendaCursor(it.Starts, it.View.Id.Value), Agenda.Order)
+            .OrderBy(it => new AgendaCursor(it.Starts, it.View.Id.Value), Agenda.ByStartThenId)
             .Take(selection.LaterActivities);
-        return later.Select(it => ActivityOccurrences.Of(it, now).First()).Where(IsWanted);
+        return later.Select(it => ActivityOccurrences.Of(it, now).First()).Where(IsOccurrenceSelected);
     }
 
     /// <summary>An activity that gives seats to the next date of an offering is the first of both.</summary>
-    private IEnumerable<Occurrence> FirstOfEach(
+    private IEnumerable<Occurrence> FirstOccurrenceOfEach(
         ImmutableArray<PlacedOffering> offerings,
         ImmutableArray<PlacedActivity> activities
     )
     {
-        var standIns = activities.Where(it => it.Offering is not null).ToLookup(it => it.Offering!.Id);
+        var standIns = activities.Where(it => it.LinkedOffering is not null).ToLookup(it => it.LinkedOffering!.Id);
         Period period = new(selection.From, selection.Until);
         var dates = offerings.Select(it =>
-            Agenda.Of([it], standIns[it.View.Id], sources.StandIns, period, now).FirstOrDefault(IsWanted)
+            Agenda.OccurrencesInPeriod([it], standIns[it.View.Id], sources.StandIns, period, now).FirstOrDefault(IsOccurrenceSelected)
         );
         var days = Agenda
-            .Of([], activities, sources.StandIns, period, now)
-            .Where(IsWanted)
+            .OccurrencesInPeriod([], activities, sources.StandIns, period, now)
+            .Where(IsOccurrenceSelected)
             .DistinctBy(it => it.Activity!.Id);
-        return dates.OfType<Occurrence>().Concat(days).DistinctBy(it => it.Id).OrderBy(it => it.Cursor, Agenda.Order);
+        return dates.OfType<Occurrence>().Concat(days).DistinctBy(it => it.Id).OrderBy(it => it.Cursor, Agenda.ByStartThenId);
     }
 
-    /// <summary>What has gone on for days comes after what starts today, or a few long courses would fill the glimpse.</summary>
-    private IEnumerable<Occurrence> Glimpse(IEnumerable<Occurrence> all, int mostOfADay) =>
+    /// <summary>What has gone on for days comes after what starts today, or a few long courses would fill the day's limit.</summary>
+    private IEnumerable<Occurrence> LimitPerDay(IEnumerable<Occurrence> all, int mostOfADay) =>
         all.GroupBy(it => it.Day < selection.From ? selection.From : it.Day)
             .SelectMany(day => day.OrderBy(it => it.Day < selection.From).Take(mostOfADay))
-            .OrderBy(it => it.Cursor, Agenda.Order);
+            .OrderBy(it => it.Cursor, Agenda.ByStartThenId);
 
-    private ImmutableArray<OfferingView> AnyTime(ImmutableArray<PlacedOffering> offerings) =>
+    private ImmutableArray<OfferingView> OfferingsWithoutTimes(ImmutableArray<PlacedOffering> offerings) =>
         [
             .. offerings
                 .Where(it => it.View.Facts.Times.Times.IsEmpty)
-                .OrderBy(it => it.OnMap is null)
-                .ThenBy(it => access.Area?.Around.Min(place => it.OnMap?.DistanceTo(place.Place)))
+                .OrderBy(it => it.MapPosition is null)
+                .ThenBy(it => access.Area?.AroundPlaces.Min(place => it.MapPosition?.DistanceTo(place.Place)))
                 .ThenBy(it => it.View.Id.Value, StringComparer.Ordinal)
                 .Select(it => it.View),
         ];
 
     /// <summary>An activity that gives seats to a date of an offering is also found as that offering, or the date would be lost.</summary>
-    private static bool Meets(PlacedActivity activity, Criterion criterion) =>
-        (activity.Offering is { } offering && criterion.IsMetBy(offering))
-        || criterion.IsMetBy(activity.View, activity.Centres);
+    private static bool MeetsCriterion(PlacedActivity activity, Criterion criterion) =>
+        (activity.LinkedOffering is { } offering && criterion.IsMetBy(offering))
+        || criterion.IsMetBy(activity.View, activity.OrganisingCentres);
 }

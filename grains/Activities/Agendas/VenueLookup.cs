@@ -6,45 +6,42 @@ using NetworkBackend.OpenDoors;
 namespace NetworkBackend.Agendas;
 
 /// <summary>The centres' premises and the offerings that the days of an activity depend on. Pure.</summary>
-/// <param name="House">Finds a centre that is not closed for good.</param>
-/// <param name="OfferingOf">Finds the public offering that an activity names.</param>
-internal sealed record VenueLookup(Func<OrganisationId, CentreWithHours?> House, Func<ActivityView, OfferingView?> OfferingOf)
+/// <param name="FindCentre">Finds a centre that is not closed for good.</param>
+/// <param name="FindOffering">Finds the public offering that an activity names.</param>
+internal sealed record VenueLookup(Func<OrganisationId, CentreWithHours?> FindCentre, Func<ActivityView, OfferingView?> FindOffering)
 {
     public static VenueLookup None { get; } = new(_ => null, _ => null);
 
-    public PlacedActivity Placed(ActivityView activity) => new(activity, House, OfferingOf(activity));
+    public PlacedActivity Locate(ActivityView activity) => new(activity, FindCentre, FindOffering(activity));
 
-    /// <summary>The same with one side of a change.</summary>
-    public VenueLookup With(WatchedChange change, WatchedFacts? facts)
+    /// <summary>The same lookup with the facts from before or after a change.</summary>
+    public VenueLookup WithOneSideOfChange(WatchedChange change, WatchedFacts? facts)
     {
         if (change.Offering is not { } offering)
         {
-            return this with { House = it => it == change.Centre ? facts?.AsHouse() : House(it) };
+            return this with { FindCentre = it => it == change.Centre ? facts?.AsCentreWithHours() : FindCentre(it) };
         }
 
         return this with
         {
-            OfferingOf = it => it.Profile.Offering == offering ? facts?.AsOffering(offering) : OfferingOf(it),
+            FindOffering = it => it.Profile.Offering == offering ? facts?.AsOffering(offering) : FindOffering(it),
         };
     }
 
-    /// <summary>
-    /// A description in which the place and the house agree, if only one of them was changed.
-    /// Programs of earlier releases move an activity by its place alone.
-    /// </summary>
-    public ActivityProfile Relocated(ActivityProfile before, ActivityProfile after)
+    /// <summary>A description in which the place and the venue agree, if only one of them was changed. Programs of earlier releases move an activity by its place alone.</summary>
+    public ActivityProfile ReconcilePlaceAndVenue(ActivityProfile before, ActivityProfile after)
     {
-        if (after is not { Location.Centre: { } centre, Place: { } place } || House(centre) is not { } house)
+        if (after is not { Location.Centre: { } centre, Place: { } place } || FindCentre(centre) is not { } house)
         {
             return after;
         }
 
-        var hasLostAddress = Premises.HasAddress(house, before.Place) && !Premises.HasAddress(house, place);
-        var leadsAway = Premises.LeadsAway(house, place);
+        var hasLostAddress = CentrePremisesMatching.MatchesCentreAddress(house, before.Place) && !CentrePremisesMatching.MatchesCentreAddress(house, place);
+        var leadsAway = CentrePremisesMatching.NamesOtherPlace(house, place);
         return (IsSameHouse: before.Location == after.Location, IsSamePlace: before.Place == place) switch
         {
             (true, false) when leadsAway || hasLostAddress => after with { Location = null },
-            (false, true) when leadsAway && Premises.HasStreet(place) => after with { Place = null },
+            (false, true) when leadsAway && CentrePremisesMatching.ContainsStreetAndNumber(place) => after with { Place = null },
             _ => after,
         };
     }

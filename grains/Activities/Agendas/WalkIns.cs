@@ -6,26 +6,26 @@ using NetworkBackend.Updates;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>What people can just come to in the centres' houses today, whatever the opening hours say. Pure.</summary>
+/// <summary>What people can drop in to on the centres' premises today, whatever the opening hours say. Pure.</summary>
 internal static class WalkIns
 {
-    /// <summary>For each house, the items that are on and not over.</summary>
-    public static ILookup<OrganisationId, WalkInItem> At(AgendaSources sources, DateTimeOffset now)
+    /// <summary>For each centre, the items that are on and not over.</summary>
+    public static ILookup<OrganisationId, WalkInItem> ByCentreAt(AgendaSources sources, DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
         var inHouses = sources.Offerings.RemoveAll(it => !it.IsAtCentre || it.View.Way != WayToJoin.WalkIn);
         var found =
-            from date in Agenda.Of(inHouses, sources.Activities, sources.StandIns, new(today, today), now)
+            from date in Agenda.OccurrencesInPeriod(inHouses, sources.Activities, sources.StandIns, new(today, today), now)
             where date is { State: OccurrenceState.On, Way: WayToJoin.WalkIn, Precision: TimePrecision.Exact }
-            where date.Ends > now && HouseOf(date) is not null
+            where date.Ends > now && VenueCentreOf(date) is not null
             select date;
-        return found.ToLookup(it => HouseOf(it)!.Value, ItemOf);
+        return found.ToLookup(it => VenueCentreOf(it)!.Value, ToWalkInItem);
     }
 
-    private static OrganisationId? HouseOf(Occurrence date) =>
-        date.Activity is null ? AgendaSources.HouseOf(date.Offering!) : date.Place.House;
+    private static OrganisationId? VenueCentreOf(Occurrence date) =>
+        date.Activity is null ? AgendaSources.VenueCentreOf(date.Offering!) : date.Place.House;
 
-    private static WalkInItem ItemOf(Occurrence date)
+    private static WalkInItem ToWalkInItem(Occurrence date)
     {
         ImmutableArray<UpdateText> titles = date.Activity is { Profile: var profile }
             ? [new(profile.Language, profile.Title, "")]

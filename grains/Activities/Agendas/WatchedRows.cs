@@ -7,17 +7,17 @@ using NetworkBackend.Shared.Texts;
 
 namespace NetworkBackend.Agendas;
 
-/// <summary>A house or an offering as activities last heard of it.</summary>
-/// <param name="Resource"><c>centre</c> or <c>offering</c>, as in the change log.</param>
-/// <param name="Version">The number of changes that were passed on.</param>
-/// <param name="Facts">The <see cref="WatchedFacts"/> as JSON; empty for none.</param>
-/// <param name="Pending">The same after a change that is being passed on; null if there is none.</param>
+/// <summary>A centre or an offering as activities were last notified of it.</summary>
+/// <param name="ResourceType"><c>centre</c> or <c>offering</c>, as in the change log.</param>
+/// <param name="PropagatedChangeCount">The number of changes that were passed on.</param>
+/// <param name="FactsJson">The <see cref="WatchedFacts"/> as JSON; empty for none.</param>
+/// <param name="PendingFactsJson">The same after a change that is being passed on; null if there is none.</param>
 internal sealed record WatchedRow(
-    string Resource,
-    string Id,
-    long Version = 0,
-    string Facts = "",
-    string? Pending = null
+    string ResourceType,
+    string ResourceId,
+    long PropagatedChangeCount = 0,
+    string FactsJson = "",
+    string? PendingFactsJson = null
 );
 
 /// <summary>What <see cref="HouseWatchGrain"/> reads and writes. Null instead of ids means all.</summary>
@@ -36,7 +36,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     /// <summary>The resource of a row with a digest instead of facts: the last change of a centre's address that was only a new spelling.</summary>
     public const string Correction = "correction";
 
-    public async Task<long> LastPosition(CancellationToken cancellation)
+    public async Task<long> LastChangeLogPosition(CancellationToken cancellation)
     {
         var positions = await readModel.Query(
             $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
@@ -46,14 +46,14 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return positions.SingleOrDefault();
     }
 
-    public Task<ImmutableArray<string>> Changed(string resource, long after, CancellationToken cancellation) =>
+    public Task<ImmutableArray<string>> LoadChangedIds(string resource, long after, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT DISTINCT id FROM change WHERE seq > {after} AND resource || '' = {resource}",
             row => row.Text("id"),
             cancellation
         );
 
-    public Task<ImmutableArray<WatchedRow>> Stored(string resource, string[]? ids, CancellationToken cancellation)
+    public Task<ImmutableArray<WatchedRow>> LoadStored(string resource, string[]? ids, CancellationToken cancellation)
     {
         const string Query = "SELECT id, version, facts, pending FROM watched WHERE resource = @p0";
         return readModel.Query(
@@ -70,7 +70,7 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     }
 
     /// <summary>The facts of now as JSON, by id.</summary>
-    public async Task<Dictionary<string, string>> Current(
+    public async Task<Dictionary<string, string>> LoadCurrentFacts(
         string resource,
         string[]? ids,
         CancellationToken cancellation
@@ -78,15 +78,15 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     {
         var all =
             resource == Centre
-                ? (await agenda.Houses(ids, cancellation)).Select(it =>
-                    (it.Id.Value, Facts: (WatchedFacts?)Watching.FactsOf(it))
+                ? (await agenda.LoadCentres(ids, cancellation)).Select(it =>
+                    (it.Id.Value, Facts: (WatchedFacts?)WatchedFactsConversion.FactsOf(it))
                 )
-                : (await agenda.Offerings(ids, cancellation)).Select(it => (it.Id.Value, Facts: Watching.FactsOf(it)));
+                : (await agenda.LoadOfferings(ids, cancellation)).Select(it => (it.Id.Value, Facts: WatchedFactsConversion.FactsOf(it)));
         return all.Where(it => it.Facts is not null).ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
     /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>
-    public Task<ImmutableArray<(WatchedRow Row, bool IsNew)>> Names(
+    public Task<ImmutableArray<(WatchedRow Row, bool IsNew)>> LoadChangedNames(
         string resource,
         string[]? ids,
         CancellationToken cancellation
@@ -98,14 +98,14 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
             WHERE o.version > COALESCE(w.version, 1)
             """;
         Statement statement = ids is null ? new(query, [Name]) : Statements.WithInList($"{query} AND o.id IN", ids, Name);
-        return readModel.Query(statement, NameOf, cancellation);
+        return readModel.Query(statement, ReadNameRow, cancellation);
     }
 
     public Task Save(IEnumerable<WatchedRow> rows, CancellationToken cancellation) =>
-        store.Write([.. rows.Select(Upsert)], clock.Now(), cancellation);
+        store.Write([.. rows.Select(UpsertStatement)], clock.Now(), cancellation);
 
     /// <summary>The unfinished activities that a change may touch. Each decides for itself whether it does.</summary>
-    public Task<ImmutableArray<ActivityId>> Activities(WatchedChange change, CancellationToken cancellation)
+    public Task<ImmutableArray<ActivityId>> FindAffectedActivities(WatchedChange change, CancellationToken cancellation)
     {
         var (kind, value) = change.Offering is { } offering
             ? ("any.offering", offering.Value)
@@ -121,8 +121,8 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         );
     }
 
-    /// <summary>The same for offerings, which follow only a house that moves.</summary>
-    public async Task<ImmutableArray<OfferingId>> Offerings(WatchedChange change, CancellationToken cancellation)
+    /// <summary>The same for offerings, which follow only a centre that moves.</summary>
+    public async Task<ImmutableArray<OfferingId>> FindAffectedOfferings(WatchedChange change, CancellationToken cancellation)
     {
         if (
             change is not { Before: { } before, After: { } after }
@@ -140,17 +140,17 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         );
     }
 
-    private static (WatchedRow Row, bool IsNew) NameOf(IRow row)
+    private static (WatchedRow Row, bool IsNew) ReadNameRow(IRow row)
     {
         using var profile = JsonDocument.Parse(row.Text("profile"));
         var digest = Digest.Of(profile.RootElement.GetProperty("name").ToString());
         return (new(Name, row.Text("id"), row.Long("version"), digest), digest != row.TextOrNull("facts"));
     }
 
-    private static Statement Upsert(WatchedRow row) =>
+    private static Statement UpsertStatement(WatchedRow row) =>
         Statement.Of(
             $"""
-            INSERT INTO watched (resource, id, version, facts, pending) VALUES ({row.Resource}, {row.Id}, {row.Version}, {row.Facts}, {row.Pending})
+            INSERT INTO watched (resource, id, version, facts, pending) VALUES ({row.ResourceType}, {row.ResourceId}, {row.PropagatedChangeCount}, {row.FactsJson}, {row.PendingFactsJson})
             ON CONFLICT (resource, id) DO UPDATE SET version = excluded.version, facts = excluded.facts, pending = excluded.pending
             """
         );

@@ -35,7 +35,7 @@ internal sealed record Evaluation
     public ImmutableArray<string> Shortened { get; init; } = [];
 
     [JsonIgnore]
-    public DateTimeOffset? NextDue => Version == 0 || IsClosed ? null : Until;
+    public DateTimeOffset? ClosingDueAt => Version == 0 || IsClosed ? null : Until;
 
     public bool IsOpen(ActivityStanding standing, DateTimeOffset now) =>
         Version > 0 && !IsClosed && now < Until && standing.HasBegun;
@@ -45,7 +45,7 @@ internal sealed record Evaluation
     /// <param name="basedOn">The version that the change is based on; 0 for a new evaluation.</param>
     /// <param name="plan">The questions and their settings.</param>
     /// <param name="language">The language of the common questions.</param>
-    public Decision<EvaluationEvent> Plan(
+    public Decision<EvaluationEvent> SetQuestions(
         ActivityStanding standing,
         int basedOn,
         EvaluationPlan plan,
@@ -55,12 +55,12 @@ internal sealed record Evaluation
     {
         ImmutableArray<EvaluationQuestion> questions =
         [
-            .. plan.Questions.Select(it => QuestionOf(it, language)).OfType<EvaluationQuestion>(),
+            .. plan.Questions.Select(it => ToValidQuestion(it, language)).OfType<EvaluationQuestion>(),
         ];
         var (until, timeRefusal) = Oslo.InstantOf(plan.Until);
         var refusal = CheckCanBePlanned(standing, basedOn)
             ?? CheckQuestions(plan, questions)
-            ?? CheckThreshold(standing, plan.HiddenBelow)
+            ?? CheckAnonymityThreshold(standing, plan.HiddenBelow)
             ?? timeRefusal
             ?? PlannedQuestionFields.All.CheckEach(plan.Questions, []);
         if (refusal is not null)
@@ -74,7 +74,7 @@ internal sealed record Evaluation
         }
 
         var keepsQuestions = questions.SequenceEqual(Questions);
-        var changesOnlyDeadline = keepsQuestions && plan.HiddenBelow == ThresholdFor(standing);
+        var changesOnlyDeadline = keepsQuestions && plan.HiddenBelow == MinimumAnswersToShowResults(standing);
         if (Answered > 0 && !changesOnlyDeadline)
         {
             return EvaluationRefusals.HasAnswers;
@@ -90,7 +90,7 @@ internal sealed record Evaluation
         standing switch
         {
             { NotArranging: { } refusal } => refusal,
-            _ when basedOn != Version => EvaluationRefusals.Stale(Version),
+            _ when basedOn != Version => EvaluationRefusals.StaleVersion(Version),
             _ when IsClosed => EvaluationRefusals.Closed,
             _ => null,
         };
@@ -102,7 +102,7 @@ internal sealed record Evaluation
         return valid.IsEmpty || hasInvalidQuestion || hasDuplicateKey ? EvaluationRefusals.NotQuestions : null;
     }
 
-    private static Refusal? CheckThreshold(ActivityStanding standing, int hiddenBelow) =>
+    private static Refusal? CheckAnonymityThreshold(ActivityStanding standing, int hiddenBelow) =>
         hiddenBelow switch
         {
             < 3 or > 100 => EvaluationRefusals.OutOfReach,
@@ -111,17 +111,17 @@ internal sealed record Evaluation
         };
 
     /// <summary>Opens the usual evaluation, unless the organisers have one.</summary>
-    public Decision<EvaluationEvent> PlanUsual(ActivityStanding standing, ActivityView activity, DateTimeOffset now) =>
+    public Decision<EvaluationEvent> OpenDefaultEvaluation(ActivityStanding standing, ActivityView activity, DateTimeOffset now) =>
         Version > 0
             ? Decision.AlreadySo
-            : Plan(standing, basedOn: 0, UsualEvaluation.Of(activity, now), standing.Language, now);
+            : SetQuestions(standing, basedOn: 0, DefaultEvaluation.CreatePlan(activity, now), standing.Language, now);
 
     /// <summary>Erases one answer, or all. Only shown answers can be named, so that nobody finds hidden ones by guessing.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="hashes">The hashes that the answer is stored under; null for all answers.</param>
     /// <param name="reason">Why, for the audit log.</param>
     /// <param name="replacement">The hash of what is left of the answer; null if nothing is.</param>
-    public Decision<EvaluationEvent> Redact(
+    public Decision<EvaluationEvent> RedactAnswers(
         ActivityStanding standing,
         ImmutableArray<string>? hashes,
         string reason,
@@ -135,7 +135,7 @@ internal sealed record Evaluation
             { NotArranging: { } refusal } => refusal,
             _ when Version == 0 => EvaluationRefusals.NotFound,
             _ when !IsClosed => EvaluationRefusals.NotClosed,
-            _ when hashes is not null && meant.Except(ShownTexts()).Any() => EvaluationRefusals.NoSuchAnswer,
+            _ when hashes is not null && meant.Except(VisibleTextHashes()).Any() => EvaluationRefusals.NoSuchAnswer,
 
             // A colleague has removed words meanwhile. A success would hide that the rest is still there.
             _ when hashes is not null && meant.Any(Shortened.Contains) => EvaluationRefusals.NoSuchAnswer,
@@ -144,7 +144,7 @@ internal sealed record Evaluation
         };
     }
 
-    public Decision<EvaluationEvent> MakeCodes(ActivityStanding standing, int count) =>
+    public Decision<EvaluationEvent> IssueAnswerCodes(ActivityStanding standing, int count) =>
         standing switch
         {
             { NotArranging: { } refusal } => refusal,
@@ -155,7 +155,7 @@ internal sealed record Evaluation
 
     /// <summary>Records an answer. The transaction checks that the same participant has not answered before.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
-    public Decision<EvaluationEvent> Answer(
+    public Decision<EvaluationEvent> RecordAnswers(
         ActivityStanding standing,
         EvaluationAnswerContext context,
         ImmutableArray<GivenAnswer> answers,
@@ -166,13 +166,13 @@ internal sealed record Evaluation
             _ when Version == 0 => EvaluationRefusals.NotFound,
             _ when IsClosed || now >= Until => EvaluationRefusals.Closed,
             { HasBegun: false } => EvaluationRefusals.NotBegun,
-            _ when context is { HasTicket: false, HasCode: true } => EvaluationRefusals.NoSuchCode,
-            _ when !context.HasTicket => EvaluationRefusals.NotThere,
-            _ when !AreValid(answers) => EvaluationRefusals.NotAnswers,
-            _ when EvaluationAnswerFields.All.CheckEach(context.Sent, []) is { } tooLong => tooLong,
+            _ when context is { HasValidCodeOrSeat: false, WasCodeSent: true } => EvaluationRefusals.NoSuchCode,
+            _ when !context.HasValidCodeOrSeat => EvaluationRefusals.NotThere,
+            _ when !AreValidAnswers(answers) => EvaluationRefusals.NotAnswers,
+            _ when EvaluationAnswerFields.All.CheckEach(context.SentAnswers, []) is { } tooLong => tooLong,
 
             // A refusal would tell whoever signed up in their name that the person was there.
-            _ when context.IsRepeat => Decision.AlreadySo,
+            _ when context.HasAnsweredWithOtherSignUp => Decision.AlreadySo,
             _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
         };
 
@@ -182,23 +182,23 @@ internal sealed record Evaluation
             { NotArranging: { } refusal } => refusal,
             _ when Version == 0 => EvaluationRefusals.NotFound,
             _ when IsClosed => Decision.AlreadySo,
-            _ => Closed(standing),
+            _ => CreateClosedEvent(standing),
         };
 
     /// <summary>Closes the evaluation automatically when its time has passed.</summary>
-    public Decision<EvaluationEvent> Due(ActivityStanding standing, DateTimeOffset now) =>
-        NextDue <= now ? Closed(standing) : Decision.AlreadySo;
+    public Decision<EvaluationEvent> CloseIfDue(ActivityStanding standing, DateTimeOffset now) =>
+        ClosingDueAt <= now ? CreateClosedEvent(standing) : Decision.AlreadySo;
 
     /// <summary>The minimum number of answers. A service can have asked for the activity after the questions were written.</summary>
-    public int ThresholdFor(ActivityStanding standing) =>
+    public int MinimumAnswersToShowResults(ActivityStanding standing) =>
         standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, MinThresholdForService) : HiddenBelow;
 
     /// <summary>Why the caller cannot see the results; null if they can.</summary>
-    public Refusal? Hidden(ActivityStanding standing) =>
+    public Refusal? CheckResultsVisible(ActivityStanding standing) =>
         IsClosed && (standing.IsOrganiser || standing.IsReported) ? null : EvaluationRefusals.NoResults;
 
     /// <summary>The counted answers to a question; null if the question or the evaluation has fewer than <see cref="HiddenBelow"/>.</summary>
-    public Tally? Shown(string key)
+    public Tally? VisibleTally(string key)
     {
         if (!IsClosed || Answered < HiddenBelow)
         {
@@ -210,7 +210,7 @@ internal sealed record Evaluation
     }
 
     /// <summary>The hashes of the free-text answers that organisers see, or saw before they were erased.</summary>
-    public IEnumerable<string> ShownTexts() => Questions.SelectMany(it => Shown(it.Key)?.Texts ?? []).Distinct();
+    public IEnumerable<string> VisibleTextHashes() => Questions.SelectMany(it => VisibleTally(it.Key)?.Texts ?? []).Distinct();
 
     public Evaluation With(EvaluationEvent change) =>
         change switch
@@ -248,19 +248,19 @@ internal sealed record Evaluation
     public Evaluation With(ImmutableArray<EvaluationEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
-    private EvaluationClosed Closed(ActivityStanding standing)
+    private EvaluationClosed CreateClosedEvent(ActivityStanding standing)
     {
-        var threshold = ThresholdFor(standing);
+        var threshold = MinimumAnswersToShowResults(standing);
         return new(standing.Dated, standing.IsListed, threshold == HiddenBelow ? null : threshold);
     }
 
     private Tally TallyOf(string key) =>
         Tallies.GetValueOrDefault(key) ?? Tally.Of(Questions.First(it => it.Key == key));
 
-    private bool AreValid(ImmutableArray<GivenAnswer> answers) =>
-        !answers.IsEmpty && answers.DistinctBy(it => it.Key).Count() == answers.Length && answers.All(Fits);
+    private bool AreValidAnswers(ImmutableArray<GivenAnswer> answers) =>
+        !answers.IsEmpty && answers.DistinctBy(it => it.Key).Count() == answers.Length && answers.All(FitsItsQuestion);
 
-    private bool Fits(GivenAnswer answer) =>
+    private bool FitsItsQuestion(GivenAnswer answer) =>
         Questions.FirstOrDefault(it => it.Key == answer.Key) is { } question
         && (
             question.Kind == QuestionKind.Text
@@ -268,7 +268,7 @@ internal sealed record Evaluation
                 : answer.TextHash is null && answer.Value >= 1 && answer.Value <= question.Highest
         );
 
-    private static EvaluationQuestion? QuestionOf(PlannedQuestion question, string language)
+    private static EvaluationQuestion? ToValidQuestion(PlannedQuestion question, string language)
     {
         if (CommonQuestions.Find(question.Key) is { } common)
         {
@@ -284,15 +284,15 @@ internal sealed record Evaluation
             return null;
         }
 
-        var isValid = IdShape.IsSlug(question.Key) && OneLine.Is(text) && AreOptions(kind, question.Options);
+        var isValid = IdShape.IsSlug(question.Key) && OneLine.IsValid(text) && AreValidOptions(kind, question.Options);
         return isValid ? new(question.Key, kind, text.Trim(), question.Options, IsCommon: false) : null;
     }
 
-    private static bool AreOptions(QuestionKind kind, ImmutableArray<string> options) =>
+    private static bool AreValidOptions(QuestionKind kind, ImmutableArray<string> options) =>
         kind != QuestionKind.Choice
             ? options.IsEmpty
             : options.Length is >= 2 and <= 20
-                && options.All(OneLine.Is)
+                && options.All(OneLine.IsValid)
                 && options.Distinct().Count() == options.Length;
 }
 

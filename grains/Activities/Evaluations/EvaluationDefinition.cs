@@ -60,34 +60,34 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Evaluation, EvaluationEvent> happened) =>
         [
-            .. happened.Change is EvaluationClosed closed ? Results(happened, closed.Dated) : [],
-            .. Change(happened),
-            .. Deadlines.Of($"evaluation/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
+            .. happened.Change is EvaluationClosed closed ? ResultStatements(happened, closed.Dated) : [],
+            .. PublicChangeStatements(happened),
+            .. Deadlines.RowsForChange($"evaluation/a:{happened.Id}", happened.Before.ClosingDueAt, happened.After.ClosingDueAt),
         ];
 
     /// <summary>The public change events: the questions, and the end of the evaluation. Never that somebody answered.</summary>
-    private static ImmutableArray<Statement> Change(AppliedEvent<Evaluation, EvaluationEvent> applied) =>
+    private static ImmutableArray<Statement> PublicChangeStatements(AppliedEvent<Evaluation, EvaluationEvent> applied) =>
         applied.Change switch
         {
             EvaluationPlanned { IsPublic: true } =>
             [
-                PublicChanges.Of("evaluation.changed", "evaluation", applied.Id, applied.After.Version, applied.At),
+                PublicChanges.InsertPublic("evaluation.changed", "evaluation", applied.Id, applied.After.Version, applied.At),
             ],
             EvaluationClosed { IsPublic: true } =>
             [
-                PublicChanges.Of("evaluation.closed", "evaluation", applied.Id, applied.After.Version, applied.At),
+                PublicChanges.InsertPublic("evaluation.closed", "evaluation", applied.Id, applied.After.Version, applied.At),
             ],
             _ => [],
         };
 
     /// <summary>The results for comparisons between activities: common questions with a scale that have enough answers.</summary>
-    private static IEnumerable<Statement> Results(
+    private static IEnumerable<Statement> ResultStatements(
         AppliedEvent<Evaluation, EvaluationEvent> applied,
         DateTimeOffset dated
     ) =>
         from question in applied.After.Questions
         where question is { IsCommon: true, Kind: QuestionKind.Scale }
-        let tally = applied.After.Shown(question.Key)
+        let tally = applied.After.VisibleTally(question.Key)
         where tally is not null
         select Statement.Of(
             $"""

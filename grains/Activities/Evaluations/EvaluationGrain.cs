@@ -21,7 +21,7 @@ internal sealed class EvaluationGrain(
 {
     private ActivityId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.DurableState.State.NextDue;
+    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.ClosingDueAt;
 
     public Task<Outcome<EvaluationView>> Plan(
         Command command,
@@ -31,7 +31,7 @@ internal sealed class EvaluationGrain(
     ) =>
         RecordAndView(
             command,
-            (it, standing) => it.Plan(standing, basedOn, plan, standing.Language, Clock.Now()),
+            (it, standing) => it.SetQuestions(standing, basedOn, plan, standing.Language, Clock.Now()),
             AppendExtras.None,
             cancellation
         );
@@ -39,14 +39,14 @@ internal sealed class EvaluationGrain(
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
         var evaluation = Journal.DurableState.State;
-        return evaluation.Version == 0 ? EvaluationRefusals.NotFound : View(evaluation, standing.Value);
+        return evaluation.Version == 0 ? EvaluationRefusals.NotFound : ToView(evaluation, standing.Value);
     }
 
     public async Task<Outcome<ImmutableArray<string>>> MakeCodes(
@@ -57,11 +57,11 @@ internal sealed class EvaluationGrain(
     {
         var outcome = await RecordAndView(
             command,
-            (it, standing) => it.MakeCodes(standing, count),
+            (it, standing) => it.IssueAnswerCodes(standing, count),
             AppendExtras.None,
             cancellation
         );
-        return outcome.Select(_ => tickets.Codes(Id, command, count));
+        return outcome.Select(_ => tickets.DeriveCodes(Id, command, count));
     }
 
     public async Task<Outcome<EvaluationView>> Answer(
@@ -74,61 +74,61 @@ internal sealed class EvaluationGrain(
         // The hash stays in the event log. Without a salt, it would confirm a guess of a name that was removed.
         StoredText?[] texts =
         [
-            .. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.Salted(it.Text.Trim())),
+            .. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.ToSalted(it.Text.Trim())),
         ];
         ImmutableArray<GivenAnswer> given =
         [
             .. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash)),
         ];
-        var found = await LoadStanding(command.By, cancellation);
+        var found = await LoadActivityStatus(command.By, cancellation);
         if (!found.Succeeded)
         {
             return found.Refusal;
         }
 
         var standing = found.Value;
-        var ticket = TicketOf(code, standing);
-        EvaluationAnswerContext context = new(HasTicket: ticket is not null)
+        var ticket = TicketForCodeOrSeat(code, standing);
+        EvaluationAnswerContext context = new(HasValidCodeOrSeat: ticket is not null)
         {
-            HasCode = code is not null,
-            IsRepeat = code is null && await tickets.HasAnswered(Id, standing.OtherSignUps, cancellation),
-            Sent = answers,
+            WasCodeSent = code is not null,
+            HasAnsweredWithOtherSignUp = code is null && await tickets.HasAnyAnswered(Id, standing.OtherSignUps, cancellation),
+            SentAnswers = answers,
         };
         AppendExtras extras = new(
             [.. texts.OfType<StoredText>()],
-            ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)]
+            ticket is null ? [] : [EvaluationTickets.MarkUsed(Id, ticket)]
         )
         {
             NeedsNoHistory = true,
         };
         var outcome = await Record(
-            tickets.Anonymised(command),
-            it => it.Answer(standing, context, given, Clock.Now()),
+            tickets.AnonymiseCommand(command),
+            it => it.RecordAnswers(standing, context, given, Clock.Now()),
             extras,
             cancellation
         );
-        return outcome.Select(it => View(it.State, standing));
+        return outcome.Select(it => ToView(it.State, standing));
     }
 
     public Task<Outcome<EvaluationView>> Close(Command command, CancellationToken cancellation) =>
         RecordAndView(
             command,
             (it, standing) => it.Close(standing),
-            new([], [EvaluationTickets.Forget(Id)]),
+            new([], [EvaluationTickets.EraseAll(Id)]),
             cancellation
         );
 
     public async Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         var evaluation = Journal.DurableState.State;
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        if (evaluation.Hidden(standing.Value) is { } hidden)
+        if (evaluation.CheckResultsVisible(standing.Value) is { } hidden)
         {
             return hidden;
         }
@@ -152,12 +152,12 @@ internal sealed class EvaluationGrain(
             command,
             (evaluation, standing) =>
                 evaluation
-                    .PlanUsual(standing, activity.Value, Clock.Now())
-                    .Then(events => evaluation.With(events).MakeCodes(standing, count)),
+                    .OpenDefaultEvaluation(standing, activity.Value, Clock.Now())
+                    .Then(events => evaluation.With(events).IssueAnswerCodes(standing, count)),
             AppendExtras.None,
             cancellation
         );
-        return outcome.Select(_ => tickets.Codes(Id, command, count));
+        return outcome.Select(_ => tickets.DeriveCodes(Id, command, count));
     }
 
     public async Task OpenUsual(
@@ -168,12 +168,12 @@ internal sealed class EvaluationGrain(
     )
     {
         DeactivateSoonIfUnknown();
-        if (UsualEvaluation.HasEnoughParticipants(activity))
+        if (DefaultEvaluation.HasEnoughParticipants(activity))
         {
             Command command = new(by, $"evaluation:{Id}:ask", "");
             await Record(
                 command,
-                it => it.PlanUsual(standing, activity, Clock.Now()),
+                it => it.OpenDefaultEvaluation(standing, activity, Clock.Now()),
                 AppendExtras.SkipIfNoEvents,
                 cancellation
             );
@@ -184,7 +184,7 @@ internal sealed class EvaluationGrain(
     {
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
         var activity = await GrainFactory.Activity(Id).Get(editor, cancellation);
-        var standing = await LoadStanding(editor, cancellation);
+        var standing = await LoadActivityStatus(editor, cancellation);
         if (activity.Succeeded && standing.Succeeded)
         {
             await OpenUsual(editor, activity.Value, standing.Value, cancellation);
@@ -196,7 +196,7 @@ internal sealed class EvaluationGrain(
         string? text,
         string reason,
         CancellationToken cancellation
-    ) => Erase(command, text, left: null, reason, cancellation);
+    ) => EraseAnswers(command, text, left: null, reason, cancellation);
 
     public async Task<Outcome<EvaluationResults>> RedactWords(
         Command command,
@@ -206,31 +206,31 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        var left = ShortenedAnswer.Of(text.Trim(), words);
+        var left = ShortenedAnswer.RemovePhrases(text.Trim(), words);
         return left.Succeeded
-            ? await Erase(command, text, WrittenText.Salted(left.Value), reason, cancellation)
+            ? await EraseAnswers(command, text, WrittenText.ToSalted(left.Value), reason, cancellation)
             : left.Refusal;
     }
 
-    protected override Task HandleDue(CancellationToken cancellation)
+    protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.DurableState.Version}", "");
         return RecordAndView(
             command,
-            (it, standing) => it.Due(standing, Clock.Now()),
-            new(Texts: [], [EvaluationTickets.Forget(Id)], SkipsEmptyCommand: true),
+            (it, standing) => it.CloseIfDue(standing, Clock.Now()),
+            new(Texts: [], [EvaluationTickets.EraseAll(Id)], SkipsEmptyCommand: true),
             cancellation
         );
     }
 
-    private string? TicketOf(string? code, ActivityStanding standing)
+    private string? TicketForCodeOrSeat(string? code, ActivityStanding standing)
     {
         if (code is not null)
         {
-            return tickets.Of(Id, code);
+            return tickets.TicketFor(Id, code);
         }
 
-        return standing.Seat is { } seat ? tickets.Of(Id, seat) : null;
+        return standing.Seat is { } seat ? tickets.TicketFor(Id, seat) : null;
     }
 
     private async Task<Outcome<EvaluationView>> RecordAndView(
@@ -240,17 +240,17 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadStanding(command.By, cancellation);
+        var standing = await LoadActivityStatus(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
         var outcome = await Record(command, it => decide(it, standing.Value), extras, cancellation);
-        return outcome.Select(it => View(it.State, standing.Value));
+        return outcome.Select(it => ToView(it.State, standing.Value));
     }
 
-    private async Task<Outcome<EvaluationResults>> Erase(
+    private async Task<Outcome<EvaluationResults>> EraseAnswers(
         Command command,
         string? text,
         StoredText? left,
@@ -258,16 +258,16 @@ internal sealed class EvaluationGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadStanding(command.By, cancellation);
+        var standing = await LoadActivityStatus(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        ImmutableArray<string>? hashes = text is null ? null : await HashesOf(text.Trim(), cancellation);
+        ImmutableArray<string>? hashes = text is null ? null : await FindHashesByText(text.Trim(), cancellation);
         var outcome = await RecordAndErase(
             command,
-            it => it.Redact(standing.Value, hashes, reason, left?.Hash),
+            it => it.RedactAnswers(standing.Value, hashes, reason, left?.Hash),
             PlanErasure,
             it => it.Version,
             cancellation
@@ -276,7 +276,7 @@ internal sealed class EvaluationGrain(
 
         Task<ErasurePlan<EvaluationEvent>> PlanErasure(Evaluation _, ImmutableArray<EvaluationEvent> events)
         {
-            var extras = ErasedTexts.Of(Journal.Stream, events is [EvaluationRedacted redacted] ? redacted.Hashes : []);
+            var extras = ErasedTexts.ExtrasForErasure(Journal.Stream, events is [EvaluationRedacted redacted] ? redacted.Hashes : []);
             return Task.FromResult(
                 new ErasurePlan<EvaluationEvent>(Decision.AlreadySo, extras with { Texts = left is null ? [] : [left] })
             );
@@ -284,10 +284,10 @@ internal sealed class EvaluationGrain(
     }
 
     /// <summary>Finds shown answers by their text. Forms change line ends, and hashes are salted since 0.5.0.</summary>
-    private async Task<ImmutableArray<string>> HashesOf(string text, CancellationToken cancellation)
+    private async Task<ImmutableArray<string>> FindHashesByText(string text, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var shown = await ReadTexts([.. Journal.DurableState.State.ShownTexts()], cancellation);
+        var shown = await ReadTexts([.. Journal.DurableState.State.VisibleTextHashes()], cancellation);
         var same = shown.Values.Where(it => it.Body.ReplaceLineEndings() == text.ReplaceLineEndings());
         return [.. same.Select(it => it.Hash).DefaultIfEmpty(WrittenText.Hash("", text))];
     }
@@ -300,13 +300,13 @@ internal sealed class EvaluationGrain(
             ? ImmutableDictionary<string, StoredText>.Empty
             : await store.ReadTexts(Journal.Stream, hashes, cancellation);
 
-    private EvaluationView View(Evaluation evaluation, ActivityStanding standing) =>
+    private EvaluationView ToView(Evaluation evaluation, ActivityStanding standing) =>
         new(
             Id,
             evaluation.Version,
             evaluation.Questions,
             evaluation.Until,
-            evaluation.ThresholdFor(standing),
+            evaluation.MinimumAnswersToShowResults(standing),
             evaluation.IsOpen(standing, Clock.Now()),
             evaluation.IsClosed,
             standing.IsOrganiser ? evaluation.Answered : null
@@ -314,17 +314,17 @@ internal sealed class EvaluationGrain(
 
     private async Task<EvaluationResults> Results(Evaluation evaluation, bool isFull, CancellationToken cancellation)
     {
-        var texts = await ReadTexts(isFull ? [.. evaluation.ShownTexts()] : [], cancellation);
+        var texts = await ReadTexts(isFull ? [.. evaluation.VisibleTextHashes()] : [], cancellation);
         if (evaluation.Answered < evaluation.HiddenBelow)
         {
             return new(Id, evaluation.Version, evaluation.HiddenBelow, Answered: null, Questions: [], isFull);
         }
 
-        var questions = evaluation.Questions.Select(it => Result(it, evaluation.Shown(it.Key), texts));
+        var questions = evaluation.Questions.Select(it => ToQuestionResult(it, evaluation.VisibleTally(it.Key), texts));
         return new(Id, evaluation.Version, evaluation.HiddenBelow, evaluation.Answered, [.. questions], isFull);
     }
 
-    private static QuestionResult Result(
+    private static QuestionResult ToQuestionResult(
         EvaluationQuestion question,
         Tally? tally,
         ImmutableDictionary<string, StoredText> texts
@@ -339,7 +339,7 @@ internal sealed class EvaluationGrain(
         return new(question, tally.Answered, tally.Counts, [.. bodies]);
     }
 
-    private async Task<Outcome<ActivityStanding>> LoadStanding(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<ActivityStanding>> LoadActivityStatus(Caller by, CancellationToken cancellation)
     {
         var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
         DeactivateSoonIfUnknown();

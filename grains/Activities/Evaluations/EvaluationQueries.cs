@@ -16,15 +16,15 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         ActivityCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => readModel.Query(Query(filter, before, limit), View, cancellation);
+    ) => readModel.Query(BuildComparisonQuery(filter, before, limit), ReadComparedResult, cancellation);
 
     /// <summary>
     /// Starts with the label that is likely to be the most selective: a centre has few activities, but most evaluated activities are reported.
     /// </summary>
-    private static Statement Query(ComparisonFilter filter, ActivityCursor? before, int limit)
+    private static Statement BuildComparisonQuery(ComparisonFilter filter, ActivityCursor? before, int limit)
     {
-        Criterion[] labels = [.. Criterion.ForEach(("series", filter.Series)), .. Criterion.NamedBy(filter.Selection)];
-        var isNarrow = labels is [{ Kind: not Criterion.OfKind, Values.Length: 1 }, ..];
+        Criterion[] labels = [.. Criterion.FromLabels(("series", filter.Series)), .. Criterion.ExplicitIn(filter.Selection)];
+        var isNarrow = labels is [{ LabelKind: not Criterion.OfKind, LabelValues.Length: 1 }, ..];
         labels = labels.Length == 0 ? [new("all", "")] : labels; // unlisted activities have no such label
         Conditions where = new();
         var sorted = isNarrow ? "l" : "r";
@@ -33,12 +33,12 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             : "evaluation_result r";
         where.Add(
             isNarrow
-                ? $"l.kind = {where.AddParameter(labels[0].Kind)} AND {labels[0].In("l.value", where)}"
+                ? $"l.kind = {where.AddParameter(labels[0].LabelKind)} AND {labels[0].ColumnInValuesSql("l.value", where)}"
                 : $"r.question = {where.AddParameter(filter.Question)}"
         );
         foreach (var label in labels[(isNarrow ? 1 : 0)..])
         {
-            where.Add(label.IsAmong("activity_label m WHERE m.activity = r.activity", where));
+            where.Add(label.HasLabelSql("activity_label m WHERE m.activity = r.activity", where));
         }
 
         where.AddIfGiven($"{sorted}.dated >=", filter.Selection.From);
@@ -54,7 +54,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         );
     }
 
-    private static ComparedResult View(IRow row)
+    private static ComparedResult ReadComparedResult(IRow row)
     {
         var profile = JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile;
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
@@ -65,7 +65,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             Kind: profile.Kind,
             Series: profile.Series,
             Network: profile.Network,
-            Organisers: [.. others.Accepted.Prepend(new(row.Text("owner"))).Except(members.Members)],
+            Organisers: [.. others.AcceptedIds.Prepend(new(row.Text("owner"))).Except(members.ParticipatingMemberIds)],
             Dated: row.Time("dated"),
             Answered: (int)row.Long("answered"),
             Counts: JournalJson.Read<ImmutableArray<int>>(row.Text("counts"))

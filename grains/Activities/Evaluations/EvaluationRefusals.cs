@@ -43,5 +43,5 @@ internal static class EvaluationRefusals
     public static Refusal NoSuchWords { get; } = new(
         RefusalKind.Invalid, "evaluation.no_such_words", "Send the answer as `text`, and in `words` only whole words or phrases that it has.");
 
-    public static Refusal Stale(int version) => CommonRefusals.StaleVersion(version);
+    public static Refusal StaleVersion(int version) => CommonRefusals.StaleVersion(version);
 }

@@ -18,7 +18,7 @@ namespace NetworkBackend.Evaluations;
 /// <para>Rejected alternative: Adding random noise to the results. With ten participants, the results would be mostly
 /// noise.</para>
 /// </remarks>
-internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants, IReadModel readModel)
+internal sealed class EvaluationTickets(IRegistrationsSecret key, Registrants registrants, IReadModel readModel)
     : ISingleton
 {
     /// <summary>The alphabet of Crockford's Base32, which has no easily confused characters.</summary>
@@ -29,22 +29,22 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
     /// <summary>
     /// The codes created by a command, the same for each repetition: four groups of four characters. The second half authenticates the first.
     /// </summary>
-    public ImmutableArray<string> Codes(ActivityId activity, Command command, int count) =>
+    public ImmutableArray<string> DeriveCodes(ActivityId activity, Command command, int count) =>
         [
             .. Enumerable
                 .Range(0, count)
-                .Select(i => Digest($"evaluation code\n{command.Id}\n{i}")[..Half])
-                .Select(it => Grouped(it + ProofOf(activity, it))),
+                .Select(i => KeyedDigest($"evaluation code\n{command.Id}\n{i}")[..Half])
+                .Select(it => FormatInGroups(it + CodeSignatureOf(activity, it))),
         ];
 
     /// <summary>The ticket of a registration, stored once it has answered.</summary>
-    public string Of(ActivityId activity, RegistrationId registration) =>
-        Digest($"evaluation turn\n{activity}\n{registration}");
+    public string TicketFor(ActivityId activity, RegistrationId registration) =>
+        KeyedDigest($"evaluation turn\n{activity}\n{registration}");
 
     /// <summary>
     /// The ticket of a code, stored once it is used; null if the code is not valid for this evaluation. Ignores case, separators and common typos.
     /// </summary>
-    public string? Of(ActivityId activity, string code)
+    public string? TicketFor(ActivityId activity, string code)
     {
         var typed = string.Concat(code.ToUpperInvariant().Where(char.IsLetterOrDigit))
             .Replace('O', '0')
@@ -56,23 +56,23 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
         }
 
         var proof = Encoding.UTF8.GetBytes(typed[Half..]);
-        var expected = Encoding.UTF8.GetBytes(ProofOf(activity, typed[..Half]));
+        var expected = Encoding.UTF8.GetBytes(CodeSignatureOf(activity, typed[..Half]));
         var isValid = CryptographicOperations.FixedTimeEquals(proof, expected);
-        return isValid ? Digest($"evaluation turn\n{activity}\n{typed}") : null;
+        return isValid ? KeyedDigest($"evaluation turn\n{activity}\n{typed}") : null;
     }
 
     /// <summary>
     /// The anonymous form of a command. The journal keeps its fingerprint permanently. A request contains the code and has few possible answers, so the
     /// fingerprint is keyed with a secret to prevent guessing.
     /// </summary>
-    public Command Anonymised(Command command) =>
-        registrants.Anonymised(command) with
+    public Command AnonymiseCommand(Command command) =>
+        registrants.AnonymiseCommand(command) with
         {
-            Fingerprint = Digest($"evaluation answer\n{command.Fingerprint}"),
+            Fingerprint = KeyedDigest($"evaluation answer\n{command.Fingerprint}"),
         };
 
     /// <summary>True if one of the registrations has answered.</summary>
-    public async Task<bool> HasAnswered(
+    public async Task<bool> HasAnyAnswered(
         ActivityId activity,
         ImmutableArray<RegistrationId> registrations,
         CancellationToken cancellation
@@ -85,7 +85,7 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
 
         var query = Statements.WithInList(
             "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN",
-            registrations.Select(it => Of(activity, it)),
+            registrations.Select(it => TicketFor(activity, it)),
             activity.Value
         );
         var used = await readModel.Query(query, row => row.Text("ticket"), cancellation);
@@ -93,26 +93,26 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
     }
 
     /// <summary>Marks a ticket as used. Fails if it already was.</summary>
-    public static Statement Take(ActivityId activity, string ticket) =>
+    public static Statement MarkUsed(ActivityId activity, string ticket) =>
         Statement.Of(
             $"INSERT INTO evaluation_turn (activity, ticket) VALUES ({activity.Value}, {ticket}) ON CONFLICT (activity, ticket) DO NOTHING",
             "evaluation.answered"
         );
 
     /// <summary>Erases all tickets of an evaluation.</summary>
-    public static Statement Forget(ActivityId activity) =>
+    public static Statement EraseAll(ActivityId activity) =>
         Statement.Of($"DELETE FROM evaluation_turn WHERE activity = {activity.Value}") with
         {
             IsErasure = true,
         };
 
-    private string ProofOf(ActivityId activity, string nonce) =>
-        Digest($"evaluation proof\n{activity}\n{nonce}")[..Half];
+    private string CodeSignatureOf(ActivityId activity, string nonce) =>
+        KeyedDigest($"evaluation proof\n{activity}\n{nonce}")[..Half];
 
-    private static string Grouped(string code) => string.Join('-', code.Chunk(4).Select(it => new string(it)));
+    private static string FormatInGroups(string code) => string.Join('-', code.Chunk(4).Select(it => new string(it)));
 
-    private string Digest(string text) =>
+    private string KeyedDigest(string text) =>
         string.Concat(
-            HMACSHA256.HashData(key.OfRegistrations, Encoding.UTF8.GetBytes(text)).Select(it => Letters[it & 31])
+            HMACSHA256.HashData(key.RegistrationsSecret, Encoding.UTF8.GetBytes(text)).Select(it => Letters[it & 31])
         );
 }

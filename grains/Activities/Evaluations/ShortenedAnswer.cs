@@ -11,9 +11,9 @@ internal static class ShortenedAnswer
     private const string Letter = @"[\p{L}\p{M}\p{N}]";
 
     /// <summary>The answer with a gap for each occurrence of these words or phrases; refused if it lacks one of them.</summary>
-    public static Outcome<string> Of(string answer, ImmutableArray<string> phrases)
+    public static Outcome<string> RemovePhrases(string answer, ImmutableArray<string> phrases)
     {
-        Match[][] found = [.. phrases.Select(it => Occurrences(answer, it))];
+        Match[][] found = [.. phrases.Select(it => FindWholeWordMatches(answer, it))];
         if (found.Length == 0 || found.Any(it => it.Length == 0))
         {
             return EvaluationRefusals.NoSuchWords;
@@ -39,7 +39,7 @@ internal static class ShortenedAnswer
     }
 
     /// <summary>Only whole words count: without its first letter, "utrygg" would say the opposite.</summary>
-    private static Match[] Occurrences(string answer, string phrase)
+    private static Match[] FindWholeWordMatches(string answer, string phrase)
     {
         if (!phrase.Any(char.IsLetterOrDigit))
         {

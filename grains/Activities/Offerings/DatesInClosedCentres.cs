@@ -9,9 +9,9 @@ internal static class DatesInClosedCentres
     /// The same times, with one day that goes on or no longer does. That is an exception for this day alone, with the times that it has: one for several
     /// days could bring back dates that staff have cancelled. A day without a date stays as it is.
     /// </summary>
-    public static WeeklyTimes GoingOn(this WeeklyTimes times, DateOnly day, bool goesOn)
+    public static WeeklyTimes OverruleClosing(this WeeklyTimes times, DateOnly day, bool goesOn)
     {
-        var planned = times.On(day);
+        var planned = times.ScheduleOn(day);
         if (planned.Times.IsEmpty || planned.Exception is { DespiteClosing: true } == goesOn)
         {
             return times;
@@ -24,7 +24,7 @@ internal static class DatesInClosedCentres
         }
 
         var without = times.Without(day);
-        return !goesOn && planned.Exception!.Reason is null && without.On(day).Exception is null
+        return !goesOn && planned.Exception!.Reason is null && without.ScheduleOn(day).Exception is null
             ? without
             : times.With(new(day, Until: null, Times: [], AsUsual: true, planned.Exception?.Reason, goesOn));
     }

@@ -5,34 +5,34 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Offerings;
 
-/// <summary>Feeds show an offering's next date, and readers keep it. If it leaves the schedule, they must hear of that. Pure.</summary>
+/// <summary>Feeds show an offering's next date, and readers keep it. If it leaves the schedule, they must be notified of that. Pure.</summary>
 internal static class DroppedDates
 {
     private const int DaysAhead = 366;
 
-    public static ImmutableArray<DroppedDate> After(Offering before, Offering after, DateTimeOffset at)
+    public static ImmutableArray<DroppedDate> AfterChange(Offering before, Offering after, DateTimeOffset at)
     {
         var yesterday = Oslo.DayOf(at).AddDays(-1);
         var next = Enumerable
             .Range(0, DaysAhead)
-            .SelectMany(it => On(before, yesterday.AddDays(it)))
+            .SelectMany(it => ScheduledDatesOn(before, yesterday.AddDays(it)))
             .Where(it => it.Ends > at)
             .Take(1);
-        return [.. before.Dropped.Concat(next).Where(it => it.Ends > at && On(after, it.Day).Count() <= it.Number)];
+        return [.. before.Dropped.Concat(next).Where(it => it.Ends > at && ScheduledDatesOn(after, it.Day).Count() <= it.Number)];
     }
 
     /// <summary>A date that staff have cancelled is still in the schedule, and says so itself.</summary>
-    private static IEnumerable<DroppedDate> On(Offering offering, DateOnly day)
+    private static IEnumerable<DroppedDate> ScheduledDatesOn(Offering offering, DateOnly day)
     {
         if (offering is not { State: OfferingState.Published, IsPublic: true, Facts.Times: var week })
         {
             return [];
         }
 
-        var planned = week.On(day);
-        var times = planned is { Exception.IsClosing: true, Holiday: null } ? week.Usual(day) : planned.Times;
+        var planned = week.ScheduleOn(day);
+        var times = planned is { Exception.IsClosing: true, Holiday: null } ? week.UsualTimesOn(day) : planned.Times;
         return times
-            .Select(it => WeeklyDates.InstantsOf(day, it))
+            .Select(it => WeeklyDates.StartAndEndInstants(day, it))
             .Select((it, number) => new DroppedDate(day, it.Starts, it.Ends, number));
     }
 }

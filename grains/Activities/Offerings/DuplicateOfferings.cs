@@ -16,30 +16,30 @@ internal static class DuplicateOfferings
         DateOnly today
     )
     {
-        Entry[] rows = [.. list.Select(it => new Entry(it))];
-        Entry[] current = [.. stored.Where(it => !(it.Times.Until < today)).Select(it => new Entry(it))];
+        ComparableOffering[] rows = [.. list.Select(it => new ComparableOffering(it))];
+        ComparableOffering[] current = [.. stored.Where(it => !(it.Times.Until < today)).Select(it => new ComparableOffering(it))];
 
         // In one list, another address is another offering. But staff may have corrected that of a stored one,
         // so one whose address is in no row stands for any address.
-        Entry[] moved = [.. current.Where(it => !rows.Any(it.IsSameAs))];
+        ComparableOffering[] moved = [.. current.Where(it => !rows.Any(it.IsSameAs))];
         return [.. rows.Select(Match)];
 
-        OfferingMatch Match(Entry row, int index)
+        OfferingMatch Match(ComparableOffering row, int index)
         {
             if (current.Concat(rows.Take(index)).Any(row.IsSameAs) || moved.Any(row.IsSameExceptAddress))
             {
                 return OfferingMatch.Duplicate;
             }
 
-            return current.Any(row.HasNameOf) ? OfferingMatch.Namesake : OfferingMatch.New;
+            return current.Any(row.SharesNameWith) ? OfferingMatch.Namesake : OfferingMatch.New;
         }
     }
 
-    private static string Folded(string title) =>
+    private static string NormaliseTitle(string title) =>
         string.Join(' ', title.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>Days and times in one form, because the same week can be written in several. Day number 0 is a Monday.</summary>
-    private static string ScheduleOf(WeeklyTimes times) =>
+    private static string ScheduleKey(WeeklyTimes times) =>
         string.Join(
             ';',
             (
@@ -56,20 +56,20 @@ internal static class DuplicateOfferings
         );
 
     /// <summary>An offering in the form that is compared.</summary>
-    private sealed class Entry(OfferingFacts facts)
+    private sealed class ComparableOffering(OfferingFacts facts)
     {
-        private readonly HashSet<string> names = [.. facts.Texts.Select(it => Folded(it.Title))];
-        private readonly string schedule = ScheduleOf(facts.Times);
+        private readonly HashSet<string> names = [.. facts.Texts.Select(it => NormaliseTitle(it.Title))];
+        private readonly string schedule = ScheduleKey(facts.Times);
         private readonly WeeklyTimes times = facts.Times;
         private readonly OfferingPlace place = facts.Place;
 
-        public bool HasNameOf(Entry other) => names.Overlaps(other.names);
+        public bool SharesNameWith(ComparableOffering other) => names.Overlaps(other.names);
 
-        public bool IsSameAs(Entry other) => place.Address == other.place.Address && IsSameExceptAddress(other);
+        public bool IsSameAs(ComparableOffering other) => place.Address == other.place.Address && IsSameExceptAddress(other);
 
-        public bool IsSameExceptAddress(Entry other) =>
+        public bool IsSameExceptAddress(ComparableOffering other) =>
             schedule == other.schedule
-            && HasNameOf(other)
+            && SharesNameWith(other)
             && string.Equals(place.Town, other.place.Town, StringComparison.OrdinalIgnoreCase)
             && !(times.Until < other.times.From)
             && !(other.times.Until < times.From);

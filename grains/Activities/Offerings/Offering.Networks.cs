@@ -18,22 +18,22 @@ internal sealed partial record Offering
 
     public Decision<OfferingEvent> RemoveNetwork(NetworkId network, string reasonHash, DateTimeOffset now)
     {
-        if (RemovedFrom.Has(network))
+        if (RemovedFrom.HasNetwork(network))
         {
             return Decision.AlreadySo;
         }
 
-        var isShownInNetwork = IsShown && Facts!.ShownIn?.Contains(network) == true;
+        var isShownInNetwork = IsPublishedOrPaused && Facts!.ShownIn?.Contains(network) == true;
         return isShownInNetwork ? new OfferingNetworkRemoved(network, reasonHash, now) : NetworkRefusals.NoSuchItem;
     }
 
-    public Decision<OfferingEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
-        ForEditors(by) ?? RemovedFrom.Acknowledge<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
+    public Decision<OfferingEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>
+        CheckIsEditor(by) ?? RemovedFrom.AcknowledgeReason<OfferingEvent>(network, stream, new OfferingRemovalSeen(network));
 
-    private Refusal? CheckNetworks(OfferingFacts facts) =>
-        (facts.ShownIn ?? []).Any(it => RemovedFrom.Has(it)) ? NetworkRefusals.Removed : null;
+    private Refusal? CheckNotRemovedFromNetworks(OfferingFacts facts) =>
+        (facts.ShownIn ?? []).Any(it => RemovedFrom.HasNetwork(it)) ? NetworkRefusals.Removed : null;
 
-    private Offering After(OfferingNetworkRemoved removed)
+    private Offering ApplyEvent(OfferingNetworkRemoved removed)
     {
         var others = (Facts!.ShownIn ?? []).RemoveAll(it => it == removed.Network);
         return this with

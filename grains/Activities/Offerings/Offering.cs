@@ -39,18 +39,18 @@ internal sealed partial record Offering
 
     public Mentions Mentions { get; init; } = Mentions.None;
 
-    /// <summary>The other centre in whose house it is, while it is shown.</summary>
+    /// <summary>The other centre on whose premises it is, while it is shown.</summary>
     [JsonIgnore]
-    public IEnumerable<NamedOrganisation> Mentioned =>
-        IsShown && Facts!.Place.Location?.Centre is { } host && host != Owner ? [new(host, IsHost: true)] : [];
+    public IEnumerable<NamedOrganisation> MentionedOrganisations =>
+        IsPublishedOrPaused && Facts!.Place.Location?.Centre is { } host && host != Owner ? [new(host, IsHost: true)] : [];
 
-    /// <summary>The centre in whose house it is, if that has said no.</summary>
+    /// <summary>The centre on whose premises it is, if that has declined.</summary>
     [JsonIgnore]
-    public OrganisationId? DeclinedHouse =>
+    public OrganisationId? DeclinedHost =>
         Facts?.Place.Location?.Centre is { } host && Mentions.Declined.Contains(host) ? host : null;
 
     /// <summary>True if everybody may see it.</summary>
-    public bool IsPublic => IsShown && MembersOf.IsEmpty;
+    public bool IsPublic => IsPublishedOrPaused && MembersOf.IsEmpty;
 
     /// <summary>The networks whose members alone see it.</summary>
     public ImmutableArray<NetworkId> MembersOf => Facts?.MembersOf ?? [];
@@ -60,7 +60,7 @@ internal sealed partial record Offering
     {
         get
         {
-            if (!IsShown)
+            if (!IsPublishedOrPaused)
             {
                 return [];
             }
@@ -69,11 +69,11 @@ internal sealed partial record Offering
         }
     }
 
-    private bool IsShown => State is OfferingState.Published or OfferingState.Paused;
+    private bool IsPublishedOrPaused => State is OfferingState.Published or OfferingState.Paused;
 
     /// <param name="isMember">True if the caller's organisation is in one of its networks.</param>
-    public bool IsSeenBy(Caller by, bool isMember = false) =>
-        Facts is not null && (IsPublic || by.MayReadFor(Owner) || (IsShown && isMember));
+    public bool IsVisibleTo(Caller by, bool isMember = false) =>
+        Facts is not null && (IsPublic || by.MayReadFor(Owner) || (IsPublishedOrPaused && isMember));
 
     /// <summary>The first rules of creating and publishing. They also refuse a repeated command, so they precede the decision.</summary>
     public static Refusal? CheckOwner(OfferingOwnerContext owner) =>
@@ -84,24 +84,24 @@ internal sealed partial record Offering
             _ => null,
         };
 
-    /// <summary>The first rule of <see cref="ChangeDate"/>. It also refuses a repeated command.</summary>
-    public static Refusal? CheckDate(WeeklyTimes times, WeeklyException date) =>
-        date.IsClosing && !times.CanCancel(date.Date) ? OfferingRefusals.NotOnThen : null;
+    /// <summary>The first rule of <see cref="ChangeSingleDate"/>. It also refuses a repeated command.</summary>
+    public static Refusal? CheckDateCanBeCancelled(WeeklyTimes times, WeeklyException date) =>
+        date.IsClosing && !times.CanCancelDate(date.Date) ? OfferingRefusals.NotOnThen : null;
 
     /// <summary>
     /// Checks the networks and the place, and fills in what was omitted. It follows <see cref="OfferingRules"/>.
     /// Both also refuse a repeated command, so they precede the decision.
     /// </summary>
-    public static Outcome<PreparedOffering> Prepare(OfferingFacts facts, OfferingContext context, DateOnly today)
+    public static Outcome<PreparedOffering> ValidateAndCompleteFacts(OfferingFacts facts, OfferingContext context, DateOnly today)
     {
         if (!context.MayNameNetworks)
         {
             return OfferingRefusals.NotAMember;
         }
 
-        var stored = context.Stored;
+        var stored = context.StoredFacts;
         var sentPlace = facts.Place with { Location = facts.Place.Location ?? stored?.Place.Location };
-        var place = OfferingPlaces.Settle(sentPlace, stored?.Place, context.House);
+        var place = OfferingPlaces.ResolvePlaceToStore(sentPlace, stored?.Place, context.VenueCentre);
         if (!place.Succeeded)
         {
             return place.Refusal;
@@ -109,11 +109,11 @@ internal sealed partial record Offering
 
         var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
         var placed = facts with { ShownIn = shownIn.IsEmpty ? null : shownIn, Place = place.Value };
-        var complete = OfferingFactsFields.All.KeepOmitted(placed, stored) with { Times = facts.Times.KeptOn(today) };
-        return new PreparedOffering(complete, OfferingTexts.Hashed(complete), stored);
+        var complete = OfferingFactsFields.All.KeepOmitted(placed, stored) with { Times = facts.Times.WithoutExpiredExceptions(today) };
+        return new PreparedOffering(complete, OfferingTexts.ReplaceWithHashes(complete), stored);
     }
 
-    /// <summary>Creates the offering, after <see cref="CheckOwner"/> and <see cref="Prepare"/>. It counts as checked today.</summary>
+    /// <summary>Creates the offering, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>. It counts as checked today.</summary>
     public Decision<OfferingEvent> Create(
         Caller by,
         OrganisationId owner,
@@ -132,20 +132,20 @@ internal sealed partial record Offering
             return OfferingRefusals.Exists;
         }
 
-        if (prepared.CheckLimits() is { } tooLong)
+        if (prepared.CheckTextLimits() is { } tooLong)
         {
             return tooLong;
         }
 
-        var facts = prepared.Hashed with { Checked = prepared.Hashed.Checked ?? Oslo.DayOf(now) };
+        var facts = prepared.HashedFacts with { Checked = prepared.HashedFacts.Checked ?? Oslo.DayOf(now) };
         Decision<OfferingEvent> written = new OfferingWritten(owner, facts, now);
         return publish ? written.Then(_ => new OfferingMoved(OfferingState.Published, now)) : written;
     }
 
     /// <summary>Replaces the facts, given with hashes. A change does not count as a check.</summary>
-    public Decision<OfferingEvent> Change(Caller by, OfferingFacts facts, DateTimeOffset now)
+    public Decision<OfferingEvent> ReplaceFacts(Caller by, OfferingFacts facts, DateTimeOffset now)
     {
-        var refusal = CheckEditable(by) ?? CheckNetworks(facts);
+        var refusal = CheckEditable(by) ?? CheckNotRemovedFromNetworks(facts);
         if (refusal is not null)
         {
             return refusal;
@@ -155,32 +155,32 @@ internal sealed partial record Offering
         return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
     }
 
-    /// <summary>Changes one date, after <see cref="CheckDate"/> and <see cref="Prepare"/>.</summary>
-    public Decision<OfferingEvent> ChangeDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
-        Change(by, prepared.Hashed, now).UnlessRefused(prepared.CheckLimits());
+    /// <summary>Changes one date, after <see cref="CheckDateCanBeCancelled"/> and <see cref="ValidateAndCompleteFacts"/>.</summary>
+    public Decision<OfferingEvent> ChangeSingleDate(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
+        ReplaceFacts(by, prepared.HashedFacts, now).UnlessRefused(prepared.CheckTextLimits());
 
-    /// <summary>Changes any facts, after <see cref="Prepare"/>. Dates with times of their own follow a changed series.</summary>
+    /// <summary>Changes any facts, after <see cref="ValidateAndCompleteFacts"/>. Dates with times of their own follow a changed series.</summary>
     public Decision<OfferingEvent> ChangeSeries(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
-        var times = prepared.Hashed.Times.After(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now));
-        return Change(by, prepared.Hashed with { Times = times }, now).UnlessRefused(prepared.CheckLimits());
+        var times = prepared.HashedFacts.Times.AfterSeriesChange(Facts?.Times ?? WeeklyTimes.None, Oslo.DayOf(now));
+        return ReplaceFacts(by, prepared.HashedFacts with { Times = times }, now).UnlessRefused(prepared.CheckTextLimits());
     }
 
-    /// <summary>Changes and publishes, after <see cref="CheckOwner"/> and <see cref="Prepare"/>.</summary>
+    /// <summary>Changes and publishes, after <see cref="CheckOwner"/> and <see cref="ValidateAndCompleteFacts"/>.</summary>
     public Decision<OfferingEvent> ChangeAndPublish(Caller by, PreparedOffering prepared, DateTimeOffset now) =>
-        ChangeSeries(by, prepared, now).Then(events => With(events).Move(by, OfferingState.Published, now));
+        ChangeSeries(by, prepared, now).Then(events => With(events).ChangeState(by, OfferingState.Published, now));
 
     /// <summary>Like <see cref="ChangeSeries"/>, but an offering that has ended accepts other texts too, if all else stays.</summary>
-    public Decision<OfferingEvent> Correct(Caller by, PreparedOffering prepared, DateTimeOffset now)
+    public Decision<OfferingEvent> ChangeSeriesOrCorrectTexts(Caller by, PreparedOffering prepared, DateTimeOffset now)
     {
-        var complete = prepared.Hashed with { Checked = prepared.Hashed.Checked ?? Facts?.Checked };
-        var editsEndedOffering = State == OfferingState.Ended && ForEditors(by) is null;
+        var complete = prepared.HashedFacts with { Checked = prepared.HashedFacts.Checked ?? Facts?.Checked };
+        var editsEndedOffering = State == OfferingState.Ended && CheckIsEditor(by) is null;
         if (!editsEndedOffering || WithoutTexts(complete) != WithoutTexts(Facts!))
         {
             return ChangeSeries(by, prepared, now);
         }
 
-        if (prepared.CheckLimits() is { } tooLong)
+        if (prepared.CheckTextLimits() is { } tooLong)
         {
             return tooLong;
         }
@@ -188,12 +188,12 @@ internal sealed partial record Offering
         return complete == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, complete, now);
 
         OfferingFacts WithoutTexts(OfferingFacts all) =>
-            OfferingFactsFields.All.Map(all with { Texts = [], Times = all.Times.KeptOn(Oslo.DayOf(now)) }, _ => null);
+            OfferingFactsFields.All.Map(all with { Texts = [], Times = all.Times.WithoutExpiredExceptions(Oslo.DayOf(now)) }, _ => null);
     }
 
-    /// <summary>Moves it to another state. What has ended stays so, because its page has told everybody.</summary>
+    /// <summary>Moves it to another state. What has ended stays so, because its page has announced that to everybody.</summary>
     /// <remarks><see cref="CheckOwner"/> comes before publishing.</remarks>
-    public Decision<OfferingEvent> Move(Caller by, OfferingState to, DateTimeOffset now)
+    public Decision<OfferingEvent> ChangeState(Caller by, OfferingState to, DateTimeOffset now)
     {
         if (State == to && Facts is not null && by.MayEditFor(Owner))
         {
@@ -212,7 +212,7 @@ internal sealed partial record Offering
         };
     }
 
-    public Decision<OfferingEvent> Check(Caller by, DateOnly today)
+    public Decision<OfferingEvent> MarkAsChecked(Caller by, DateOnly today)
     {
         if (CheckEditable(by) is { } refusal)
         {
@@ -224,16 +224,16 @@ internal sealed partial record Offering
 
     /// <summary>Lets a day be as in other weeks again, and forgets how many came.</summary>
     /// <param name="prepared">The facts without the exception.</param>
-    public Decision<OfferingEvent> Restore(Caller by, PreparedOffering prepared, DateOnly day, DateTimeOffset now)
+    public Decision<OfferingEvent> RestoreDate(Caller by, PreparedOffering prepared, DateOnly day, DateTimeOffset now)
     {
-        var changed = Change(by, prepared.Hashed, now).UnlessRefused(prepared.CheckLimits());
+        var changed = ReplaceFacts(by, prepared.HashedFacts, now).UnlessRefused(prepared.CheckTextLimits());
         var isCounted = Counts.Any(it => it.Day == day);
         return isCounted ? changed.Then(_ => new OfferingCounted(day, People: null)) : changed;
     }
 
     /// <summary>Notes how many people came, also after it has ended.</summary>
     public Decision<OfferingEvent> Count(Caller by, DateOnly day, int people, DateOnly today) =>
-        ForEditors(by) switch
+        CheckIsEditor(by) switch
         {
             { } refusal => refusal,
             _ when day > today => OfferingRefusals.CountedEarly,
@@ -242,38 +242,38 @@ internal sealed partial record Offering
         };
 
     public Decision<OfferingEvent> Count(Caller by, ImmutableArray<OfferingCount> counts, DateOnly today) =>
-        counts.Aggregate(new Decision<OfferingEvent>([], ForEditors(by)), (decided, count) =>
+        counts.Aggregate(new Decision<OfferingEvent>([], CheckIsEditor(by)), (decided, count) =>
             decided.Then(events => With(events).Count(by, count.Day, count.People, today))
         );
 
     /// <summary>Replaces the texts of an offering that has ended. Any change erases those of others.</summary>
-    public Decision<OfferingEvent> Redact(Caller by, OfferingFacts erased, string reason, DateTimeOffset now) =>
-        ForEditors(by) switch
+    public Decision<OfferingEvent> RedactTextsAfterEnd(Caller by, OfferingFacts erased, string reason, DateTimeOffset now) =>
+        CheckIsEditor(by) switch
         {
             { } refusal => refusal,
             _ when State != OfferingState.Ended => OfferingRefusals.NotEnded,
             _ when CommandTextFields.RedactionReason.Check(reason) is { } tooLong => tooLong,
-            _ => Erase(erased, now),
+            _ => EraseTexts(erased, now),
         };
 
-    public Decision<OfferingEvent> Erase(OfferingFacts erased, DateTimeOffset now) =>
+    public Decision<OfferingEvent> EraseTexts(OfferingFacts erased, DateTimeOffset now) =>
         erased == Facts ? Decision.AlreadySo : new OfferingWritten(Owner, erased, now, IsErasure: true);
 
     /// <summary>A host also answers for an offering that only members see.</summary>
     public Decision<OfferingEvent> AnswerAsHost(Caller by, OrganisationId centre, bool agrees, DateTimeOffset now)
     {
-        if (!by.MayEditFor(centre) || !Mentions.MayAnswer(centre, Mentioned))
+        if (!by.MayEditFor(centre) || !Mentions.IsNamedOrFormerHost(centre, MentionedOrganisations))
         {
-            return IsSeenBy(by) ? OfferingRefusals.NotTheHost : OfferingRefusals.NotFound;
+            return IsVisibleTo(by) ? OfferingRefusals.NotTheHost : OfferingRefusals.NotFound;
         }
 
-        return Mentions.HasAnswered(centre, agrees)
+        return Mentions.HasGivenSameAnswer(centre, agrees)
             ? Decision.AlreadySo
             : new OfferingHostAnswered(centre, agrees, now);
     }
 
-    /// <summary>Tells a centre whose house a decision makes public, or uses at other times.</summary>
-    public Decision<OfferingEvent> WithNotice(Decision<OfferingEvent> decision)
+    /// <summary>Notifies a centre whose premises a decision makes public, or uses at other times.</summary>
+    public Decision<OfferingEvent> WithHostNotice(Decision<OfferingEvent> decision)
     {
         var events = decision.Events;
         if (!events.Any(it => it is OfferingWritten or OfferingMoved))
@@ -282,15 +282,15 @@ internal sealed partial record Offering
         }
 
         var after = With(events);
-        var named = Mentions.ToTell(Mentioned, after.Mentioned).Select(it => new OfferingHostNamed(it));
+        var named = Mentions.OrganisationsToNotify(MentionedOrganisations, after.MentionedOrganisations).Select(it => new OfferingHostNamed(it));
         var changed =
-            from host in Mentioned
-            let hasLeft = !after.Mentioned.Contains(host)
+            from host in MentionedOrganisations
+            let hasLeft = !after.MentionedOrganisations.Contains(host)
             let isGivenUp = hasLeft && State == OfferingState.Paused
-            let change = Mentions.ChangeFor(
+            let change = Mentions.HostChangeToNotify(
                 host.Id,
-                DaysFrom(after.Changed),
-                after.DaysFrom(after.Changed),
+                HostedDaysFrom(after.Changed),
+                after.HostedDaysFrom(after.Changed),
                 hasLeft,
                 isGivenUp
             )
@@ -305,13 +305,13 @@ internal sealed partial record Offering
     }
 
     /// <summary>Forgets days that differed long ago.</summary>
-    public Decision<OfferingEvent> Tidy(DateOnly today) =>
-        Facts is null || Facts.Times.KeptOn(today) == Facts.Times ? Decision.AlreadySo : new OfferingTidied(today);
+    public Decision<OfferingEvent> RemoveOldExceptions(DateOnly today) =>
+        Facts is null || Facts.Times.WithoutExpiredExceptions(today) == Facts.Times ? Decision.AlreadySo : new OfferingTidied(today);
 
     public Offering With(OfferingEvent change) =>
         change switch
         {
-            OfferingWritten written => WithHistory(
+            OfferingWritten written => TrackDroppedDatesAndPublicity(
                 this with
                 {
                     Owner = written.Owner,
@@ -319,7 +319,7 @@ internal sealed partial record Offering
                     Changed = written.At,
                 }
             ),
-            OfferingMoved moved => WithHistory(this with { State = moved.To, Changed = moved.At }),
+            OfferingMoved moved => TrackDroppedDatesAndPublicity(this with { State = moved.To, Changed = moved.At }),
             OfferingChecked offeringChecked => this with { Facts = Facts! with { Checked = offeringChecked.On } },
             OfferingCounted counted => this with
             {
@@ -331,14 +331,14 @@ internal sealed partial record Offering
                         .OrderBy(one => one.Day),
                 ],
             },
-            OfferingHostNamed named => this with { Mentions = Mentions.Told([named.Centre], named.Change) },
+            OfferingHostNamed named => this with { Mentions = Mentions.WithNotified([named.Centre], named.Change) },
             OfferingHostAnswered answered => this with
             {
-                Mentions = Mentions.Answer(answered.Centre, answered.Agrees),
-                Changed = Mentions.IsChangedBy(answered.Centre, answered.Agrees) ? answered.At : Changed,
+                Mentions = Mentions.WithAnswer(answered.Centre, answered.Agrees),
+                Changed = Mentions.IsVisiblyChangedBy(answered.Centre, answered.Agrees) ? answered.At : Changed,
             },
-            OfferingTidied tidied => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(tidied.On) } },
-            OfferingNetworkRemoved removed => After(removed),
+            OfferingTidied tidied => this with { Facts = Facts! with { Times = Facts.Times.WithoutExpiredExceptions(tidied.On) } },
+            OfferingNetworkRemoved removed => ApplyEvent(removed),
             OfferingRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
             _ => this,
         };
@@ -346,22 +346,22 @@ internal sealed partial record Offering
     public Offering With(ImmutableArray<OfferingEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
-    private ImmutableArray<HostedDay> DaysFrom(DateTimeOffset now) =>
+    private ImmutableArray<HostedDay> HostedDaysFrom(DateTimeOffset now) =>
         State == OfferingState.Published ? HostedDays.OfOffering(Facts!.Times, now) : [];
 
-    private Offering WithHistory(Offering after) =>
+    private Offering TrackDroppedDatesAndPublicity(Offering after) =>
         after with
         {
-            Dropped = DroppedDates.After(this, after, after.Changed),
+            Dropped = DroppedDates.AfterChange(this, after, after.Changed),
             HasBeenPublic = HasBeenPublic || after.IsPublic,
         };
 
     private Refusal? CheckEditable(Caller by) =>
-        ForEditors(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
+        CheckIsEditor(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
 
-    private Refusal? ForEditors(Caller by)
+    private Refusal? CheckIsEditor(Caller by)
     {
-        if (!IsSeenBy(by))
+        if (!IsVisibleTo(by))
         {
             return OfferingRefusals.NotFound;
         }

@@ -11,7 +11,7 @@ internal static class OfferingCounts
     private const int FewestShown = 5;
 
     /// <summary>The sums of years that are over. That of the current year would tell, from one week to the next, how many came.</summary>
-    public static ImmutableArray<OfferingYear> Years(ImmutableArray<OfferingCount> counts, DateOnly today) =>
+    public static ImmutableArray<OfferingYear> PastYearTotals(ImmutableArray<OfferingCount> counts, DateOnly today) =>
         [
             .. from count in counts
             where count.Day.Year < today.Year
@@ -21,7 +21,7 @@ internal static class OfferingCounts
         ];
 
     /// <summary>The number of each day, for the centre itself.</summary>
-    public static ImmutableArray<OfferingCount> For(
+    public static ImmutableArray<OfferingCount> VisibleTo(
         Caller by,
         OrganisationId owner,
         ImmutableArray<OfferingCount> counts

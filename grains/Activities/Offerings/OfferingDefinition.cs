@@ -72,42 +72,42 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Statement.Of(
                 $"""
                 INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
-                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(after)},
+                VALUES ({id}, {applied.Version}, {after.Owner.Value}, {after.State.ToString()}, {MemberNetworksText(after)},
                   {JournalJson.Write(after.Facts)}, {JournalJson.Write(after.Counts)}, {after.Changed},
                   {JournalJson.Write(after.Dropped)}, {droppedUntil})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, facts = excluded.facts,
                 counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
                 """
             ),
-            .. Change(applied),
-            .. Host(applied),
-            .. after.RemovedFrom.Rows($"offering/v:{id}", id, after.Owner, after.Owner),
-            .. SearchDocument.Rows($"offering/v:{id}", id, SearchDocumentOf(applied.Before), SearchDocumentOf(after)),
-            .. Deadlines.Of($"offering/v:{id}", applied.Before.Facts?.Times.ForgetsAt, after.Facts!.Times.ForgetsAt),
+            .. PublicChangeStatements(applied),
+            .. HostStatements(applied),
+            .. after.RemovedFrom.OwnerTaskRows($"offering/v:{id}", id, after.Owner, after.Owner),
+            .. SearchDocument.RowsForChange($"offering/v:{id}", id, SearchDocumentOf(applied.Before), SearchDocumentOf(after)),
+            .. Deadlines.RowsForChange($"offering/v:{id}", applied.Before.Facts?.Times.NextForgetTime, after.Facts!.Times.NextForgetTime),
         ];
     }
 
-    private static IEnumerable<Statement> Host(AppliedEvent<Offering, OfferingEvent> happened)
+    private static IEnumerable<Statement> HostStatements(AppliedEvent<Offering, OfferingEvent> happened)
     {
         var before = happened.Before;
         var after = happened.After;
-        if (before.Mentions == after.Mentions && before.Mentioned.SequenceEqual(after.Mentioned))
+        if (before.Mentions == after.Mentions && before.MentionedOrganisations.SequenceEqual(after.MentionedOrganisations))
         {
             return [];
         }
 
-        var declined = after.DeclinedHouse?.Value;
+        var declined = after.DeclinedHost?.Value;
         return after
-            .Mentions.Rows(happened.Id, after.Owner, after.Mentioned)
+            .Mentions.ReplaceRows(happened.Id, after.Owner, after.MentionedOrganisations)
             .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {happened.Id}"));
     }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
-    private static string MembersOf(Offering offering) =>
+    private static string MemberNetworksText(Offering offering) =>
         offering.MembersOf.IsEmpty ? "" : $",{string.Join(',', offering.MembersOf.Select(it => it.Value))},";
 
-    /// <summary>What readers are told: everybody, or the members of each network. How many came is not among it.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> applied)
+    /// <summary>The change log entries for everybody, or for the members of each network. How many came is not among them.</summary>
+    private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Offering, OfferingEvent> applied)
     {
         if (applied.Change is OfferingCounted or OfferingHostNamed or OfferingRemovalSeen)
         {
@@ -126,7 +126,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 false => "offering.published",
             };
             yield return network is { } members
-                ? PublicChanges.OfMembers(
+                ? PublicChanges.InsertForMembers(
                     members.Value,
                     type,
                     "offering",
@@ -135,7 +135,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                     applied.At,
                     isGone
                 )
-                : PublicChanges.Of(type, "offering", applied.Id, applied.Version, applied.At, isGone);
+                : PublicChanges.InsertPublic(type, "offering", applied.Id, applied.Version, applied.At, isGone);
         }
     }
 
@@ -159,7 +159,7 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
             Tags = facts.Tags ?? [],
             Readers = offering.IsPublic
                 ? [SearchLabels.Public]
-                : [.. offering.MembersOf.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(offering.Owner)],
+                : [.. offering.MembersOf.Select(SearchLabels.NetworkMembersOnlyTerm), SearchLabels.CentreStaffOnlyTerm(offering.Owner)],
         };
     }
 }

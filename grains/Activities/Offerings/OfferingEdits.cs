@@ -12,40 +12,40 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
 {
     private static readonly ImmutableArray<TextField<OfferingFacts>> erasable = OfferingFactsFields.All.Erasable();
 
-    public Statement AddTask(Offering state, RemovalContext context, string field) =>
-        RemovalRows.AddTask(state.Owner, RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement AddEmptiedFieldTask(Offering state, RemovalContext context, string field) =>
+        RemovalRows.AddStaffTask(state.Owner, RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<string> Hashes(Offering state) => state.Facts is { } facts ? OfferingTexts.In(facts) : [];
+    public IEnumerable<string> TextHashesOf(Offering state) => state.Facts is { } facts ? OfferingTexts.HashesIn(facts) : [];
 
-    public IEnumerable<FieldText> Fields(Offering state, ImmutableDictionary<string, StoredText> texts, DateOnly today)
+    public IEnumerable<FieldText> FieldTextsOf(Offering state, ImmutableDictionary<string, StoredText> texts, DateOnly today)
     {
-        var facts = OfferingTexts.Whole(state.Facts!, texts.GetValueOrDefault);
+        var facts = OfferingTexts.WithTexts(state.Facts!, texts.GetValueOrDefault);
         var rest = facts with { Texts = [], Times = WeeklyTimes.None };
         return
         [
-            .. FieldText.Of(facts.Texts),
-            .. FieldText.Of(facts.Times.KeptOn(today)),
-            .. FieldText.Of(erasable, rest),
+            .. FieldText.ListFrom(facts.Texts),
+            .. FieldText.ListFrom(facts.Times.WithoutExpiredExceptions(today)),
+            .. FieldText.ListFrom(erasable, rest),
         ];
     }
 
-    public (OfferingEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    public (OfferingEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         Offering state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
         DateTimeOffset now
     )
     {
-        var facts = OfferingTexts.Whole(state.Facts!, texts.GetValueOrDefault);
-        var left = FieldText.Without(field, erasable, facts) with
+        var facts = OfferingTexts.WithTexts(state.Facts!, texts.GetValueOrDefault);
+        var left = FieldText.WithFieldEmptied(field, erasable, facts) with
         {
-            Texts = FieldText.Without(field, facts.Texts),
-            Times = FieldText.Without(field, facts.Times),
+            Texts = FieldText.WithFieldEmptied(field, facts.Texts),
+            Times = FieldText.WithFieldEmptied(field, facts.Times),
             Price = field == OfferingFactsFields.Price.Path ? OfferingTexts.UnknownPrice : facts.Price,
         };
         return (
-            new OfferingWritten(state.Owner, OfferingTexts.Hashed(left), now, IsErasure: true),
-            OfferingTexts.Of(left)
+            new OfferingWritten(state.Owner, OfferingTexts.ReplaceWithHashes(left), now, IsErasure: true),
+            OfferingTexts.ToStoredTexts(left)
         );
     }
 }

@@ -9,23 +9,23 @@ internal sealed class OfferingExport(
     HistoricalStates<Offering, OfferingEvent> offerings,
     IEventStore store,
     TimeProvider clock
-) : IExported<OfferingView>
+) : IExportSource<OfferingView>
 {
-    public Task<ExportSlice<OfferingView>> Read(ExportRange range, CancellationToken cancellation) =>
-        offerings.Slice(
+    public Task<ExportSlice<OfferingView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        offerings.ReadPublicSlice(
             range,
             it => it.IsPublic,
             async past =>
             {
-                var texts = await store.ReadTexts(past.Stream, [.. OfferingTexts.In(past.Now.Facts!)], cancellation);
+                var texts = await store.ReadTexts(past.Stream, [.. OfferingTexts.HashesIn(past.CurrentState.Facts!)], cancellation);
                 return new OfferingView(
                     new(past.Id),
                     past.Version,
-                    past.Then.Owner,
-                    past.Then.State,
-                    OfferingTexts.Whole(past.Now.Facts!, hash => texts.GetValueOrDefault(hash)),
-                    past.Then.Changed,
-                    OfferingCounts.Years(past.Then.Counts, Oslo.DayOf(clock.GetUtcNow())),
+                    past.StateAtPosition.Owner,
+                    past.StateAtPosition.State,
+                    OfferingTexts.WithTexts(past.CurrentState.Facts!, hash => texts.GetValueOrDefault(hash)),
+                    past.StateAtPosition.Changed,
+                    OfferingCounts.PastYearTotals(past.StateAtPosition.Counts, Oslo.DayOf(clock.GetUtcNow())),
                     Counts: []
                 );
             },

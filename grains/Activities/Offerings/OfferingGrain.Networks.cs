@@ -32,7 +32,7 @@ internal sealed partial class OfferingGrain
     {
         var outcome = await Record(
             command,
-            it => it.AcknowledgeRemoval(command.By, network, Journal.Stream),
+            it => it.AcknowledgeNetworkRemoval(command.By, network, Journal.Stream),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );
@@ -40,6 +40,6 @@ internal sealed partial class OfferingGrain
     }
 
     /// <summary>Erases all texts but these, and the reasons of coordinators that the owner has not read.</summary>
-    private Statement EraseOthers(IEnumerable<string> kept) =>
-        ErasedTexts.EraseOthers(Journal.Stream, kept.Concat(Journal.DurableState.State.RemovedFrom.ReasonHashes()));
+    private Statement EraseTextsExcept(IEnumerable<string> kept) =>
+        ErasedTexts.EraseAllExcept(Journal.Stream, kept.Concat(Journal.DurableState.State.RemovedFrom.ReasonHashes()));
 }

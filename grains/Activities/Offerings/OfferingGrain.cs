@@ -22,7 +22,7 @@ internal sealed partial class OfferingGrain(
     TimeProvider clock
 ) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
-    protected override DateTimeOffset? NextDue => Journal.DurableState.State.Facts?.Times.ForgetsAt;
+    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.Facts?.Times.NextForgetTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -41,7 +41,7 @@ internal sealed partial class OfferingGrain(
             return refusal;
         }
 
-        return await Write(
+        return await ValidateAndStore(
             command,
             owner,
             facts,
@@ -61,7 +61,7 @@ internal sealed partial class OfferingGrain(
             return OfferingRefusals.NotFound;
         }
 
-        return await Write(
+        return await ValidateAndStore(
             command,
             current.State.Owner,
             facts,
@@ -81,11 +81,11 @@ internal sealed partial class OfferingGrain(
             return OfferingRefusals.NotFound;
         }
 
-        return await Write(
+        return await ValidateAndStore(
             command,
             current.State.Owner,
             facts,
-            (it, prepared) => it.Correct(command.By, prepared, Clock.GetUtcNow()),
+            (it, prepared) => it.ChangeSeriesOrCorrectTexts(command.By, prepared, Clock.GetUtcNow()),
             cancellation
         );
     }
@@ -96,7 +96,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } stored)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } stored)
         {
             return OfferingRefusals.NotFound;
         }
@@ -111,7 +111,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } stored)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } stored)
         {
             return OfferingRefusals.NotFound;
         }
@@ -124,7 +124,7 @@ internal sealed partial class OfferingGrain(
         }
 
         var changed = facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } };
-        return await Write(
+        return await ValidateAndStore(
             command,
             owner,
             changed,
@@ -135,28 +135,28 @@ internal sealed partial class OfferingGrain(
 
     public async Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation)
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
         var erased = OfferingFactsFields.All.Erase(facts) with { Texts = [new("nb", ErasedTexts.Untitled, reason)] };
-        var hashed = OfferingTexts.Hashed(erased);
-        return await Store(
+        var hashed = OfferingTexts.ReplaceWithHashes(erased);
+        return await RecordWithTexts(
             command,
             erased,
-            it => it.Redact(command.By, hashed, reason, Clock.GetUtcNow()),
+            it => it.RedactTextsAfterEnd(command.By, hashed, reason, Clock.GetUtcNow()),
             cancellation
         );
     }
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
-        if (await VisibleFacts(command.By, cancellation) is { } left)
+        if (await LoadVisibleFacts(command.By, cancellation) is { } left)
         {
-            var facts = OfferingTexts.AfterRestore(Journal.DurableState.State.Facts!, left);
-            var hashed = OfferingTexts.Hashed(facts);
-            await Store(command, facts, it => it.Erase(hashed, Clock.GetUtcNow()), cancellation);
+            var facts = OfferingTexts.MarkUncheckedIfTextsLost(Journal.DurableState.State.Facts!, left);
+            var hashed = OfferingTexts.ReplaceWithHashes(facts);
+            await RecordWithTexts(command, facts, it => it.EraseTexts(hashed, Clock.GetUtcNow()), cancellation);
         }
     }
 
@@ -167,12 +167,12 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
-        return await ChangeDate(command, facts.Times.WithTime(date, time), cancellation);
+        return await ChangeDate(command, facts.Times.ExceptionAddingTime(date, time), cancellation);
     }
 
     public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation)
@@ -183,7 +183,7 @@ internal sealed partial class OfferingGrain(
             return refusal;
         }
 
-        return await Record(command, it => it.Move(command.By, to, Clock.GetUtcNow()), cancellation);
+        return await RecordAndView(command, it => it.ChangeState(command.By, to, Clock.GetUtcNow()), cancellation);
     }
 
     public async Task<Outcome<OfferingView>> ChangeDate(
@@ -192,22 +192,22 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
-        if (Offering.CheckDate(facts.Times, date) is { } refusal)
+        if (Offering.CheckDateCanBeCancelled(facts.Times, date) is { } refusal)
         {
             return refusal;
         }
 
         var changed = facts with { Times = facts.Times.With(date) };
-        return await Write(
+        return await ValidateAndStore(
             command,
             Journal.DurableState.State.Owner,
             changed,
-            (it, prepared) => it.ChangeDate(command.By, prepared, Clock.GetUtcNow()),
+            (it, prepared) => it.ChangeSingleDate(command.By, prepared, Clock.GetUtcNow()),
             cancellation
         );
     }
@@ -219,12 +219,12 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
-        var changed = facts with { Times = days.Aggregate(facts.Times, (times, day) => times.GoingOn(day, goesOn)) };
+        var changed = facts with { Times = days.Aggregate(facts.Times, (times, day) => times.OverruleClosing(day, goesOn)) };
         return await Change(command, changed, cancellation);
     }
 
@@ -233,33 +233,33 @@ internal sealed partial class OfferingGrain(
         DateOnly date,
         int people,
         CancellationToken cancellation
-    ) => await Record(command, it => it.Count(command.By, date, people, Today), cancellation);
+    ) => await RecordAndView(command, it => it.Count(command.By, date, people, Today), cancellation);
 
     public Task<Outcome<OfferingView>> CountDays(
         Command command,
         ImmutableArray<OfferingCount> counts,
         CancellationToken cancellation
-    ) => Record(command, it => it.Count(command.By, counts, Today), cancellation);
+    ) => RecordAndView(command, it => it.Count(command.By, counts, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation)
     {
-        if (await VisibleFacts(command.By, cancellation) is not { } facts)
+        if (await LoadVisibleFacts(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
         var restored = facts with { Times = facts.Times.Without(date) };
-        return await Write(
+        return await ValidateAndStore(
             command,
             Journal.DurableState.State.Owner,
             restored,
-            (it, prepared) => it.Restore(command.By, prepared, date, Clock.GetUtcNow()),
+            (it, prepared) => it.RestoreDate(command.By, prepared, date, Clock.GetUtcNow()),
             cancellation
         );
     }
 
     public async Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation) =>
-        await Record(command, it => it.Check(command.By, Today), cancellation);
+        await RecordAndView(command, it => it.MarkAsChecked(command.By, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation)
     {
@@ -269,8 +269,8 @@ internal sealed partial class OfferingGrain(
         }
 
         var offering = current.State;
-        var isVisible = offering.IsSeenBy(by) || offering.IsSeenBy(by, await IsMember(offering, by, cancellation));
-        return isVisible ? await View(current, by, cancellation) : OfferingRefusals.NotFound;
+        var isVisible = offering.IsVisibleTo(by) || offering.IsVisibleTo(by, await IsInMembersOnlyAudience(offering, by, cancellation));
+        return isVisible ? await LoadView(current, by, cancellation) : OfferingRefusals.NotFound;
     }
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
@@ -283,7 +283,7 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(
+        var outcome = await RecordAndView(
             command,
             it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()),
             cancellation
@@ -295,18 +295,18 @@ internal sealed partial class OfferingGrain(
     {
         if (
             change is not { Before: { } before, After: { } after }
-            || await VisibleFacts(command.By, cancellation) is not { } facts
+            || await LoadVisibleFacts(command.By, cancellation) is not { } facts
         )
         {
             return;
         }
 
-        var place = OfferingPlaces.Follow(facts.Place, before.AsHouse(), after.AsHouse());
+        var place = OfferingPlaces.FollowCentreMove(facts.Place, before.AsCentreWithHours(), after.AsCentreWithHours());
         if (place != facts.Place)
         {
             var moved = facts with { Place = place };
-            var hashed = OfferingTexts.Hashed(moved);
-            await Store(command, moved, it => it.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
+            var hashed = OfferingTexts.ReplaceWithHashes(moved);
+            await RecordWithTexts(command, moved, it => it.ReplaceFacts(command.By, hashed, Clock.GetUtcNow()), cancellation);
         }
     }
 
@@ -317,19 +317,19 @@ internal sealed partial class OfferingGrain(
     }
 
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
-    protected override async Task HandleDue(CancellationToken cancellation)
+    protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
         var version = Journal.DurableState.Version;
         var facts = Journal.DurableState.State.Facts!;
         var today = Today;
-        var kept = OfferingTexts.In(facts with { Times = facts.Times.KeptOn(today) });
+        var kept = OfferingTexts.HashesIn(facts with { Times = facts.Times.WithoutExpiredExceptions(today) });
         Command command = new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version);
-        var extras = AppendExtras.None with { ExtraStatements = [EraseOthers(kept)] };
-        await Record(command, it => it.Tidy(today), extras, cancellation);
+        var extras = AppendExtras.None with { ExtraStatements = [EraseTextsExcept(kept)] };
+        await Record(command, it => it.RemoveOldExceptions(today), extras, cancellation);
     }
 
     /// <summary>Checks facts, and stores them.</summary>
-    private async Task<Outcome<OfferingView>> Write(
+    private async Task<Outcome<OfferingView>> ValidateAndStore(
         Command command,
         OrganisationId owner,
         OfferingFacts facts,
@@ -337,19 +337,19 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        if (facts.Error(Today) is { } wrong)
+        if (facts.CheckValid(Today) is { } wrong)
         {
             return wrong;
         }
 
         var context = await LoadContext(command.By, owner, facts, cancellation);
-        var prepared = Offering.Prepare(facts, context, Oslo.DayOf(ClockWatch.TrustedNow));
+        var prepared = Offering.ValidateAndCompleteFacts(facts, context, Oslo.DayOf(ClockWatch.TrustedNow));
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
         }
 
-        return await Store(command, prepared.Value.Facts, it => decide(it, prepared.Value), cancellation);
+        return await RecordWithTexts(command, prepared.Value.Facts, it => decide(it, prepared.Value), cancellation);
     }
 
     private async Task<OfferingContext> LoadContext(
@@ -359,17 +359,17 @@ internal sealed partial class OfferingGrain(
         CancellationToken cancellation
     )
     {
-        var stored = await VisibleFacts(by, cancellation);
+        var stored = await LoadVisibleFacts(by, cancellation);
         var addedNetworks = (facts.ShownIn ?? stored?.ShownIn ?? [])
             .RemoveRange(stored?.ShownIn ?? [])
             .AddRange((facts.MembersOf ?? []).Except(stored?.MembersOf ?? []));
-        if (!await GrainFactory.MayName(by, owner, addedNetworks, cancellation))
+        if (!await GrainFactory.MayAddNetworks(by, owner, addedNetworks, cancellation))
         {
-            return new(stored, MayNameNetworks: false, House: null);
+            return new(stored, MayNameNetworks: false, VenueCentre: null);
         }
 
         var location = facts.Place.Location ?? stored?.Place.Location;
-        var houses = location?.Centre is { } centre ? await agenda.Houses([centre.Value], cancellation) : [];
+        var houses = location?.Centre is { } centre ? await agenda.LoadCentres([centre.Value], cancellation) : [];
         return new(stored, MayNameNetworks: true, houses.FirstOrDefault());
     }
 
@@ -378,58 +378,58 @@ internal sealed partial class OfferingGrain(
         new(IsCentre: true, await GrainFactory.IsClosed(Journal.DurableState.State.Owner, cancellation));
 
     /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
-    private async Task<Outcome<OfferingView>> Store(
+    private async Task<Outcome<OfferingView>> RecordWithTexts(
         Command command,
         OfferingFacts facts,
         Func<Offering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
     )
     {
-        var texts = OfferingTexts.Of(facts);
+        var texts = OfferingTexts.ToStoredTexts(facts);
         AppendExtras extras = AppendExtras.None with
         {
             Texts = texts,
-            ExtraStatements = [EraseOthers(texts.Select(it => it.Hash))],
+            ExtraStatements = [EraseTextsExcept(texts.Select(it => it.Hash))],
         };
-        var outcome = await Record(command, it => it.WithNotice(decide(it)), extras, cancellation);
-        return await outcome.Then(it => View(it, command.By, cancellation));
+        var outcome = await Record(command, it => it.WithHostNotice(decide(it)), extras, cancellation);
+        return await outcome.Then(it => LoadView(it, command.By, cancellation));
     }
 
-    private async Task<Outcome<OfferingView>> Record(
+    private async Task<Outcome<OfferingView>> RecordAndView(
         Command command,
         Func<Offering, Decision<OfferingEvent>> decide,
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(command, it => it.WithNotice(decide(it)), AppendExtras.None, cancellation);
-        return await outcome.Then(it => View(it, command.By, cancellation));
+        var outcome = await Record(command, it => it.WithHostNotice(decide(it)), AppendExtras.None, cancellation);
+        return await outcome.Then(it => LoadView(it, command.By, cancellation));
     }
 
     /// <summary>The current facts with their texts; null if the caller may not see them.</summary>
-    private async Task<OfferingFacts?> VisibleFacts(Caller by, CancellationToken cancellation) =>
+    private async Task<OfferingFacts?> LoadVisibleFacts(Caller by, CancellationToken cancellation) =>
         (await Get(by, cancellation)).Value?.Facts;
 
-    private async Task<bool> IsMember(Offering offering, Caller by, CancellationToken cancellation) =>
+    private async Task<bool> IsInMembersOnlyAudience(Offering offering, Caller by, CancellationToken cancellation) =>
         !offering.MembersOf.IsEmpty
         && by is { Organisation: { } organisation, Role: >= Role.Reader }
         && await GrainFactory.NetworkQueries.IsMember(offering.MembersOf, organisation, cancellation);
 
-    private async Task<OfferingView> View(Versioned<Offering> current, Caller by, CancellationToken cancellation)
+    private async Task<OfferingView> LoadView(Versioned<Offering> current, Caller by, CancellationToken cancellation)
     {
         var offering = current.State;
-        var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(offering.Facts!)], cancellation);
+        var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.HashesIn(offering.Facts!)], cancellation);
         return new(
             new OfferingId(IdText),
             current.Version,
             offering.Owner,
             offering.State,
-            OfferingTexts.Whole(offering.Facts!, hash => texts.GetValueOrDefault(hash)),
+            OfferingTexts.WithTexts(offering.Facts!, hash => texts.GetValueOrDefault(hash)),
             offering.Changed,
-            OfferingCounts.Years(offering.Counts, Today),
-            OfferingCounts.For(by, offering.Owner, offering.Counts)
+            OfferingCounts.PastYearTotals(offering.Counts, Today),
+            OfferingCounts.VisibleTo(by, offering.Owner, offering.Counts)
         )
         {
-            IsHouseDeclined = offering.DeclinedHouse is not null,
+            IsHouseDeclined = offering.DeclinedHost is not null,
         };
     }
 }

@@ -17,7 +17,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     private const int AtOnce = 8;
     private const int PageSize = 500;
 
-    private OrganisationId Centre => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
+    private OrganisationId CentreId => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
 
     public Task<ImmutableArray<Outcome<OfferingView>>> Import(
         Command command,
@@ -37,7 +37,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         Caller by,
         ImmutableArray<OfferingFacts> list,
         CancellationToken cancellation
-    ) => Matches(list, await Stored(by, cancellation));
+    ) => FindDuplicates(list, await LoadStoredOfferings(by, cancellation));
 
     /// <summary>Cannot be cancelled: a browser that leaves must not leave half a list behind.</summary>
     private async Task<ImmutableArray<Outcome<OfferingView>>> CreateMissing(
@@ -48,8 +48,8 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     )
     {
         // Others are refused by each offering, and learn nothing about duplicates.
-        var stored = by.MayEditFor(Centre) ? await Stored(by, CancellationToken.None) : [];
-        var matches = Matches([.. list.Select(it => it.Facts)], stored);
+        var stored = by.MayEditFor(CentreId) ? await LoadStoredOfferings(by, CancellationToken.None) : [];
+        var matches = FindDuplicates([.. list.Select(it => it.Facts)], stored);
         List<Outcome<OfferingView>> results = [];
         foreach (var batch in list.Zip(matches).Chunk(AtOnce))
         {
@@ -66,17 +66,17 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
                 ? OfferingRefusals.Duplicate
                 : await GrainFactory
                     .Offering(id)
-                    .Create(commandFor(id), Centre, facts, publish, CancellationToken.None);
+                    .Create(commandFor(id), CentreId, facts, publish, CancellationToken.None);
         }
     }
 
-    private ImmutableArray<OfferingMatch> Matches(ImmutableArray<OfferingFacts> list, List<OfferingView> stored)
+    private ImmutableArray<OfferingMatch> FindDuplicates(ImmutableArray<OfferingFacts> list, List<OfferingView> stored)
     {
         var current = stored.Where(it => it.State != OfferingState.Ended).Select(it => it.Facts);
         return DuplicateOfferings.Find(list, current, Oslo.DayOf(clock.GetUtcNow()));
     }
 
-    private async Task<List<OfferingView>> Stored(Caller by, CancellationToken cancellation)
+    private async Task<List<OfferingView>> LoadStoredOfferings(Caller by, CancellationToken cancellation)
     {
         List<OfferingView> all = [];
         ImmutableArray<OfferingView> page;
@@ -84,7 +84,7 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         {
             page = await GrainFactory.OfferingQueries.List(
                 by,
-                Centre,
+                CentreId,
                 all.LastOrDefault()?.Id.Value,
                 PageSize,
                 cancellation

@@ -41,10 +41,10 @@ internal sealed class OfferingQueries(
         );
         var found = await readModel.Query(
             where.ToStatement($"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.AddParameter((long)limit)}"),
-            Row,
+            ReadRow,
             cancellation
         );
-        return await Whole(found, by, cancellation);
+        return await WithTextsAndCounts(found, by, cancellation);
     }
 
     /// <remarks>The whole country has a few thousand, so they are checked one by one, by the same rule as in the agenda.</remarks>
@@ -56,7 +56,7 @@ internal sealed class OfferingQueries(
         CancellationToken cancellation
     )
     {
-        var criteria = await selector.Criteria(selection, cancellation);
+        var criteria = await selector.CriteriaFor(selection, cancellation);
         OrganisationId? centre = selection.Centres is [var only] ? only : null;
         List<OfferingView> found = [];
         for (var size = limit; ; size = AtOnce)
@@ -89,14 +89,14 @@ internal sealed class OfferingQueries(
             offerings.AddRange(page);
         } while (page.Length == AtOnce);
 
-        var sources = await copy.Current(cancellation);
+        var sources = await copy.CurrentDirectory(cancellation);
         var first = Oslo.DayOf(from);
         var now = clock.GetUtcNow();
         var dates = offerings.SelectMany(offering =>
             Agenda
-                .Of(
-                    [sources.Placed(offering)],
-                    sources.StandingInFor(offering),
+                .OccurrencesInPeriod(
+                    [sources.Locate(offering)],
+                    sources.ActivitiesReplacingDatesOf(offering),
                     sources.StandIns,
                     new(first, first.AddDays(days)),
                     now
@@ -107,7 +107,7 @@ internal sealed class OfferingQueries(
         return new([.. dates.OrderBy(it => it.Starts)], [.. offerings]);
     }
 
-    private static (OfferingView View, ImmutableArray<OfferingCount> Counts) Row(IRow row) =>
+    private static (OfferingView View, ImmutableArray<OfferingCount> Counts) ReadRow(IRow row) =>
         (
             new(
                 new OfferingId(row.Text("id")),
@@ -126,7 +126,7 @@ internal sealed class OfferingQueries(
         );
 
     /// <summary>The offerings with their texts, which are stored beside the event log, and with the numbers that the caller may see.</summary>
-    private async Task<ImmutableArray<OfferingView>> Whole(
+    private async Task<ImmutableArray<OfferingView>> WithTextsAndCounts(
         ImmutableArray<(OfferingView View, ImmutableArray<OfferingCount> Counts)> stored,
         Caller by,
         CancellationToken cancellation
@@ -155,11 +155,11 @@ internal sealed class OfferingQueries(
         var views = stored.Select(offering =>
             offering.View with
             {
-                Facts = OfferingTexts.Whole(offering.View.Facts, hash =>
+                Facts = OfferingTexts.WithTexts(offering.View.Facts, hash =>
                     known.GetValueOrDefault(($"offering/v:{offering.View.Id}", hash))
                 ),
-                Years = OfferingCounts.Years(offering.Counts, Today),
-                Counts = OfferingCounts.For(by, offering.View.Owner, offering.Counts),
+                Years = OfferingCounts.PastYearTotals(offering.Counts, Today),
+                Counts = OfferingCounts.VisibleTo(by, offering.View.Owner, offering.Counts),
             }
         );
         return [.. views];

@@ -20,30 +20,30 @@ internal static class OfferingTexts
         .RemoveRange([OfferingFactsFields.TextsTitle, OfferingFactsFields.TextsBody]);
 
     /// <summary>The texts, to be stored beside the event.</summary>
-    public static ImmutableArray<StoredText> Of(OfferingFacts facts) =>
+    public static ImmutableArray<StoredText> ToStoredTexts(OfferingFacts facts) =>
         [
             .. facts
-                .Texts.Select(it => WrittenText.Searched(it.Title, it.Body))
-                .Concat(lines.Values(facts).Select(it => WrittenText.Of("", it)))
+                .Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))
+                .Concat(lines.Values(facts).Select(it => WrittenText.ToStored("", it)))
                 .DistinctBy(it => it.Hash),
         ];
 
     /// <summary>The same facts with the hash of each text. That of a title and its description takes the place of the title.</summary>
-    public static OfferingFacts Hashed(OfferingFacts facts)
+    public static OfferingFacts ReplaceWithHashes(OfferingFacts facts)
     {
         var texts = facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" });
         return lines.Map(facts with { Texts = [.. texts] }, it => WrittenText.Hash("", it));
     }
 
-    public static WeeklyException Hashed(WeeklyException date) =>
+    public static WeeklyException ReplaceWithHashes(WeeklyException date) =>
         date.Reason is { } reason ? date with { Reason = WrittenText.Hash("", reason) } : date;
 
     /// <summary>The hashes in facts from an event.</summary>
-    public static IEnumerable<string> In(OfferingFacts hashed) =>
+    public static IEnumerable<string> HashesIn(OfferingFacts hashed) =>
         hashed.Texts.Select(it => it.Title).Concat(lines.Values(hashed)).Distinct();
 
     /// <summary>The facts from an event with their texts. Those that were erased are missing.</summary>
-    public static OfferingFacts Whole(OfferingFacts hashed, Func<string, StoredText?> text)
+    public static OfferingFacts WithTexts(OfferingFacts hashed, Func<string, StoredText?> text)
     {
         var texts =
             from hashedText in hashed.Texts
@@ -63,9 +63,9 @@ internal static class OfferingTexts
     /// </summary>
     /// <param name="hashed">The facts in the backup.</param>
     /// <param name="left">The same with the texts that are left.</param>
-    public static OfferingFacts AfterRestore(OfferingFacts hashed, OfferingFacts left)
+    public static OfferingFacts MarkUncheckedIfTextsLost(OfferingFacts hashed, OfferingFacts left)
     {
-        var hasLostText = In(hashed with { Times = WeeklyTimes.None }).Except(In(Hashed(left))).Any();
+        var hasLostText = HashesIn(hashed with { Times = WeeklyTimes.None }).Except(HashesIn(ReplaceWithHashes(left))).Any();
         if (!hasLostText)
         {
             return left;

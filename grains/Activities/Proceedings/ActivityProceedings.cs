@@ -14,7 +14,7 @@ internal sealed record ActivityProceedings
     public static ActivityProceedings None { get; } = new();
 
     /// <summary>The questions in their order, each followed by its tables' answers; the minutes last.</summary>
-    public ImmutableArray<Part> Parts { get; init; } = [];
+    public ImmutableArray<ProceedingsPart> Parts { get; init; } = [];
 
     /// <summary>The version of the minutes to which each registrant last agreed.</summary>
     public ImmutableDictionary<RegistrationId, int> Agreements { get; init; } =
@@ -30,22 +30,22 @@ internal sealed record ActivityProceedings
     public ImmutableArray<PartRedacted> Redactions { get; init; } = [];
 
     [JsonIgnore]
-    public Part? Minutes => Find(PartId.Minutes);
+    public ProceedingsPart? Minutes => FindPart(PartId.Minutes);
 
     /// <summary>The number of registrants who agree to the current minutes. Stored as a count, so that reading it stays cheap.</summary>
     public int Agreed { get; init; }
 
-    public Part? Find(PartId id) => Parts.FirstOrDefault(it => it.Id == id);
+    public ProceedingsPart? FindPart(PartId id) => Parts.FirstOrDefault(it => it.Id == id);
 
     /// <summary>A text that the caller may see. To others it does not exist.</summary>
-    public (Part? Part, Refusal? Refusal) Seen(PartId id, ActivityStanding standing) =>
-        Find(id) is { } part && MaySee(standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
+    public (ProceedingsPart? Part, Refusal? Refusal) FindVisible(PartId id, ActivityStanding standing) =>
+        FindPart(id) is { } part && MaySeeProceedings(standing) ? (part, null) : (null, ProceedingsRefusals.NotFound);
 
     /// <summary>
     /// The first version of a text that the caller may see. What was corrected before the report is for organisers only; participants see the current version
     /// until then.
     /// </summary>
-    public int FirstSeen(Part part, ActivityStanding standing) =>
+    public int FirstVisibleVersion(ProceedingsPart part, ActivityStanding standing) =>
         standing switch
         {
             { IsOrganiser: true } => 1,
@@ -58,30 +58,30 @@ internal sealed record ActivityProceedings
         Redactions.FirstOrDefault(it => it.Part == id && it.Versions.Contains(version));
 
     /// <summary>The questions and their tables' answers, for callers who may see them; otherwise empty.</summary>
-    public IEnumerable<Part> GroupWork(ActivityStanding standing) =>
-        MaySee(standing) ? Parts.Where(it => it.Id != PartId.Minutes) : [];
+    public IEnumerable<ProceedingsPart> VisibleGroupWork(ActivityStanding standing) =>
+        MaySeeProceedings(standing) ? Parts.Where(it => it.Id != PartId.Minutes) : [];
 
     /// <summary>A text that the caller may quote elsewhere.</summary>
-    public (Part? Part, Refusal? Refusal) Quotable(PartId id, ActivityStanding standing) =>
-        Seen(id, standing) switch
+    public (ProceedingsPart? Part, Refusal? Refusal) FindQuotable(PartId id, ActivityStanding standing) =>
+        FindVisible(id, standing) switch
         {
             ({ }, _) when !standing.IsReported && standing.NotArranging is { } refusal => (null, refusal),
             var seen => seen,
         };
 
     /// <summary>Why the caller cannot get the report; null if they can.</summary>
-    public static Refusal? Unreported(ActivityStanding standing) =>
+    public static Refusal? CheckReportVisible(ActivityStanding standing) =>
         standing.IsOrganiser || standing.IsReported ? null : ProceedingsRefusals.NotReported;
 
-    /// <summary>The first rules of <see cref="Write"/>. They also refuse a repeated command, so they precede the decision.</summary>
-    public static Outcome<(Part Part, StoredText Text)> Prepare(
+    /// <summary>The first rules of <see cref="WritePart"/>. They also refuse a repeated command, so they precede the decision.</summary>
+    public static Outcome<(ProceedingsPart Part, StoredText Text)> ValidateAndNormalisePart(
         ActivityStanding standing,
         PartId id,
         PartText text,
         DateTimeOffset now
     )
     {
-        var (part, stored, refusal) = Part.Of(id, text, now);
+        var (part, stored, refusal) = ProceedingsPart.NormaliseAndCreate(id, text, now);
         var invalid = refusal ?? PartTextFields.All.Check(text);
         if (invalid is not null)
         {
@@ -91,19 +91,19 @@ internal sealed record ActivityProceedings
         return (part!, stored!);
     }
 
-    /// <summary>Creates or replaces a text, based on a version of it. <see cref="Prepare"/> has checked the text.</summary>
+    /// <summary>Creates or replaces a text, based on a version of it. <see cref="ValidateAndNormalisePart"/> has checked the text.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="basedOn">The version that the edit is based on; 0 for a new text.</param>
     /// <param name="written">The new text.</param>
-    public Decision<ProceedingsEvent> Write(ActivityStanding standing, int basedOn, Part written)
+    public Decision<ProceedingsEvent> WritePart(ActivityStanding standing, int basedOn, ProceedingsPart written)
     {
-        var before = Find(written.Id);
+        var before = FindPart(written.Id);
         return standing switch
         {
             { NotArranging: { } refusal } => refusal,
-            _ when (before?.Version ?? 0) != basedOn => ProceedingsRefusals.Stale(before?.Version ?? 0),
+            _ when (before?.Version ?? 0) != basedOn => ProceedingsRefusals.StaleVersion(before?.Version ?? 0),
             _ when written.Id is { Table: not null, Question: { } question }
-                    && Find(PartId.OfQuestion(question)) is null => ProceedingsRefusals.NoQuestion,
+                    && FindPart(PartId.OfQuestion(question)) is null => ProceedingsRefusals.NoQuestion,
             _ when before?.Hash == written.Hash => Decision.AlreadySo,
             _ when Redactions.Any(it => it.Hashes.Contains(written.Stored)) => ProceedingsRefusals.TextRedacted,
             _ => new PartWritten(written with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted),
@@ -115,10 +115,10 @@ internal sealed record ActivityProceedings
     /// <param name="redaction">What to erase.</param>
     /// <param name="versions">The versions of the text that the request is about: one, or all.</param>
     /// <param name="reasonHash">The hash of the stored reason.</param>
-    public Decision<ProceedingsEvent> Redact(
+    public Decision<ProceedingsEvent> RedactEarlierVersions(
         ActivityStanding standing,
         PartRedaction redaction,
-        IReadOnlyCollection<Part> versions,
+        IReadOnlyCollection<ProceedingsPart> versions,
         string reasonHash,
         DateTimeOffset now
     )
@@ -128,12 +128,12 @@ internal sealed record ActivityProceedings
             return refusal;
         }
 
-        if (Find(redaction.Part) is not { } current)
+        if (FindPart(redaction.Part) is not { } current)
         {
             return ProceedingsRefusals.NotFound;
         }
 
-        bool Stands(Part part) => part.Version == current.Version || part.Hash == current.Hash;
+        bool Stands(ProceedingsPart part) => part.Version == current.Version || part.Hash == current.Hash;
         var left = versions
             .Where(it => RedactionOf(it.Id, it.Version) is null && (redaction.Version is not null || !Stands(it)))
             .ToArray();
@@ -159,8 +159,8 @@ internal sealed record ActivityProceedings
     /// <summary>Agrees to the minutes as the caller read them.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="hash">The hash of the version that they read.</param>
-    public Decision<ProceedingsEvent> Agree(Caller by, ActivityStanding standing, string hash) =>
-        (Seen(PartId.Minutes, standing), standing) switch
+    public Decision<ProceedingsEvent> AgreeToMinutes(Caller by, ActivityStanding standing, string hash) =>
+        (FindVisible(PartId.Minutes, standing), standing) switch
         {
             ({ Refusal: { } hidden }, _) => hidden,
             _ when by.Person is null => ActivityRefusals.NeedsAPerson,
@@ -178,7 +178,7 @@ internal sealed record ActivityProceedings
             {
                 Parts =
                 [
-                    .. Parts.Where(part => part.Id != written.Part.Id).Append(written.Part).OrderBy(part => part.Order),
+                    .. Parts.Where(part => part.Id != written.Part.Id).Append(written.Part).OrderBy(part => part.SortKey),
                 ],
                 Agreed = written.Part.Id == PartId.Minutes ? 0 : Agreed,
                 BeforeReport = written.IsPublic
@@ -194,5 +194,5 @@ internal sealed record ActivityProceedings
             _ => this,
         };
 
-    private static bool MaySee(ActivityStanding standing) => standing.SeesAll || standing.IsReported;
+    private static bool MaySeeProceedings(ActivityStanding standing) => standing.SeesAll || standing.IsReported;
 }

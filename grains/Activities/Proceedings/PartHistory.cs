@@ -12,26 +12,26 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     private const int TitlesAtOnce = 500;
 
     /// <summary>A text in a given version; null if there is none.</summary>
-    public async Task<Part?> At(ActivityId activity, PartId part, int version, CancellationToken cancellation)
+    public async Task<ProceedingsPart?> FindVersion(ActivityId activity, PartId part, int version, CancellationToken cancellation)
     {
         var parts = await readModel.Query(
             $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} AND version = {(long)version}",
-            row => JournalJson.Read<Part>(row.Text("data")),
+            row => JournalJson.Read<ProceedingsPart>(row.Text("data")),
             cancellation
         );
         return parts.SingleOrDefault();
     }
 
     /// <summary>All versions of a text, oldest first.</summary>
-    public Task<ImmutableArray<Part>> All(ActivityId activity, PartId part, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ProceedingsPart>> LoadAllVersions(ActivityId activity, PartId part, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} ORDER BY version",
-            row => JournalJson.Read<Part>(row.Text("data")),
+            row => JournalJson.Read<ProceedingsPart>(row.Text("data")),
             cancellation
         );
 
     /// <summary>The versions after a given one, with their authors.</summary>
-    public Task<ImmutableArray<PartVersion>> Versions(
+    public Task<ImmutableArray<PartVersion>> ListVersions(
         ActivityId activity,
         PartId part,
         int after,
@@ -46,7 +46,7 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
             """,
             row =>
             {
-                var stored = JournalJson.Read<Part>(row.Text("data"));
+                var stored = JournalJson.Read<ProceedingsPart>(row.Text("data"));
                 return new PartVersion(
                     stored.Version,
                     stored.Hash,
@@ -59,7 +59,7 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
         );
 
     /// <summary>The reasons of erasures, by their hashes.</summary>
-    public async Task<ImmutableDictionary<string, string>> Reasons(
+    public async Task<ImmutableDictionary<string, string>> LoadRedactionReasons(
         string stream,
         ImmutableArray<PartRedacted> redactions,
         CancellationToken cancellation
@@ -75,16 +75,16 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
     }
 
     /// <summary>The bodies of several texts, by the hash of the stored text.</summary>
-    public Task<ImmutableDictionary<string, StoredText>> Texts(
+    public Task<ImmutableDictionary<string, StoredText>> LoadTexts(
         string stream,
-        IEnumerable<Part> parts,
+        IEnumerable<ProceedingsPart> parts,
         CancellationToken cancellation
     ) => store.ReadTexts(stream, [.. parts.Select(it => it.Stored).Distinct()], cancellation);
 
     /// <summary>Texts with their titles, without the bodies.</summary>
-    public async Task<ImmutableArray<Part>> Titled(
+    public async Task<ImmutableArray<ProceedingsPart>> WithTitles(
         string stream,
-        ImmutableArray<Part> parts,
+        ImmutableArray<ProceedingsPart> parts,
         CancellationToken cancellation
     )
     {
@@ -100,12 +100,12 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
             found.ToList().ForEach(it => titles[it.Hash] = it.Title);
         }
 
-        return [.. parts.Select(it => it.Titled(titles.GetValueOrDefault(it.Stored)))];
+        return [.. parts.Select(it => it.WithTitleIfMissing(titles.GetValueOrDefault(it.Stored)))];
     }
 
     /// <summary>A text with title and body; null if it was erased.</summary>
-    public async Task<PartView?> View(string stream, Part part, CancellationToken cancellation) =>
+    public async Task<PartView?> LoadView(string stream, ProceedingsPart part, CancellationToken cancellation) =>
         (await store.ReadTexts(stream, [part.Stored], cancellation)).GetValueOrDefault(part.Stored) is { } text
-            ? new(part.Titled(text.Title).Summary, text.Body)
+            ? new(part.WithTitleIfMissing(text.Title).Summary, text.Body)
             : null;
 }

@@ -57,10 +57,10 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
                 last.IsPublic,
                 last.IsUnlisted
             );
-            if (erased.CurrentState.Find(some.Key) is { } current && hashes.Contains(current.Stored))
+            if (erased.CurrentState.FindPart(some.Key) is { } current && hashes.Contains(current.Stored))
             {
                 yield return new PartWritten(
-                    current.ReplacedBy(Placeholder, erased.Reason, erased.At),
+                    current.NextVersionWith(Placeholder, erased.Reason, erased.At),
                     last.IsPublic,
                     last.IsUnlisted
                 );
@@ -95,7 +95,7 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
         if (isListed)
         {
             rows.Add(
-                PublicChanges.Of("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)
+                PublicChanges.InsertPublic("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)
             );
         }
 

@@ -14,7 +14,7 @@ internal abstract record ProceedingsEvent;
 /// <param name="IsPublic">True if the proceedings were public at that time.</param>
 /// <param name="IsUnlisted">True if only people with the activity's link found it.</param>
 internal sealed record PartWritten(
-    Part Part,
+    ProceedingsPart Part,
     bool IsPublic,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsUnlisted = false
 ) : ProceedingsEvent;

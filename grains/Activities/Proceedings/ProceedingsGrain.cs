@@ -29,13 +29,13 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadStanding(command.By, cancellation);
+        var standing = await LoadActivityStatus(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var prepared = ActivityProceedings.Prepare(standing.Value, part, text, clock.Now());
+        var prepared = ActivityProceedings.ValidateAndNormalisePart(standing.Value, part, text, clock.Now());
         if (!prepared.Succeeded)
         {
             return prepared.Refusal;
@@ -45,12 +45,12 @@ internal sealed class ProceedingsGrain(
         var erasesEarlier = text.ErasesEarlier && basedOn > 0;
         PartRedaction earlierVersions = new(part, Version: null, ErasedTexts.AfterCorrection);
         var outcome = erasesEarlier
-            ? await Erase(command, Decide, [stored], standing.Value, earlierVersions, cancellation)
+            ? await RecordRedactionAndEraseTexts(command, Decide, [stored], standing.Value, earlierVersions, cancellation)
             : await Record(command, Decide, AppendExtras.None with { Texts = [stored] }, cancellation);
-        return outcome.Select(it => new PartView(it.State.Find(part)!.Titled(stored.Title).Summary, stored.Body));
+        return outcome.Select(it => new PartView(it.State.FindPart(part)!.WithTitleIfMissing(stored.Title).Summary, stored.Body));
 
         Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) =>
-            proceedings.Write(standing.Value, basedOn, written);
+            proceedings.WritePart(standing.Value, basedOn, written);
     }
 
     public async Task<Outcome<PartView>> Redact(
@@ -59,30 +59,30 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadStanding(command.By, cancellation);
+        var standing = await LoadActivityStatus(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var outcome = await Erase(command, _ => Decision.AlreadySo, [], standing.Value, redaction, cancellation);
+        var outcome = await RecordRedactionAndEraseTexts(command, _ => Decision.AlreadySo, [], standing.Value, redaction, cancellation);
 
         // The current text: the one of that time may have been erased before a repeated request.
         return await outcome.Then(async _ =>
-            (await View(Journal.DurableState.State.Find(redaction.Part)!, cancellation)).Value!
+            (await LoadView(Journal.DurableState.State.FindPart(redaction.Part)!, cancellation)).Value!
         );
     }
 
     public async Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation)
     {
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var (found, refusal) = Journal.DurableState.State.Seen(part, standing.Value);
-        return refusal is not null ? refusal : await View(found!, version, standing.Value, cancellation);
+        var (found, refusal) = Journal.DurableState.State.FindVisible(part, standing.Value);
+        return refusal is not null ? refusal : await LoadView(found!, version, standing.Value, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<PartVersion>>> Versions(
@@ -93,17 +93,17 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         var proceedings = Journal.DurableState.State;
-        var refusal = standing.Refusal ?? proceedings.Seen(part, standing.Value!).Refusal;
+        var refusal = standing.Refusal ?? proceedings.FindVisible(part, standing.Value!).Refusal;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var first = proceedings.FirstSeen(proceedings.Find(part)!, standing.Value!);
-        var versions = await history.Versions(Id, part, Math.Max(after, first - 1), limit, cancellation);
-        var reasons = await history.Reasons(Journal.Stream, proceedings.Redactions, cancellation);
+        var first = proceedings.FirstVisibleVersion(proceedings.FindPart(part)!, standing.Value!);
+        var versions = await history.ListVersions(Id, part, Math.Max(after, first - 1), limit, cancellation);
+        var reasons = await history.LoadRedactionReasons(Journal.Stream, proceedings.Redactions, cancellation);
 
         // As with updates, only organisers see the authors.
         return versions
@@ -122,37 +122,37 @@ internal sealed class ProceedingsGrain(
     public async Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var parts = Journal.DurableState.State.GroupWork(standing.Value);
-        var titled = await history.Titled(Journal.Stream, [.. parts], cancellation);
+        var parts = Journal.DurableState.State.VisibleGroupWork(standing.Value);
+        var titled = await history.WithTitles(Journal.Stream, [.. parts], cancellation);
         return titled.Select(it => it.Summary).ToImmutableArray();
     }
 
     public async Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        if (Journal.DurableState.State.Seen(PartId.Minutes, standing.Value).Refusal is { } refusal)
+        if (Journal.DurableState.State.FindVisible(PartId.Minutes, standing.Value).Refusal is { } refusal)
         {
             return refusal;
         }
 
-        return await View(Journal.DurableState.State, standing.Value, cancellation);
+        return await LoadView(Journal.DurableState.State, standing.Value, cancellation);
     }
 
     public async Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation)
     {
-        var standing = await LoadStanding(command.By, cancellation);
+        var standing = await LoadActivityStatus(command.By, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
@@ -160,31 +160,31 @@ internal sealed class ProceedingsGrain(
 
         // Recorded anonymously, because taking part is private. The journal holds only the registration's id.
         var outcome = await Record(
-            registrants.Anonymised(command),
-            it => it.Agree(command.By, standing.Value, hash),
+            registrants.AnonymiseCommand(command),
+            it => it.AgreeToMinutes(command.By, standing.Value, hash),
             AppendExtras.None,
             cancellation
         );
 
         // The current minutes: those of that time may have been corrected before a repeated request.
-        return await outcome.Then(_ => View(Journal.DurableState.State, standing.Value, cancellation));
+        return await outcome.Then(_ => LoadView(Journal.DurableState.State, standing.Value, cancellation));
     }
 
     public async Task<Outcome<QuotedPart>> Quote(Caller by, PartId part, int? version, CancellationToken cancellation)
     {
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        var (found, refusal) = Journal.DurableState.State.Quotable(part, standing.Value);
+        var (found, refusal) = Journal.DurableState.State.FindQuotable(part, standing.Value);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var quoted = await View(found!, version, standing.Value, cancellation);
+        var quoted = await LoadView(found!, version, standing.Value, cancellation);
         return quoted.Select(view => new QuotedPart(
             new(Id, part, view.Part.Version, view.Part.Hash),
             view.Part.Title,
@@ -199,21 +199,21 @@ internal sealed class ProceedingsGrain(
         CancellationToken cancellation
     )
     {
-        var standing = await LoadStanding(by, cancellation);
+        var standing = await LoadActivityStatus(by, cancellation);
         if (!standing.Succeeded)
         {
             return standing.Refusal;
         }
 
-        if (ActivityProceedings.Unreported(standing.Value) is { } refusal)
+        if (ActivityProceedings.CheckReportVisible(standing.Value) is { } refusal)
         {
             return refusal;
         }
 
-        return await reports.Of(Id, by, Journal.Stream, Journal.DurableState.State, format, cancellation);
+        return await reports.Render(Id, by, Journal.Stream, Journal.DurableState.State, format, cancellation);
     }
 
-    private async Task<MinutesView> View(
+    private async Task<MinutesView> LoadView(
         ActivityProceedings proceedings,
         ActivityStanding standing,
         CancellationToken cancellation
@@ -221,7 +221,7 @@ internal sealed class ProceedingsGrain(
     {
         var minutes = proceedings.Minutes!;
         return new(
-            (await View(minutes, cancellation)).Value!,
+            (await LoadView(minutes, cancellation)).Value!,
             proceedings.Agreed,
             proceedings.Agreements.Count - proceedings.Agreed,
             standing.Seat is { } seat ? proceedings.Agreements.GetValueOrDefault(seat) == minutes.Version : null
@@ -229,8 +229,8 @@ internal sealed class ProceedingsGrain(
     }
 
     /// <summary>A version that the caller may see; the newest by default.</summary>
-    private async Task<Outcome<PartView>> View(
-        Part newest,
+    private async Task<Outcome<PartView>> LoadView(
+        ProceedingsPart newest,
         int? version,
         ActivityStanding standing,
         CancellationToken cancellation
@@ -239,27 +239,27 @@ internal sealed class ProceedingsGrain(
         var proceedings = Journal.DurableState.State;
         if (version is null || version == newest.Version)
         {
-            return await View(newest, cancellation);
+            return await LoadView(newest, cancellation);
         }
 
-        var isHidden = version < proceedings.FirstSeen(newest, standing);
-        if (isHidden || await history.At(Id, newest.Id, version.Value, cancellation) is not { } part)
+        var isHidden = version < proceedings.FirstVisibleVersion(newest, standing);
+        if (isHidden || await history.FindVersion(Id, newest.Id, version.Value, cancellation) is not { } part)
         {
             return ProceedingsRefusals.NoVersion;
         }
 
         var isRedacted = proceedings.RedactionOf(part.Id, part.Version) is not null;
-        return isRedacted ? ProceedingsRefusals.Redacted : await View(part, cancellation);
+        return isRedacted ? ProceedingsRefusals.Redacted : await LoadView(part, cancellation);
     }
 
     /// <summary>A text can also be erased with another one that said the same.</summary>
-    private async Task<Outcome<PartView>> View(Part part, CancellationToken cancellation) =>
-        await history.View(Journal.Stream, part, cancellation) is { } view ? view : ProceedingsRefusals.Redacted;
+    private async Task<Outcome<PartView>> LoadView(ProceedingsPart part, CancellationToken cancellation) =>
+        await history.LoadView(Journal.Stream, part, cancellation) is { } view ? view : ProceedingsRefusals.Redacted;
 
-    private static ImmutableArray<string> HashesOf(Decision<ProceedingsEvent> decision) =>
+    private static ImmutableArray<string> RedactedHashes(Decision<ProceedingsEvent> decision) =>
         decision.Events is [PartRedacted redacted] ? redacted.Hashes : [];
 
-    private async Task<Outcome<ActivityStanding>> LoadStanding(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<ActivityStanding>> LoadActivityStatus(Caller by, CancellationToken cancellation)
     {
         var standing = await GrainFactory.Activity(Id).Standing(by, cancellation);
         DeactivateSoonIfUnknown();
@@ -267,7 +267,7 @@ internal sealed class ProceedingsGrain(
         return standing;
     }
 
-    private Task<Outcome<Versioned<ActivityProceedings>>> Erase(
+    private Task<Outcome<Versioned<ActivityProceedings>>> RecordRedactionAndEraseTexts(
         Command command,
         Func<ActivityProceedings, Decision<ProceedingsEvent>> decide,
         ImmutableArray<StoredText> texts,
@@ -290,14 +290,14 @@ internal sealed class ProceedingsGrain(
             ImmutableArray<ProceedingsEvent> events
         )
         {
-            var reason = WrittenText.Of("", redaction.Reason);
+            var reason = WrittenText.ToStored("", redaction.Reason);
             var versions = redaction.Version is { } one
-                ? [.. new[] { await history.At(Id, redaction.Part, one, cancellation) }.OfType<Part>()]
-                : await history.All(Id, redaction.Part, cancellation);
+                ? [.. new[] { await history.FindVersion(Id, redaction.Part, one, cancellation) }.OfType<ProceedingsPart>()]
+                : await history.LoadAllVersions(Id, redaction.Part, cancellation);
             var decision = events
                 .Aggregate(before, (state, change) => state.With(change))
-                .Redact(standing, redaction, versions, reason.Hash, clock.Now());
-            return new(decision, new([.. texts, reason], ErasedTexts.Of(Journal.Stream, HashesOf(decision)).ExtraStatements));
+                .RedactEarlierVersions(standing, redaction, versions, reason.Hash, clock.Now());
+            return new(decision, new([.. texts, reason], ErasedTexts.ExtrasForErasure(Journal.Stream, RedactedHashes(decision)).ExtraStatements));
         }
     }
 }

@@ -36,5 +36,5 @@ internal static class ProceedingsRefusals
     public static Refusal WrittenMeanwhile { get; } = new(
         RefusalKind.Conflict, "proceedings.written_meanwhile", "The texts kept changing, and nothing was erased. Send the same request again.");
 
-    public static Refusal Stale(int version) => CommonRefusals.StaleVersion(version);
+    public static Refusal StaleVersion(int version) => CommonRefusals.StaleVersion(version);
 }

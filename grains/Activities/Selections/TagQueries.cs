@@ -11,8 +11,8 @@ internal sealed class TagQueries(NewsIndexes indexes, AgendaSourcesCopy copy) : 
 {
     public async Task<ImmutableArray<TagUse>> List(string? after, int limit, CancellationToken cancellation)
     {
-        var news = (await indexes.Current(FeedId.All, cancellation)).Tags;
-        var sources = await copy.Current(cancellation);
+        var news = (await indexes.GetCurrentIndex(FeedId.All, cancellation)).TagCounts;
+        var sources = await copy.CurrentDirectory(cancellation);
         var agenda = sources
             .Offerings.Select(it => it.View.Facts.Tags)
             .Concat(sources.Activities.Select(it => it.View.Profile.Tags))

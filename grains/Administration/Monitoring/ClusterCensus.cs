@@ -18,15 +18,15 @@ internal sealed class ClusterCensus(
     /// <summary>The grain types of this program by the names of their classes, without those of Orleans.</summary>
     private readonly FrozenDictionary<string, string> _types = manifests
         .LocalGrainManifest.Grains.Where(it =>
-            ClassOf(it.Value).StartsWith("NetworkBackend.", StringComparison.Ordinal)
+            ClassNameOf(it.Value).StartsWith("NetworkBackend.", StringComparison.Ordinal)
         )
-        .ToFrozenDictionary(it => ClassOf(it.Value), it => it.Key.ToString()!, StringComparer.Ordinal);
+        .ToFrozenDictionary(it => ClassNameOf(it.Value), it => it.Key.ToString()!, StringComparer.Ordinal);
 
-    public async Task<(ImmutableArray<SiloView> Silos, ImmutableArray<GrainCount> Grains)> Take(
+    public async Task<(ImmutableArray<SiloView> Silos, ImmutableArray<GrainCount> Grains)> CountSilosAndGrains(
         CancellationToken cancellation
     )
     {
-        var members = SiloRoll.Latest(membership.CurrentSnapshot.Members.Values);
+        var members = SiloOverview.LatestPerAddress(membership.CurrentSnapshot.Members.Values);
         var counts = await Task.WhenAll(members.Select(it => Count(it, cancellation)));
         var byType = counts
             .SelectMany(it => it ?? [])
@@ -35,18 +35,18 @@ internal sealed class ClusterCensus(
             .OrderByDescending(it => it.Activations)
             .ThenBy(it => it.Type, StringComparer.Ordinal);
         return (
-            [.. members.Zip(counts, (member, count) => SiloRoll.View(member, count?.Sum(it => it.Activations)))],
+            [.. members.Zip(counts, (member, count) => SiloOverview.ToView(member, count?.Sum(it => it.Activations)))],
             [.. byType]
         );
     }
 
     /// <summary>A silo has the dashboard's grain types only if it was started with the option.</summary>
-    public bool HasDashboard() =>
+    public bool HasOrleansDashboard() =>
         manifests.Current.Silos.Values.All(silo =>
-            silo.Grains.Values.Any(it => ClassOf(it).StartsWith("Orleans.Dashboard.", StringComparison.Ordinal))
+            silo.Grains.Values.Any(it => ClassNameOf(it).StartsWith("Orleans.Dashboard.", StringComparison.Ordinal))
         );
 
-    private static string ClassOf(GrainProperties grain) =>
+    private static string ClassNameOf(GrainProperties grain) =>
         grain.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.FullTypeName, "");
 
     /// <summary>Null if the silo is not active, or does not respond.</summary>
@@ -57,15 +57,15 @@ internal sealed class ClusterCensus(
             return null;
         }
 
-        var (_, statistics) = await probes.Ask(
+        var (_, statistics) = await probes.Probe(
             token => grains.GetGrain<IManagementGrain>(0).GetSimpleGrainStatistics([silo.SiloAddress], token),
             cancellation
         );
-        return statistics?.Select(Named).OfType<GrainCount>().ToArray();
+        return statistics?.Select(ToGrainCount).OfType<GrainCount>().ToArray();
     }
 
     /// <summary>Orleans names the class, followed by its type arguments and its assembly.</summary>
-    private GrainCount? Named(SimpleGrainStatistic statistic) =>
+    private GrainCount? ToGrainCount(SimpleGrainStatistic statistic) =>
         _types.TryGetValue(statistic.GrainType.Split(',', '[')[0], out var type)
             ? new(type, statistic.ActivationCount)
             : null;

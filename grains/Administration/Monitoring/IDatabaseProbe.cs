@@ -8,5 +8,5 @@ internal interface IDatabaseProbe
     DiskStatus Disk { get; }
 
     /// <exception cref="NetworkBackend.Journals.StorageException">The database is unavailable.</exception>
-    Task<DatabaseFacts> Read(CancellationToken cancellation);
+    Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation);
 }

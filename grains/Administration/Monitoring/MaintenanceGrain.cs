@@ -17,7 +17,7 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
     public const string BackupsElsewhere = "backups-elsewhere";
 
     public async Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation) =>
-        by.IsOperator ? await clockWatch.Confirm(seen, cancellation) : StatusRefusals.NotAnOperator;
+        by.IsOperator ? await clockWatch.ConfirmClock(seen, cancellation) : StatusRefusals.NotAnOperator;
 
     public async Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation)
     {
@@ -28,8 +28,8 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
 
         var now = clock.Now();
         var declaration = areElsewhere
-            ? InstallationTimes.Set(BackupsElsewhere, now)
-            : InstallationTimes.Clear(BackupsElsewhere);
+            ? InstallationTimes.SetStatement(BackupsElsewhere, now)
+            : InstallationTimes.ClearStatement(BackupsElsewhere);
         await store.Write([declaration], now, cancellation);
         return null;
     }

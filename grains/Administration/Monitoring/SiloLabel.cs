@@ -12,7 +12,7 @@ internal static class SiloLabel
     private const string Time = "yyyyMMdd'T'HHmmss'Z'";
 
     /// <summary>A new name for a silo of this release. Its random end tells silos apart that start in the same second.</summary>
-    public static string Of(DateTimeOffset started) =>
+    public static string Generate(DateTimeOffset started) =>
         string.Join(
             '_',
             typeof(SiloLabel).Assembly.GetName().Version!.ToString(3),
@@ -21,7 +21,7 @@ internal static class SiloLabel
         );
 
     /// <summary>Both are null for the random names of releases before 0.5.0.</summary>
-    public static (string? Version, DateTimeOffset? Started) Read(string? name)
+    public static (string? Version, DateTimeOffset? Started) Parse(string? name)
     {
         if (name?.Split('_') is not [var version, var time, _])
         {

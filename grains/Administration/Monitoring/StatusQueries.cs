@@ -33,19 +33,19 @@ internal sealed class StatusQueries(
             return StatusRefusals.NotAnOperator;
         }
 
-        return await Collect(cancellation);
+        return await CollectStatus(cancellation);
     }
 
     public async Task<ImmutableArray<TroubleKind>> Troubles(CancellationToken cancellation) =>
-        (await Collect(cancellation)).Troubles;
+        (await CollectStatus(cancellation)).Troubles;
 
-    private async Task<InstallationStatus> Collect(CancellationToken cancellation)
+    private async Task<InstallationStatus> CollectStatus(CancellationToken cancellation)
     {
-        var askedSilos = census.Take(cancellation);
-        var askedDatabase = probes.Ask(database.Read, cancellation);
-        var askedClock = probes.Ask(clockWatch.Status, cancellation);
-        var askedMailer = Mail(cancellation);
-        var askedHearings = HearingFailures(cancellation);
+        var askedSilos = census.CountSilosAndGrains(cancellation);
+        var askedDatabase = probes.Probe(database.ReadDatabaseFacts, cancellation);
+        var askedClock = probes.Probe(clockWatch.ReadStatus, cancellation);
+        var askedMailer = ProbeMailState(cancellation);
+        var askedHearings = ProbeHearingFailures(cancellation);
         var (silos, grains) = await askedSilos;
         var (mail, trouble) = await askedMailer;
         InstallationStatus status = new(
@@ -55,40 +55,40 @@ internal sealed class StatusQueries(
             (await askedDatabase).Value,
             mail,
             trouble,
-            census.HasDashboard()
+            census.HasOrleansDashboard()
         )
         {
             Disk = database.Disk,
             Clock = (await askedClock).Value,
-            LastRestore = restore.Lost,
+            LastRestore = restore.PeriodLost,
             HearingFailures = await askedHearings,
         };
-        return status with { Troubles = TroubleRules.Find(status, clock.GetUtcNow()) };
+        return status with { Troubles = TroubleRules.FindTroubles(status, clock.GetUtcNow()) };
     }
 
-    private async Task<ImmutableArray<HearingFailure>> HearingFailures(CancellationToken cancellation)
+    private async Task<ImmutableArray<HearingFailure>> ProbeHearingFailures(CancellationToken cancellation)
     {
         if (hearingLists.Addresses.IsEmpty)
         {
             return [];
         }
 
-        var (hasResponded, failures) = await probes.Ask(GrainFactory.HearingWatch.Failures, cancellation);
+        var (hasResponded, failures) = await probes.Probe(GrainFactory.HearingWatch.Failures, cancellation);
         return hasResponded ? failures : [];
     }
 
-    private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation)
+    private async Task<(MailState, MailServerTrouble?)> ProbeMailState(CancellationToken cancellation)
     {
-        if (!post.IsOpen)
+        if (!post.IsConfigured)
         {
             return (MailState.Off, null);
         }
 
-        var (hasResponded, mail) = await probes.Ask(AskMailer, cancellation);
+        var (hasResponded, mail) = await probes.Probe(ReadMailerState, cancellation);
         return hasResponded ? mail : (MailState.Unknown, null);
     }
 
-    private async Task<(MailState, MailServerTrouble?)> AskMailer(CancellationToken cancellation)
+    private async Task<(MailState, MailServerTrouble?)> ReadMailerState(CancellationToken cancellation)
     {
         var mailer = GrainFactory.Mailer;
         if (await mailer.Trouble(cancellation) is { } trouble)

@@ -7,7 +7,7 @@ internal static class TroubleRules
 {
     private static readonly TimeSpan timeForFirstBackup = TimeSpan.FromDays(2);
 
-    public static ImmutableArray<TroubleKind> Find(InstallationStatus status, DateTimeOffset now)
+    public static ImmutableArray<TroubleKind> FindTroubles(InstallationStatus status, DateTimeOffset now)
     {
         var database = status.Database;
         var hasNoBackup = database?.Backups == BackupState.Missing;

@@ -32,16 +32,16 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
         "PÅMELDING"
     );
 
-    private readonly HashSet<string> _known = new(texts.SelectMany(PersonalDataCheck.Contacts), StringComparer.Ordinal);
+    private readonly HashSet<string> _known = new(texts.SelectMany(PersonalDataCheck.FindContactDetails), StringComparer.Ordinal);
 
     private readonly HashSet<string> _domains = new(
-        sites.Select(Domain).OfType<string>(),
+        sites.Select(DomainOf).OfType<string>(),
         StringComparer.OrdinalIgnoreCase
     );
 
     /// <summary>True for contact details that need no review.</summary>
     /// <param name="contact">The canonical form of a passage.</param>
-    public bool Has(string contact) => _known.Contains(contact) || IsServiceNumber(contact) || IsWorkAddress(contact);
+    public bool NeedsNoReview(string contact) => _known.Contains(contact) || IsServiceNumber(contact) || IsWorkAddress(contact);
 
     /// <summary>Only services have numbers that begin with 8.</summary>
     private static bool IsServiceNumber(string passage) =>
@@ -53,7 +53,7 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
         return parts is [var mailbox, var domain] && (shared.Contains(mailbox) || _domains.Contains(domain));
     }
 
-    private static string? Domain(string site)
+    private static string? DomainOf(string site)
     {
         if (!Uri.TryCreate(site, UriKind.Absolute, out var address) || address.Host is not { Length: > 0 } host)
         {

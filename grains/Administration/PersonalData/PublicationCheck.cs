@@ -25,28 +25,28 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
         var alreadyPublic = texts
-            .Public.SelectMany(text => PersonalDataCheck.Passages(text, isNews: true))
+            .Public.SelectMany(text => PersonalDataCheck.FindPassages(text, isNews: true))
             .Select(it => it.What)
             .ToHashSet(StringComparer.Ordinal);
         var found = (
             from text in texts.Texts.Index()
-            from passage in PersonalDataCheck.Passages(text.Item, isNews: true)
+            from passage in PersonalDataCheck.FindPassages(text.Item, isNews: true)
             where !alreadyPublic.Contains(passage.What)
             let span = passage.Passage
-            let id = PersonalDataCheck.IdOf(passage.What, secret)
+            let id = PersonalDataCheck.FindingIdOf(passage.What, secret)
             where !texts.Confirmed.Contains(id)
             select (passage.What, Finding: new PublicationFinding(id, span.Kind, text.Index, span.From, span.To))
         ).ToList();
         if (found.Any(it => it.Finding.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress))
         {
-            var known = await Known(texts.Publisher, cancellation);
-            found.RemoveAll(it => known.Has(it.What));
+            var known = await ReadKnownContacts(texts.Publisher, cancellation);
+            found.RemoveAll(it => known.NeedsNoReview(it.What));
         }
 
         return [.. found.Take(MaxFindings).Select(it => it.Finding)];
     }
 
-    private async Task<KnownContacts> Known(OrganisationId publisher, CancellationToken cancellation)
+    private async Task<KnownContacts> ReadKnownContacts(OrganisationId publisher, CancellationToken cancellation)
     {
         var centres = await readModel.Query(
             $"SELECT profile FROM centre_row",

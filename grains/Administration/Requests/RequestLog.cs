@@ -27,13 +27,13 @@ internal sealed record RequestLog
     public static RequestLog Empty { get; } = new();
 
     /// <param name="asked">The organisation that got the request; null for the installation.</param>
-    public static Refusal? CheckCaller(Caller by, OrganisationId? asked)
+    public static Refusal? CheckIsLeaderOrOperator(Caller by, OrganisationId? asked)
     {
         var isAllowed = asked is { } organisation ? by.MayLead(organisation) : by.IsOperator;
         return isAllowed ? null : RequestRefusals.NotALeader;
     }
 
     /// <summary>Only an operator can erase the last leader of an organisation.</summary>
-    public static Refusal? CheckErasure(Caller by, bool isLastLeader) =>
+    public static Refusal? CheckMayEraseLastLeader(Caller by, bool isLastLeader) =>
         isLastLeader && !by.IsOperator ? RequestRefusals.LastLeader : null;
 }

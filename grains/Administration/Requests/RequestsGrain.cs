@@ -16,26 +16,26 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     private const int MaxResults = 50;
 
     /// <summary>The organisation that was asked; null for the installation.</summary>
-    private OrganisationId? Asked => OrganisationId.TryFrom(IdText, out var organisation) ? organisation : null;
+    private OrganisationId? AskedOrganisation => OrganisationId.TryFrom(IdText, out var organisation) ? organisation : null;
 
     public async Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation)
     {
-        if (RequestLog.CheckCaller(command.By, Asked) is { } refusal)
+        if (RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation) is { } refusal)
         {
             return refusal;
         }
 
-        SearchedPerson search = new(words, needsFullName: Asked is null);
+        PersonSearchTerm search = new(words, needsFullName: AskedOrganisation is null);
         var entries = search.IsEmpty
             ? []
-            : (await people.Participants(Asked, search, cancellation)).Concat(
-                await people.Colleagues(Asked, search, cancellation)
+            : (await people.FindParticipants(AskedOrganisation, search, cancellation)).Concat(
+                await people.FindColleagues(AskedOrganisation, search, cancellation)
             );
         List<FoundPerson> found = [];
-        foreach (var group in entries.GroupBy(IdentityOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture))
+        foreach (var group in entries.GroupBy(SamePersonKeyOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture))
         {
             // One more than fits, to know that there are more.
-            if (found.Count <= MaxResults && await Visible(command.By, search, [.. group], cancellation) is { } person)
+            if (found.Count <= MaxResults && await FilterVisibleEntries(command.By, search, [.. group], cancellation) is { } person)
             {
                 found.Add(person);
             }
@@ -47,7 +47,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
 
     public async Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation)
     {
-        if (RequestLog.CheckCaller(command.By, Asked) is { } refusal)
+        if (RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation) is { } refusal)
         {
             return refusal;
         }
@@ -55,8 +55,8 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         var person = subject.Person is { } id
             ? (await GrainFactory.Person(id).Get(command.By, cancellation)).Value
             : null;
-        var registrations = await Registrations(command.By, await Complete(subject, cancellation), cancellation);
-        if (person is not null && Asked is { } own)
+        var registrations = await ReadRegistrations(command.By, await RegistrationsToShow(subject, cancellation), cancellation);
+        if (person is not null && AskedOrganisation is { } own)
         {
             person = person with { Authorities = [.. person.Authorities.Where(it => it.Organisation == own)] };
         }
@@ -64,11 +64,11 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         StoredData data = new(
             person,
             registrations,
-            person is null ? [] : await people.Keys(person.Id, Asked, cancellation),
-            person is null ? [] : await people.Addresses(person.Id, Asked, cancellation)
+            person is null ? [] : await people.KeysOf(person.Id, AskedOrganisation, cancellation),
+            person is null ? [] : await people.AddressesOf(person.Id, AskedOrganisation, cancellation)
         )
         {
-            Unsaved = person is null ? [] : await people.UnsavedTexts(person.Id, Asked, cancellation),
+            Unsaved = person is null ? [] : await people.UnsavedTextsOf(person.Id, AskedOrganisation, cancellation),
         };
         var outcome = await Record(command, _ => new DataShown(registrations.Length), AppendExtras.None, cancellation);
         return outcome.Select(_ => data);
@@ -76,22 +76,22 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
 
     public async Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation)
     {
-        var refusal = RequestLog.CheckCaller(command.By, Asked)
-            ?? await CheckErasure(command.By, subject.Person, cancellation);
+        var refusal = RequestLog.CheckIsLeaderOrOperator(command.By, AskedOrganisation)
+            ?? await CheckMayEraseLastLeader(command.By, subject.Person, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
         // The person first: that erases the registrations which they made with their account.
-        RegistrationPlace[] registrations = [.. await Complete(subject, cancellation)];
+        RegistrationPlace[] registrations = [.. await RegistrationsToShow(subject, cancellation)];
         var isErased = subject.Person is not { } person || await Erase(command, person, cancellation);
         List<RegistrationPlace> left = [];
         foreach (var place in registrations)
         {
             var erased = await GrainFactory
                 .Activity(place.Activity)
-                .EraseEntry(Step(command, place.Id.Value), place.Id, cancellation);
+                .EraseEntry(CommandForStep(command, place.Id.Value), place.Id, cancellation);
             if (!erased.Succeeded)
             {
                 left.Add(place);
@@ -113,40 +113,40 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         return outcome.Select(_ => rest);
     }
 
-    private async Task<Refusal?> CheckErasure(Caller by, PersonId? person, CancellationToken cancellation)
+    private async Task<Refusal?> CheckMayEraseLastLeader(Caller by, PersonId? person, CancellationToken cancellation)
     {
         var isLastLeader =
             person is { } id
-            && Asked is { } organisation
+            && AskedOrganisation is { } organisation
             && !by.IsOperator
             && await people.IsLastLeader(id, organisation, cancellation);
-        return RequestLog.CheckErasure(by, isLastLeader);
+        return RequestLog.CheckMayEraseLastLeader(by, isLastLeader);
     }
 
     /// <summary>True if the person was erased. A colleague whom others know too stays, with their role.</summary>
     private async Task<bool> Erase(Command command, PersonId id, CancellationToken cancellation)
     {
         var person = GrainFactory.Person(id);
-        if (!command.By.IsOperator && Asked is { } organisation)
+        if (!command.By.IsOperator && AskedOrganisation is { } organisation)
         {
-            if (!await people.IsOnlyOf(id, organisation, cancellation))
+            if (!await people.BelongsOnlyTo(id, organisation, cancellation))
             {
                 return false;
             }
 
-            await person.Revoke(Step(command, "role"), organisation, cancellation);
+            await person.Revoke(CommandForStep(command, "role"), organisation, cancellation);
         }
 
-        return (await person.Erase(Step(command, "person"), cancellation)).Succeeded;
+        return (await person.Erase(CommandForStep(command, "person"), cancellation)).Succeeded;
     }
 
     /// <summary>An operator also sees what was not searched for: the registrations that a person made with their account.</summary>
-    private async Task<IEnumerable<RegistrationPlace>> Complete(DataSubject subject, CancellationToken cancellation) =>
-        Asked is null && subject.Person is { } person
-            ? subject.Registrations.Union(await people.Registrations(person, cancellation))
+    private async Task<IEnumerable<RegistrationPlace>> RegistrationsToShow(DataSubject subject, CancellationToken cancellation) =>
+        AskedOrganisation is null && subject.Person is { } person
+            ? subject.Registrations.Union(await people.RegistrationsOf(person, cancellation))
             : subject.Registrations;
 
-    private async Task<ImmutableArray<StoredRegistration>> Registrations(
+    private async Task<ImmutableArray<StoredRegistration>> ReadRegistrations(
         Caller by,
         IEnumerable<RegistrationPlace> places,
         CancellationToken cancellation
@@ -169,18 +169,18 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     }
 
     /// <summary>The part of a person's entries that the caller may see; null if there is none.</summary>
-    private async Task<FoundPerson?> Visible(
+    private async Task<FoundPerson?> FilterVisibleEntries(
         Caller by,
-        SearchedPerson search,
+        PersonSearchTerm search,
         ImmutableArray<PersonEntry> entries,
         CancellationToken cancellation
     )
     {
         var places = entries.Select(it => it.Registration).OfType<RegistrationPlace>();
-        var visible = await Registrations(by, places, cancellation);
+        var visible = await ReadRegistrations(by, places, cancellation);
         var registrations = visible
             .Where(it =>
-                it.Registration.Details is { } details && search.Fits(details.Name, details.Email, details.Phone)
+                it.Registration.Details is { } details && search.Matches(details.Name, details.Email, details.Phone)
             )
             .ToArray();
         var person = entries.FirstOrDefault(it => it.Registration is null)?.Person is { } id
@@ -201,7 +201,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     /// Entries of one human being: with the same account, or with the same name and contact. People of one household can share an address, and entries without
     /// any contact can be of two people with the same name.
     /// </summary>
-    private static string IdentityOf(PersonEntry entry)
+    private static string SamePersonKeyOf(PersonEntry entry)
     {
         if (entry.Person?.Value is { } account)
         {
@@ -211,11 +211,11 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         var contact = entry switch
         {
             { Email: { } email } => email.ToLowerInvariant(),
-            { Phone: { } phone } => string.Join(' ', SearchedPerson.NumbersIn(phone)),
+            { Phone: { } phone } => string.Join(' ', PersonSearchTerm.PhoneNumbersIn(phone)),
             _ => entry.Registration?.Id.Value,
         };
-        return $"{SearchedPerson.Folded(entry.Name ?? "")}\n{contact}";
+        return $"{PersonSearchTerm.NormaliseName(entry.Name ?? "")}\n{contact}";
     }
 
-    private static Command Step(Command command, string step) => command with { Id = $"{command.Id}:{step}" };
+    private static Command CommandForStep(Command command, string step) => command with { Id = $"{command.Id}:{step}" };
 }

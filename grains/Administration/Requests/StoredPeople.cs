@@ -29,9 +29,9 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         """;
 
     /// <summary>The participants of an organisation's activities, or of all, whom the search fits.</summary>
-    public async Task<List<PersonEntry>> Participants(
+    public async Task<List<PersonEntry>> FindParticipants(
         OrganisationId? onlyOrganisation,
-        SearchedPerson search,
+        PersonSearchTerm search,
         CancellationToken cancellation
     )
     {
@@ -71,7 +71,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
                 ),
                 cancellation
             );
-            found.AddRange(page.Where(it => search.Fits(it.Name, it.Email, it.Phone)));
+            found.AddRange(page.Where(it => search.Matches(it.Name, it.Email, it.Phone)));
             if (page.Length < PageSize)
             {
                 return found;
@@ -82,9 +82,9 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The colleagues of an organisation, also former ones whom it registered, or everybody with an account.</summary>
-    public async Task<IEnumerable<PersonEntry>> Colleagues(
+    public async Task<IEnumerable<PersonEntry>> FindColleagues(
         OrganisationId? onlyOrganisation,
-        SearchedPerson search,
+        PersonSearchTerm search,
         CancellationToken cancellation
     )
     {
@@ -119,13 +119,13 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
             cancellation
         );
         return people
-            .Where(it => search.Fits(it.Name, it.Email, null) || search.Fits(name: null, it.Address, phone: null))
+            .Where(it => search.Matches(it.Name, it.Email, null) || search.Matches(name: null, it.Address, phone: null))
             .DistinctBy(it => it.Id)
             .Select(it => new PersonEntry(it.Name, it.Email ?? it.Address, Phone: null, it.Id, Registration: null));
     }
 
     /// <summary>The addresses for notifications and for signing in, of one organisation or of all.</summary>
-    public Task<ImmutableArray<NotificationAddress>> Addresses(
+    public Task<ImmutableArray<NotificationAddress>> AddressesOf(
         PersonId person,
         OrganisationId? onlyOrganisation,
         CancellationToken cancellation
@@ -146,33 +146,33 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         );
 
     /// <summary>What a person typed at the desk and has not saved, at one organisation or at all.</summary>
-    public Task<ImmutableArray<UnsavedText>> UnsavedTexts(
+    public Task<ImmutableArray<UnsavedText>> UnsavedTextsOf(
         PersonId person,
         OrganisationId? onlyOrganisation,
         CancellationToken cancellation
-    ) => UnsavedTextGrain.Of(readModel, person, onlyOrganisation, cancellation);
+    ) => UnsavedTextGrain.ReadForPerson(readModel, person, onlyOrganisation, cancellation);
 
     /// <summary>The keys and sessions of a person, of one organisation or of all.</summary>
-    public async Task<ImmutableArray<KeyView>> Keys(
+    public async Task<ImmutableArray<KeyView>> KeysOf(
         PersonId person,
         OrganisationId? onlyOrganisation,
         CancellationToken cancellation
     ) =>
         [
-            .. (await KeyQueries.Of(readModel, person, cancellation)).Where(it =>
+            .. (await KeyQueries.KeysOfPerson(readModel, person, cancellation)).Where(it =>
                 onlyOrganisation is null || it.Request.Organisation == onlyOrganisation
             ),
         ];
 
     /// <summary>All registrations that a person made with their account.</summary>
-    public async Task<IEnumerable<RegistrationPlace>> Registrations(PersonId person, CancellationToken cancellation) =>
-        (await Registrants.Of(readModel, person, cancellation)).Select(registration => new RegistrationPlace(
+    public async Task<IEnumerable<RegistrationPlace>> RegistrationsOf(PersonId person, CancellationToken cancellation) =>
+        (await Registrants.Find(readModel, person, cancellation)).Select(registration => new RegistrationPlace(
             registration.Activity,
             registration.Registration
         ));
 
     /// <summary>True if the organisation registered the person, nobody else has given them a role, and they have no operator key.</summary>
-    public async Task<bool> IsOnlyOf(PersonId person, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<bool> BelongsOnlyTo(PersonId person, OrganisationId organisation, CancellationToken cancellation)
     {
         var matches = await readModel.Query(
             $"""

@@ -8,15 +8,15 @@ namespace NetworkBackend.Restores;
 internal static class RestoreWording
 {
     /// <summary>A task has one title for both Bokmål and Nynorsk.</summary>
-    public static string Lost(LostPeriod period, Phrases say) =>
-        $"{say["Tapt", "Lost"]}: {MailDates.Time(period.From, say)} – {MailDates.Time(period.Until, say)}";
+    public static string LostPeriodTitle(LostPeriod period, Phrases say) =>
+        $"{say["Tapt", "Lost"]}: {MailDates.FormatTime(period.From, say)} – {MailDates.FormatTime(period.Until, say)}";
 
-    /// <summary>The name of a <see cref="FieldText.Field"/>.</summary>
-    public static string Field(string field, Phrases say) =>
+    /// <summary>The name of a <see cref="FieldText.FieldKey"/>.</summary>
+    public static string FieldName(string field, Phrases say) =>
         field.Split(',') switch
         {
-            [FieldText.Title, var language] => say["tittel", "title"] + Unless("nb", language),
-            [FieldText.Body, var language] => say["tekst", "text"] + Unless("nb", language),
+            [FieldText.Title, var language] => say["tittel", "title"] + LanguageSuffix("nb", language),
+            [FieldText.Body, var language] => say["tekst", "text"] + LanguageSuffix("nb", language),
             [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
             [FieldText.Erased] => say["det dere rettet", "det de retta", "what you corrected"],
             ["price"] => say["pris", "price"],
@@ -31,5 +31,5 @@ internal static class RestoreWording
             _ => field,
         };
 
-    private static string Unless(string usual, string language) => language == usual ? "" : $" ({language})";
+    private static string LanguageSuffix(string usual, string language) => language == usual ? "" : $" ({language})";
 }

@@ -15,12 +15,12 @@ namespace NetworkBackend.Restores;
 /// <summary>Something that a restore has changed.</summary>
 /// <param name="Title">What people call it.</param>
 /// <param name="Owner">Its organisation.</param>
-/// <param name="Page">Its address within an organisation's desk.</param>
+/// <param name="DeskPath">Its address within an organisation's desk.</param>
 /// <param name="HasEnded">True if nobody needs its texts any more.</param>
 internal sealed record RestoredItem(
     string Title,
     OrganisationId? Owner = null,
-    string? Page = null,
+    string? DeskPath = null,
     bool HasEnded = false
 );
 
@@ -33,30 +33,30 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         var id = GrainAccess.IdOfStream(stream);
         return stream.Split('/')[0] switch
         {
-            "update" or "recommendations" => await Update(by, id, cancellation),
-            "activity" or "proceedings" or "evaluation" => await Activity(by, id, cancellation),
-            "offering" => await Offering(id, cancellation),
-            "consultation" => await Consultation(by, id, cancellation),
-            "page" => await Page(id, cancellation),
-            "source" => await Source(by, id, cancellation),
-            "webhook" => await Webhook(by, id, cancellation),
-            "key" => await Key(id, cancellation),
-            "person" => await Person(by, id, cancellation),
-            "centre" => new(await NameOf(new(id), cancellation) ?? id, new(id), "senteret"),
-            "member" => new(await NameOf(new(id), cancellation) ?? id, new(id), "organisasjonen"),
-            "network" => new(await NetworkName(id, cancellation), Page: $"nettverk/{id}"),
+            "update" or "recommendations" => await FindUpdate(by, id, cancellation),
+            "activity" or "proceedings" or "evaluation" => await FindActivity(by, id, cancellation),
+            "offering" => await FindOffering(id, cancellation),
+            "consultation" => await FindConsultation(by, id, cancellation),
+            "page" => await FindPage(id, cancellation),
+            "source" => await FindSource(by, id, cancellation),
+            "webhook" => await FindWebhook(by, id, cancellation),
+            "key" => await FindKey(id, cancellation),
+            "person" => await FindPerson(by, id, cancellation),
+            "centre" => new(await LoadOrganisationName(new(id), cancellation) ?? id, new(id), "senteret"),
+            "member" => new(await LoadOrganisationName(new(id), cancellation) ?? id, new(id), "organisasjonen"),
+            "network" => new(await LoadNetworkName(id, cancellation), DeskPath: $"nettverk/{id}"),
             "membership" when id.Split('/') is [var network, var member] => new(
-                await NetworkName(network, cancellation),
+                await LoadNetworkName(network, cancellation),
                 new(member)
             ),
             "hours" => new(say["Åpningstider", "Opningstider", "Opening hours"], new(id), "apningstider"),
-            "help-words" => new(say["Hjelpeord", "Help words"], Page: "hjelpeord"),
+            "help-words" => new(say["Hjelpeord", "Help words"], DeskPath: "hjelpeord"),
             _ => null,
         };
     }
 
     /// <summary>What a step is about within its item; null if that means nothing to people. Participants are never named.</summary>
-    public async Task<string?> SubjectOf(Removal step, Phrases say, CancellationToken cancellation) =>
+    public async Task<string?> DescribeRemovalSubject(Removal step, Phrases say, CancellationToken cancellation) =>
         step.Kind switch
         {
             "role-removed"
@@ -69,18 +69,18 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             or "lead-handed-over"
             or "signature-withdrawn"
             or "succeeded-by"
-            or "mention-declined" => await NameOf(new(step.Parts[0]), cancellation),
-            "network-removed" or "removed-by-network" => await NetworkName(step.Subject, cancellation),
+            or "mention-declined" => await LoadOrganisationName(new(step.SubjectParts[0]), cancellation),
+            "network-removed" or "removed-by-network" => await LoadNetworkName(step.Subject, cancellation),
             "days-closed" or "day-cancelled" or "closing-applies" => string.Join(
                 " – ",
-                step.Parts.Distinct().Select(it => Day(it, say))
+                step.SubjectParts.Distinct().Select(it => FormatDay(it, say))
             ),
-            "delayed" => MailDates.Time(step.TimeAt(0), say),
-            "words-removed" => RestoreWording.Field(step.Subject, say),
+            "delayed" => MailDates.FormatTime(step.TimeInSubjectPart(0), say),
+            "words-removed" => RestoreWording.FieldName(step.Subject, say),
             _ => null,
         };
 
-    public async Task<string?> NameOf(OrganisationId? organisation, CancellationToken cancellation)
+    public async Task<string?> LoadOrganisationName(OrganisationId? organisation, CancellationToken cancellation)
     {
         if (organisation is not { } id)
         {
@@ -91,13 +91,13 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         return centre?.Profile.Name ?? (await grains.Member(id).Get(cancellation)).Value?.Profile.Name;
     }
 
-    private static string Day(string date, Phrases say) =>
-        MailDates.Day(Oslo.InstantAt(DateTime.Parse(date, CultureInfo.InvariantCulture)), say);
+    private static string FormatDay(string date, Phrases say) =>
+        MailDates.FormatDay(Oslo.InstantOfLocalTime(DateTime.Parse(date, CultureInfo.InvariantCulture)), say);
 
-    private async Task<string> NetworkName(string id, CancellationToken cancellation) =>
+    private async Task<string> LoadNetworkName(string id, CancellationToken cancellation) =>
         (await grains.Network(new(id)).Get(cancellation)).Value?.Profile.Name ?? id;
 
-    private async Task<RestoredItem?> Update(Caller by, string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindUpdate(Caller by, string id, CancellationToken cancellation)
     {
         if ((await grains.Update(new(id)).Get(by, cancellation)).Value is not { } update)
         {
@@ -109,13 +109,13 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
         return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn);
     }
 
-    private async Task<RestoredItem?> Activity(Caller by, string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindActivity(Caller by, string id, CancellationToken cancellation)
     {
         var activity = (await grains.Activity(new(id)).Get(by, cancellation)).Value;
         return activity is null ? null : new(activity.Profile.Title, activity.Owner, $"aktiviteter/{id}");
     }
 
-    private async Task<RestoredItem?> Offering(string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindOffering(string id, CancellationToken cancellation)
     {
         var offering = (await grains.Offering(new(id)).Get(Caller.System, cancellation)).Value;
         return offering is { Facts.Texts: [var text, ..] }
@@ -123,40 +123,40 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             : null;
     }
 
-    private async Task<RestoredItem?> Consultation(Caller by, string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindConsultation(Caller by, string id, CancellationToken cancellation)
     {
         var consultation = (await grains.Consultation(new(id)).Get(by, cancellation)).Value;
         return consultation is null ? null : new(consultation.Profile.Title);
     }
 
-    private async Task<RestoredItem?> Page(string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindPage(string id, CancellationToken cancellation)
     {
         var page = (await grains.Page(new(id)).Get(cancellation)).Value;
         return page is { Texts: [var text, ..] } ? new(text.Title, page.Centre, $"sider/{id}") : null;
     }
 
-    private async Task<RestoredItem?> Source(Caller by, string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindSource(Caller by, string id, CancellationToken cancellation)
     {
         var source = (await grains.Source(new(id)).Get(by, cancellation)).Value;
         return source is null ? null : new(source.Label, source.Centre, "kilder");
     }
 
     /// <summary>Named by its host, because the rest of the address can be a secret.</summary>
-    private async Task<RestoredItem?> Webhook(Caller by, string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindWebhook(Caller by, string id, CancellationToken cancellation)
     {
         var webhook = (await grains.Webhook(new(id)).Get(by, cancellation)).Value;
         return webhook is null ? null : new(new Uri(webhook.Address).Host, webhook.Organisation);
     }
 
-    private async Task<RestoredItem?> Person(Caller by, string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindPerson(Caller by, string id, CancellationToken cancellation)
     {
         var person = (await grains.Person(new(id)).Get(by, cancellation)).Value;
         return person?.Details?.Name is { } name ? new(name) : null;
     }
 
-    private async Task<RestoredItem?> Key(string id, CancellationToken cancellation)
+    private async Task<RestoredItem?> FindKey(string id, CancellationToken cancellation)
     {
-        var label = await KeyLabels.Of(readModel, new(id), cancellation);
+        var label = await KeyLabels.ReadLabel(readModel, new(id), cancellation);
         var holders = await readModel.Query(
             $"""
             SELECT k.organisation AS organisation, p.name AS name FROM key_row k LEFT JOIN person p ON p.id = k.person

@@ -28,12 +28,12 @@ internal sealed class RestoresGrain(
         CancellationToken cancellation
     )
     {
-        if (restore.Lost is not { } lost || !by.MayReadFor(organisation))
+        if (restore.PeriodLost is not { } lost || !by.MayReadFor(organisation))
         {
             return [];
         }
 
-        var shared = await SharedOwner(organisation, cancellation);
+        var shared = await OwnerOfSiteTasks(organisation, cancellation);
         var rows = await readModel.Query(
             $"SELECT type, stream, detail FROM restore_task WHERE organisation IN ({organisation.Value}, {shared}) ORDER BY stream, detail",
             row => (Type: row.Text("type"), Stream: row.Text("stream"), Detail: row.Text("detail")),
@@ -46,9 +46,9 @@ internal sealed class RestoresGrain(
             notes.Add(
                 type switch
                 {
-                    RestoreTaskTypes.Check => new(type, RestoreWording.Lost(lost, say), RestoreTaskTypes.Page),
-                    RestoreTaskTypes.Texts => await EmptiedField(by, stream, detail, say, cancellation),
-                    _ => await Participant(by, new(GrainAccess.IdOfStream(stream)), new(detail), cancellation),
+                    RestoreTaskTypes.Check => new(type, RestoreWording.LostPeriodTitle(lost, say), RestoreTaskTypes.Page),
+                    RestoreTaskTypes.Texts => await EmptiedFieldNote(by, stream, detail, say, cancellation),
+                    _ => await ParticipantNote(by, new(GrainAccess.IdOfStream(stream)), new(detail), cancellation),
                 }
             );
         }
@@ -68,7 +68,7 @@ internal sealed class RestoresGrain(
             return CommonRefusals.NotAnEditor;
         }
 
-        var shared = await SharedOwner(organisation, cancellation);
+        var shared = await OwnerOfSiteTasks(organisation, cancellation);
         var done = Statement.Of(
             $"DELETE FROM restore_task WHERE type = {type} AND organisation IN ({organisation.Value}, {shared})"
         );
@@ -85,16 +85,16 @@ internal sealed class RestoresGrain(
 
         Phrases say = new(language);
         List<RepeatedStep> steps = [];
-        foreach (var (stream, removal) in await RemovalRows.Repeated(readModel, cancellation))
+        foreach (var (stream, removal) in await RemovalRows.ReadRepeatedRemovals(readModel, cancellation))
         {
             var item = await items.Find(by, stream, say, cancellation) ?? new(GrainAccess.IdOfStream(stream));
-            var owner = await items.NameOf(item.Owner, cancellation);
-            var subject = await items.SubjectOf(removal, say, cancellation);
+            var owner = await items.LoadOrganisationName(item.Owner, cancellation);
+            var subject = await items.DescribeRemovalSubject(removal, say, cancellation);
             var details = new[] { owner, subject }.OfType<string>().Except([item.Title]);
-            var page = item is { Owner: not null, Page: not null } ? $"{item.Owner}/{item.Page}" : null;
+            var page = item is { Owner: not null, DeskPath: not null } ? $"{item.Owner}/{item.DeskPath}" : null;
             steps.Add(
                 new(
-                    StepWording.Of(stream.Split('/')[0], removal.Kind, say),
+                    RestoreStepWording.HeadingFor(stream.Split('/')[0], removal.Kind, say),
                     item.Title,
                     string.Join(" · ", details),
                     page
@@ -106,13 +106,13 @@ internal sealed class RestoresGrain(
     }
 
     /// <summary>The empty owner of the whole site's tasks if the organisation edits that, and otherwise the organisation itself.</summary>
-    private async Task<string> SharedOwner(OrganisationId organisation, CancellationToken cancellation)
+    private async Task<string> OwnerOfSiteTasks(OrganisationId organisation, CancellationToken cancellation)
     {
         var editor = Caller.Public with { Organisation = organisation, Role = Role.Editor };
         return await GrainFactory.MayEditForAll(editor, cancellation) ? "" : organisation.Value;
     }
 
-    private async Task<RestoreNote?> Participant(
+    private async Task<RestoreNote?> ParticipantNote(
         Caller by,
         ActivityId id,
         RegistrationId registration,
@@ -126,14 +126,14 @@ internal sealed class RestoresGrain(
     }
 
     /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>
-    private async Task<RestoreNote?> EmptiedField(
+    private async Task<RestoreNote?> EmptiedFieldNote(
         Caller by,
         string stream,
         string field,
         Phrases say,
         CancellationToken cancellation
     ) =>
-        await items.Find(by, stream, say, cancellation) is { HasEnded: false, Page: { } page } item
-            ? new(RestoreTaskTypes.Texts, $"{item.Title}: {RestoreWording.Field(field, say)}", page)
+        await items.Find(by, stream, say, cancellation) is { HasEnded: false, DeskPath: { } page } item
+            ? new(RestoreTaskTypes.Texts, $"{item.Title}: {RestoreWording.FieldName(field, say)}", page)
             : null;
 }

@@ -25,10 +25,10 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         string mine,
         string theirs,
         CancellationToken cancellation
-    ) => Task.FromResult(SectionHistory.PartsOf(Shared.Texts.Merge.Of(before, mine, theirs).BySentences()));
+    ) => Task.FromResult(SectionHistory.DifferencePartsOf(Shared.Texts.ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()));
 
     public Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation) =>
-        Task.FromResult(Difference.Runs(before, after));
+        Task.FromResult(Difference.RunsBetween(before, after));
 
     public async Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation)
     {
@@ -38,7 +38,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         }
 
         var written = concepts.Single(it => it.ResourceType == concept);
-        var last = TextHistory.Events(
+        var last = TextHistory.SelectEvents(
             "at, person, organisation",
             written.StreamOf(id),
             [.. written.EventTypesOfEdits],
@@ -63,7 +63,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
             return refusal;
         }
 
-        return await Written(
+        return await ReadVersions(
             $"activity/a:{activity}",
             ["activity.proposed", "activity.changed"],
             before,
@@ -92,7 +92,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
             return CentreRefusals.NotAnEditor;
         }
 
-        return await Written(
+        return await ReadVersions(
             $"centre/o:{centre}",
             ["centre.created", "centre.changed"],
             before,
@@ -127,7 +127,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
             return UpdateRefusals.NotFound;
         }
 
-        return await new TextHistory(readModel, store).Before(
+        return await new TextHistory(readModel, store).ReadVersionsBefore(
             $"update/u:{update}",
             updateTexts,
             (type, payload) =>
@@ -145,7 +145,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
     }
 
     /// <summary>Reads the versions in a stream, newest first, with the texts that stand beside their events.</summary>
-    private Task<ImmutableArray<TVersion>> Written<TVersion>(
+    private Task<ImmutableArray<TVersion>> ReadVersions<TVersion>(
         string stream,
         string[] types,
         long before,
@@ -154,7 +154,7 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         CancellationToken cancellation
     ) =>
         readModel.Query(
-            TextHistory.Events(
+            TextHistory.SelectEvents(
                 $"type, version, payload, {EventTexts.StoredTextsSql("journal")} AS texts, at, person, organisation",
                 stream,
                 types,

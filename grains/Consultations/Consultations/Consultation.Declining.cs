@@ -11,8 +11,8 @@ internal sealed partial record Consultation
 {
     public ImmutableArray<OrganisationId> Declined { get; init; } = [];
 
-    public Decision<ConsultationEvent> Decline(Caller by, OrganisationId centre) =>
-        ForCentre(by, centre) switch
+    public Decision<ConsultationEvent> DeclineToRespond(Caller by, OrganisationId centre) =>
+        CheckActsForCentre(by, centre) switch
         {
             { } refusal => refusal,
             _ when Declined.Contains(centre) => Decision.AlreadySo,
@@ -20,15 +20,15 @@ internal sealed partial record Consultation
             _ => new ConsultationDeclined(centre),
         };
 
-    public Decision<ConsultationEvent> Reconsider(Caller by, OrganisationId centre) =>
-        ForCentre(by, centre) switch
+    public Decision<ConsultationEvent> WithdrawDecline(Caller by, OrganisationId centre) =>
+        CheckActsForCentre(by, centre) switch
         {
             { } refusal => refusal,
             _ when Declined.Contains(centre) => new ConsultationReconsidered(centre),
             _ => Decision.AlreadySo,
         };
 
-    private Refusal? ForCentre(Caller by, OrganisationId centre) =>
+    private Refusal? CheckActsForCentre(Caller by, OrganisationId centre) =>
         State switch
         {
             ConsultationState.Unknown => ConsultationRefusals.NotFound,

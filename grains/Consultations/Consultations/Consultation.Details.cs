@@ -14,7 +14,7 @@ internal sealed partial record Consultation
 {
     private ConsultationDetails Details => new(Profile, Deadline, Rule);
 
-    public Decision<ConsultationEvent> Discover(
+    public Decision<ConsultationEvent> Register(
         Caller by,
         NewConsultation request,
         ConsultationContext context,
@@ -26,19 +26,19 @@ internal sealed partial record Consultation
             return ConsultationRefusals.Exists;
         }
 
-        var refusal = ForOwner(by, request.Owner) ?? context.CheckCentres();
+        var refusal = CheckOwner(by, request.Owner) ?? context.CheckAllAreCentres();
         if (refusal is not null)
         {
             return refusal;
         }
 
-        if (ConsultationDetails.CheckMoments(request.Deadline, request.HeldAt, request.NotesDue) is { } timeRefusal)
+        if (ConsultationDetails.CheckLocalTimesAreUnambiguous(request.Deadline, request.HeldAt, request.NotesDue) is { } timeRefusal)
         {
             return timeRefusal;
         }
 
         var details = DetailsOf(request);
-        var invalid = Check(details) ?? CheckTime(by, details.ReadyBy, now) ?? context.CheckNetwork();
+        var invalid = CheckDetails(details) ?? CheckDeadlineNotPast(by, details.ReadyBy, now) ?? context.CheckCanPublishInNetwork();
         if (invalid is not null)
         {
             return invalid;
@@ -51,24 +51,24 @@ internal sealed partial record Consultation
             details.Rule,
             LeftToOperator: details.ReadyBy <= now
         );
-        return decision.UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
+        return decision.RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
-    public Decision<ConsultationEvent> Change(
+    public Decision<ConsultationEvent> ChangeAndResumeSignOff(
         Caller by,
         long? basedOn,
         ConsultationChange change,
         DateTimeOffset now,
         ConsultationContext context
     ) =>
-        ChangeDetails(by, basedOn, change, now, context.Coordinates)
-            .Then(events => With(events).ResumeIfLater(Plan, now))
-            .UnlessRefused(context.CheckNetwork());
+        ChangeDetails(by, basedOn, change, now, context.IsNationalCoordinator)
+            .Then(events => With(events).ResumeSignOffIfExtended(EnforcedTimeLimits, now))
+            .UnlessRefused(context.CheckCanPublishInNetwork());
 
-    private Decision<ConsultationEvent> ResumeIfLater(ConsultationPlan before, DateTimeOffset now)
+    private Decision<ConsultationEvent> ResumeSignOffIfExtended(ConsultationPlan before, DateTimeOffset now)
     {
-        var hasMoreTime = Plan.SignOffStop > before.SignOffStop && Plan.SignOffStop > now;
+        var hasMoreTime = EnforcedTimeLimits.SignOffStop > before.SignOffStop && EnforcedTimeLimits.SignOffStop > now;
         return hasMoreTime && State == ConsultationState.Open ? Response.ResumeSignOff() : Decision.AlreadySo;
     }
 
@@ -80,12 +80,12 @@ internal sealed partial record Consultation
         bool coordinates
     )
     {
-        if (ForManager(by, coordinates) is { } accessRefusal)
+        if (CheckManager(by, coordinates) is { } accessRefusal)
         {
             return accessRefusal;
         }
 
-        if (ConsultationDetails.CheckMoments(change.Deadline, change.HeldAt, change.NotesDue) is { } timeRefusal)
+        if (ConsultationDetails.CheckLocalTimesAreUnambiguous(change.Deadline, change.HeldAt, change.NotesDue) is { } timeRefusal)
         {
             return timeRefusal;
         }
@@ -93,38 +93,38 @@ internal sealed partial record Consultation
         var wanted = DetailsAfter(change, now);
 
         // A text must be ready by its deadline, or by its oral hearing if that is later.
-        var movesDate = wanted.ReadyBy != ReadyBy;
-        return Check(wanted) switch
+        var movesDate = wanted.ReadyBy != ResponseReadyBy;
+        return CheckDetails(wanted) switch
         {
             { } invalid => invalid,
-            _ when movesDate && CheckTime(by, wanted.ReadyBy, now) is { } inThePast => inThePast,
+            _ when movesDate && CheckDeadlineNotPast(by, wanted.ReadyBy, now) is { } inThePast => inThePast,
             _ when basedOn is not null && basedOn != Revision => ConsultationRefusals.Stale(Revision),
             _ when wanted == Details => Decision.AlreadySo,
-            _ => ChangeInThisState(by, wanted, now),
+            _ => ChangeDetailsIfStateAllows(by, wanted, now),
         };
     }
 
-    private Decision<ConsultationEvent> ChangeInThisState(Caller by, ConsultationDetails wanted, DateTimeOffset now)
+    private Decision<ConsultationEvent> ChangeDetailsIfStateAllows(Caller by, ConsultationDetails wanted, DateTimeOffset now)
     {
         var isSubmitted = Response.State == ResponseState.Submitted;
         if (isSubmitted && wanted.EqualsExceptNetwork(Details))
         {
-            return Corrected(wanted.Profile);
+            return ProfileChangedEvent(wanted.Profile);
         }
 
-        if (IsClosedByHandTo(by))
+        if (IsManuallyClosedFor(by))
         {
             return ConsultationRefusals.IsClosed;
         }
 
         // A committee can move its hearing after the notes are finished.
-        var movesOnlyHearing = IsOral && wanted.EqualsExceptDatesAndNetwork(Details);
+        var movesOnlyHearing = IsOralHearing && wanted.EqualsExceptDatesAndNetwork(Details);
         if (isSubmitted && !movesOnlyHearing)
         {
             return ConsultationRefusals.IsSubmitted;
         }
 
-        var changesHeadline = HeadlineOf(wanted.Profile) != HeadlineOf(Profile);
+        var changesHeadline = TitleIssuerAndReferenceOf(wanted.Profile) != TitleIssuerAndReferenceOf(Profile);
         if (changesHeadline && Response.FixedFile is not null)
         {
             return ConsultationRefusals.FileIsFixed;
@@ -139,34 +139,34 @@ internal sealed partial record Consultation
         var hasTimeLeft = wanted.ReadyBy > now;
         if (IsOver && hasTimeLeft)
         {
-            return LapsingVerdicts(changed).Add(new ConsultationOpened());
+            return ChangeWithLapsedVerdicts(changed).Add(new ConsultationOpened());
         }
 
-        if (IsOver && CannotCorrectAfterDeadline(by, now) is { } tooLate)
+        if (IsOver && CheckCanCorrectAfterDeadline(by, now) is { } tooLate)
         {
             return tooLate;
         }
 
-        var isImport = !hasTimeLeft && (LeftToOperator || wanted.ReadyBy != ReadyBy);
-        return LapsingVerdicts(changed with { LeftToOperator = isImport });
+        var isImport = !hasTimeLeft && (LeftToOperator || wanted.ReadyBy != ResponseReadyBy);
+        return ChangeWithLapsedVerdicts(changed with { LeftToOperator = isImport });
     }
 
     /// <summary>True if the caller can change any detail now, be it only the network or the deadline.</summary>
-    public bool TakesChangesFrom(Caller by, bool coordinates) =>
-        ForManager(by, coordinates) is null && (Response.State == ResponseState.Submitted || !IsClosedByHandTo(by));
+    public bool AcceptsChangesFrom(Caller by, bool coordinates) =>
+        CheckManager(by, coordinates) is null && (Response.State == ResponseState.Submitted || !IsManuallyClosedFor(by));
 
-    private ConsultationChanged Corrected(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
+    private ConsultationChanged ProfileChangedEvent(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
 
     /// <summary>The lead corrects the details for as long as it works on the text.</summary>
-    private Refusal? CannotCorrectAfterDeadline(Caller by, DateTimeOffset now) =>
+    private Refusal? CheckCanCorrectAfterDeadline(Caller by, DateTimeOffset now) =>
         by switch
         {
             { IsOperator: true } => null,
-            _ when Response.IsUnderWay && by.MayEditFor(Response.Lead) => NotOpenTo(by, now),
+            _ when Response.IsUnderWay && by.MayEditFor(Response.Lead) => CheckOpenForWork(by, now),
             _ => ConsultationRefusals.IsClosed,
         };
 
-    private bool IsClosedByHandTo(Caller by) => State == ConsultationState.Closed && !IsOver && !by.IsOperator;
+    private bool IsManuallyClosedFor(Caller by) => State == ConsultationState.Closed && !IsOver && !by.IsOperator;
 
     private ConsultationDetails DetailsOf(NewConsultation request)
     {
@@ -175,19 +175,19 @@ internal sealed partial record Consultation
             HeldAt = ConsultationDetails.InstantOf(request.HeldAt),
             NotesDue = ConsultationDetails.InstantOf(request.NotesDue),
         };
-        var deadline = DeadlineWith(profile.HeldAt, ConsultationDetails.InstantOf(request.Deadline));
+        var deadline = DeadlineAfterChange(profile.HeldAt, ConsultationDetails.InstantOf(request.Deadline));
         var isUnplannedOpEd = profile.Kind == JointTextKind.OpEd && request.Rule == PlanRule.Usual;
-        return new(profile, deadline, isUnplannedOpEd ? Planning.ByHand : request.Rule);
+        return new(profile, deadline, isUnplannedOpEd ? Planning.ManualRule : request.Rule);
     }
 
     /// <summary>A date that would end the current step at once gets a plan that fits the days that are left.</summary>
     private ConsultationDetails DetailsAfter(ConsultationChange change, DateTimeOffset now)
     {
         var profile = ProfileAfter(change);
-        var deadline = DeadlineWith(profile.HeldAt, ConsultationDetails.InstantOf(change.Deadline));
+        var deadline = DeadlineAfterChange(profile.HeldAt, ConsultationDetails.InstantOf(change.Deadline));
         var readyBy = profile.ReadyBy(deadline);
-        var isCutShort = Response.IsUnderWay && Response.IsCutShort(Plan, Planning.Of(readyBy, Rule), now);
-        var fitted = isCutShort ? Planning.Fitted(readyBy, Rule, now) : Rule;
+        var isCutShort = Response.IsUnderWay && Response.WouldCutStepShort(EnforcedTimeLimits, Planning.CalculatePlan(readyBy, Rule), now);
+        var fitted = isCutShort ? Planning.FitRuleToTimeLeft(readyBy, Rule, now) : Rule;
         return new(profile, deadline, change.Rule ?? fitted);
     }
 
@@ -208,27 +208,27 @@ internal sealed partial record Consultation
         return ConsultationProfileFields.All.Apply(profile, change.Texts);
     }
 
-    private Refusal? Check(ConsultationDetails details)
+    private Refusal? CheckDetails(ConsultationDetails details)
     {
         var (profile, deadline, rule) = details;
         return profile switch
         {
-            _ when !OneLine.Is(profile.Title) => ConsultationRefusals.NoTitle,
-            _ when !OneLine.Is(profile.Issuer) => ConsultationRefusals.NoIssuer,
-            _ when profile.Documents.Any(it => !HttpUrl.Is(it.Url)) => ConsultationRefusals.DocumentNotAnAddress,
+            _ when !OneLine.IsValid(profile.Title) => ConsultationRefusals.NoTitle,
+            _ when !OneLine.IsValid(profile.Issuer) => ConsultationRefusals.NoIssuer,
+            _ when profile.Documents.Any(it => !HttpUrl.IsValid(it.Url)) => ConsultationRefusals.DocumentNotAnAddress,
             { HeldAt: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
             { NotesDue: not null, Kind: not JointTextKind.OralHearing } => ConsultationRefusals.NotOral,
-            { Kind: JointTextKind.OpEd } when rule != Planning.ByHand => ConsultationRefusals.NoSchedule,
+            { Kind: JointTextKind.OpEd } when rule != Planning.ManualRule => ConsultationRefusals.NoSchedule,
             _ when !profile.Topics.All(RecoveryTopic.Keys.Contains) => ConsultationRefusals.UnknownTopic,
-            _ when RemovedFrom.Has(profile.Network) => NetworkRefusals.Removed,
+            _ when RemovedFrom.HasNetwork(profile.Network) => NetworkRefusals.Removed,
             _ when !Planning.IsInOrder(rule) => ConsultationRefusals.PlanOutOfOrder,
-            _ when !Planning.CanRemind(rule) => ConsultationRefusals.RemindersOutOfReach,
+            _ when !Planning.AreRemindersInTime(rule) => ConsultationRefusals.RemindersOutOfReach,
             _ when ConsultationProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
             _ when deadline > profile.HeldAt => ConsultationRefusals.DeadlineAfterHearing,
             _ => null,
         };
     }
 
-    private static Refusal? CheckTime(Caller by, DateTimeOffset deadline, DateTimeOffset now) =>
+    private static Refusal? CheckDeadlineNotPast(Caller by, DateTimeOffset deadline, DateTimeOffset now) =>
         deadline <= now && !by.IsOperator ? ConsultationRefusals.DeadlinePast : null;
 }

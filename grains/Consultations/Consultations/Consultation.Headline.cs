@@ -13,7 +13,7 @@ internal sealed partial record Consultation
     public bool IsTitleErased { get; init; }
 
     /// <summary>Refuses a verdict from a page that was opened before the title, issuer or reference changed.</summary>
-    public Refusal? CheckHeadline(GivenVerdict verdict)
+    public Refusal? CheckHeadlineUnchanged(GivenVerdict verdict)
     {
         var isCurrent =
             (verdict.Title ?? Profile.Title) == Profile.Title
@@ -26,9 +26,9 @@ internal sealed partial record Consultation
     /// <param name="texts">
     /// The hashes of all texts that it concerns. For the headline, that is the submitted file.
     /// </param>
-    public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)
+    public Decision<ConsultationEvent> RedactResponseTextOrTitle(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)
     {
-        Decision<ConsultationEvent> decision = Response.CannotRedact(by) switch
+        Decision<ConsultationEvent> decision = Response.CheckCanRedact(by) switch
         {
             { } refusal => refusal,
             _ when redaction.Part != ResponsePart.Title => Response.Redact(by, redaction, texts),
@@ -50,7 +50,7 @@ internal sealed partial record Consultation
         }
 
         return ImmutableArray.Create<ConsultationEvent>(
-            Corrected(Profile with { Title = ErasedTexts.Untitled }),
+            ProfileChangedEvent(Profile with { Title = ErasedTexts.Untitled }),
             new ResponseRedacted(ResponsePart.Title, Number: null, Version: null, Centre: null, texts, reason)
         );
     }
@@ -58,16 +58,16 @@ internal sealed partial record Consultation
     /// <summary>
     /// An event of its own, so that the changes that earlier releases recorded leave their verdicts valid.
     /// </summary>
-    private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
+    private ImmutableArray<ConsultationEvent> ChangeWithLapsedVerdicts(ConsultationChanged change)
     {
         var isAnotherLetter =
             change.Profile.Title != Profile.Title
             || change.Profile.Issuer != Profile.Issuer
             || ReplacesPrintedReference(Profile.Reference, change.Profile.Reference);
-        return isAnotherLetter ? [change, .. Response.LapseOnHeadline()] : [change];
+        return isAnotherLetter ? [change, .. Response.LapseVerdictsOnHeadlineChange()] : [change];
     }
 
-    private static (string Title, string Issuer, string? Reference) HeadlineOf(ConsultationProfile profile) =>
+    private static (string Title, string Issuer, string? Reference) TitleIssuerAndReferenceOf(ConsultationProfile profile) =>
         (profile.Title, profile.Issuer, profile.Reference);
 
     /// <summary>Filling in a forgotten reference replaces nothing that the parties have read. An op-ed prints none.</summary>

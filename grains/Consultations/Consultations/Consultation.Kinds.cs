@@ -22,53 +22,53 @@ internal sealed partial record Consultation
     public bool IsOpEd => Profile.Kind == JointTextKind.OpEd;
 
     [JsonIgnore]
-    public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);
+    public DateTimeOffset ResponseReadyBy => Profile.ReadyBy(Deadline);
 
     /// <summary>The planned times that people are shown.</summary>
     [JsonIgnore]
-    public ConsultationPlan Milestones =>
-        Deadline == default ? new(default, default, default) : Planning.Of(ReadyBy, Rule);
+    public ConsultationPlan DisplayedMilestones =>
+        Deadline == default ? new(default, default, default) : Planning.CalculatePlan(ResponseReadyBy, Rule);
 
     /// <summary>The time limits that decisions enforce.</summary>
     [JsonIgnore]
-    public ConsultationPlan Plan => Response.Rules.HasStops ? Milestones : Planning.Unlimited;
+    public ConsultationPlan EnforcedTimeLimits => Response.Rules.HasAutomaticStops ? DisplayedMilestones : Planning.UnlimitedPlan;
 
     /// <summary>When the parties should have answered. Signing goes on after written notes were due.</summary>
     [JsonIgnore]
-    public DateTimeOffset AnswersDue => AreNotesDueFirst ? Profile.NotesDue!.Value : Milestones.SignOffStop;
+    public DateTimeOffset AnswersDueAt => AreNotesDueFirst ? Profile.NotesDue!.Value : DisplayedMilestones.SignOffStop;
 
     /// <summary>The organisations that have it in their own lists.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Parties =>
+    public IEnumerable<OrganisationId> OrganisationsListingIt =>
         IsOpEd && Response.IsBegun ? Response.Centres : Response.Centres.Prepend(Owner);
 
     /// <summary>A newspaper wants a text that has not been published, so until then an op-ed does not exist for others.</summary>
     public bool IsHiddenFrom(Caller by) =>
-        IsOpEd && Response.State != ResponseState.Submitted && !Parties.Any(by.MayReadFor);
+        IsOpEd && Response.State != ResponseState.Submitted && !OrganisationsListingIt.Any(by.MayReadFor);
 
     /// <summary>Decides an outsider's command on a hidden op-ed as if nothing had its id, so that no refusal reveals it.</summary>
     public static Decision<ConsultationEvent> RefuseAsUnknown(Func<Consultation, Decision<ConsultationEvent>> decide) =>
         decide(None).UnlessRefused(ConsultationRefusals.NotFound);
 
     /// <summary>The rule for work that begins now.</summary>
-    public PlanRule FittedRule(DateTimeOffset now) => IsOpEd ? Rule : Planning.Fitted(ReadyBy, Rule, now);
+    public PlanRule PlanRuleStartingAt(DateTimeOffset now) => IsOpEd ? Rule : Planning.FitRuleToTimeLeft(ResponseReadyBy, Rule, now);
 
-    private bool IsOral => Profile.Kind == JointTextKind.OralHearing;
+    private bool IsOralHearing => Profile.Kind == JointTextKind.OralHearing;
 
-    private bool AreNotesDueFirst => Profile.NotesDue < Milestones.SignOffStop;
+    private bool AreNotesDueFirst => Profile.NotesDue < DisplayedMilestones.SignOffStop;
 
-    private ImmutableArray<DateTimeOffset> Reminders =>
+    private ImmutableArray<DateTimeOffset> ReminderTimes =>
         AreNotesDueFirst
-            ? Planning.Reminders(AnswersDue, Rule with { SignOffStopDays = 0 })
-            : Planning.Reminders(ReadyBy, Rule);
+            ? Planning.ReminderTimes(AnswersDueAt, Rule with { SignOffStopDays = 0 })
+            : Planning.ReminderTimes(ResponseReadyBy, Rule);
 
     /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>
-    private bool HasAgreedNotes => IsOral && Response.State == ResponseState.Ready;
+    private bool HasAgreedNotes => IsOralHearing && Response.State == ResponseState.Ready;
 
     /// <summary>A hearing without a deadline of its own has its time as that, and nobody can ask to take part after it.</summary>
     /// <param name="heldAt">The time of the hearing after the change.</param>
     /// <param name="requested">The deadline in the request; null if it has none.</param>
-    private DateTimeOffset DeadlineWith(DateTimeOffset? heldAt, DateTimeOffset? requested)
+    private DateTimeOffset DeadlineAfterChange(DateTimeOffset? heldAt, DateTimeOffset? requested)
     {
         var deadline = requested ?? Deadline;
         if (heldAt is not { } time)
@@ -83,7 +83,7 @@ internal sealed partial record Consultation
 
     private JointResponse ResponseAfter(ConsultationChanged change)
     {
-        var staysImported = change.LeftToOperator || change.Profile.ReadyBy(change.Deadline) == ReadyBy;
+        var staysImported = change.LeftToOperator || change.Profile.ReadyBy(change.Deadline) == ResponseReadyBy;
         var response = Response with { LeftToOperator = Response.LeftToOperator && staysImported };
         if (change.Profile.IsCancelled != Profile.IsCancelled)
         {
@@ -97,13 +97,13 @@ internal sealed partial record Consultation
     private JointResponse ResponseAfter(SignOffEnded ended) =>
         Response.With(ended) with
         {
-            StoppedIn = ended.At == Plan.SignOffStop ? Response.State : null,
+            StoppedIn = ended.At == EnforcedTimeLimits.SignOffStop ? Response.State : null,
         };
 
-    private bool IsLate(DateTimeOffset now) => !IsOpEd && now > ReadyBy;
+    private bool IsPastReadyBy(DateTimeOffset now) => !IsOpEd && now > ResponseReadyBy;
 
     /// <summary>No deadline closes an op-ed. Its owner becomes public now, so that has to be one of those who signed.</summary>
-    private IEnumerable<ConsultationEvent> Submitted(Submission submission)
+    private IEnumerable<ConsultationEvent> SubmissionEvents(Submission submission)
     {
         if (IsOpEd && Response.Named.All(it => it.Centre != Owner))
         {

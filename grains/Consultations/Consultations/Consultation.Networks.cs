@@ -17,13 +17,13 @@ internal sealed partial record Consultation
 {
     public ImmutableArray<RemovedNetwork> RemovedFrom { get; init; } = [];
 
-    /// <summary>The centre that hears of a removal.</summary>
+    /// <summary>The centre that is notified of a removal.</summary>
     [JsonIgnore]
-    public OrganisationId Responsible => Response.IsBegun ? Response.Lead : Owner;
+    public OrganisationId ResponsibleCentre => Response.IsBegun ? Response.Lead : Owner;
 
     public Decision<ConsultationEvent> RemoveNetwork(NetworkId network, string reasonHash)
     {
-        if (RemovedFrom.Has(network))
+        if (RemovedFrom.HasNetwork(network))
         {
             return Decision.AlreadySo;
         }
@@ -33,11 +33,11 @@ internal sealed partial record Consultation
             : new ConsultationNetworkRemoved(network, reasonHash);
     }
 
-    public Decision<ConsultationEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
-        ForManager(by)
-        ?? RemovedFrom.Acknowledge<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
+    public Decision<ConsultationEvent> AcknowledgeNetworkRemoval(Caller by, NetworkId network, string stream) =>
+        CheckManager(by)
+        ?? RemovedFrom.AcknowledgeReason<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
 
-    private Consultation After(ConsultationNetworkRemoved removed) =>
+    private Consultation WithNetworkRemoved(ConsultationNetworkRemoved removed) =>
         this with
         {
             Revision = Revision + 1,

@@ -11,18 +11,18 @@ namespace NetworkBackend.Consultations;
 internal sealed partial record Consultation
 {
     /// <summary>The caller as a reader of the submission. A key without a scope for it sees what the public sees.</summary>
-    public Caller SubmissionReader(Caller by) => by.MayReadResponses() || IsSenderOfFixedFile(by) ? by : Caller.Public;
+    public Caller AsSubmissionReader(Caller by) => by.MayReadResponses() || IsSenderOfFixedFile(by) ? by : Caller.Public;
 
     /// <summary>A submission is public. A fixed file counts as one only for those who have to send it.</summary>
-    public Refusal? CannotReadSubmission(Caller by) =>
+    public Refusal? CheckCanReadSubmission(Caller by) =>
         Response.Submission is not null || IsSenderOfFixedFile(by) ? null : ConsultationRefusals.NotSubmitted;
 
     /// <summary>No date refuses this, because the letter has left already.</summary>
     /// <param name="sentFile">The hash of the file that was sent; null for the current one.</param>
     /// <param name="now">The current time, which becomes that of the submission.</param>
-    public Decision<ConsultationEvent> ConfirmSending(Caller by, FileHash? sentFile, DateTimeOffset now)
+    public Decision<ConsultationEvent> ConfirmFileWasSent(Caller by, FileHash? sentFile, DateTimeOffset now)
     {
-        if (CannotConfirmSending(by) is { } refusal)
+        if (CheckCanConfirmSending(by) is { } refusal)
         {
             return refusal;
         }
@@ -38,20 +38,20 @@ internal sealed partial record Consultation
         }
 
         var sent = file with { At = now, FixedAt = file.At, Facts = file.Facts with { IsUnsent = false } };
-        return Submitted(sent).ToImmutableArray();
+        return SubmissionEvents(sent).ToImmutableArray();
     }
 
     /// <summary>
     /// Completes any decision. Some steps cannot wait for the lead, such as an erasure, or a withdrawal that a restore
     /// repeats. They discard the fixed file, and a discarded file is deleted in the same transaction.
     /// </summary>
-    public Decision<ConsultationEvent> DiscardingOutdatedFile(
+    public Decision<ConsultationEvent> DiscardFileIfOutdated(
         Decision<ConsultationEvent> decision,
         string stream,
         DateTimeOffset now
     )
     {
-        if (Response.FixedFile is not { } file || !decision.Events.Any(OutdatesFile))
+        if (Response.FixedFile is not { } file || !decision.Events.Any(MakesFixedFileOutdated))
         {
             return decision;
         }
@@ -60,17 +60,17 @@ internal sealed partial record Consultation
         return decision with
         {
             Events = isDiscarded ? decision.Events : [new ResponseFileDiscarded(now), .. decision.Events],
-            ExtraStatements = [.. decision.ExtraStatements ?? [], .. ErasedTexts.Delete(stream, file.FileAndTexts())],
+            ExtraStatements = [.. decision.ExtraStatements ?? [], .. ErasedTexts.DeleteReplacedStatements(stream, file.FileAndTextHashes())],
         };
     }
 
     private bool IsSenderOfFixedFile(Caller by) =>
         Response.FixedFile is not null && !by.IsOperator && by.MayEditFor(Response.Lead) && by.MaySubmitResponses();
 
-    private Refusal? CannotConfirmSending(Caller by) =>
-        Response.Submission is null ? Response.ForLead(by) : Response.CannotChangeSubmission(by);
+    private Refusal? CheckCanConfirmSending(Caller by) =>
+        Response.Submission is null ? Response.CheckLead(by) : Response.CheckCanChangeSubmission(by);
 
-    private static bool OutdatesFile(ConsultationEvent change) =>
+    private static bool MakesFixedFileOutdated(ConsultationEvent change) =>
         change
             is ResponseFileDiscarded
                 or ResponseRedacted

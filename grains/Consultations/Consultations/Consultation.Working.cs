@@ -10,30 +10,30 @@ namespace NetworkBackend.Consultations;
 /// <summary>Commands on the response whose rules also concern the request, the consultation or other grains.</summary>
 internal sealed partial record Consultation
 {
-    public WorkContext WorkBy(Caller by, DateTimeOffset now) => new(by, now, Plan, NotOpenTo(by, now));
+    public ResponseWorkContext WorkContextFor(Caller by, DateTimeOffset now) => new(by, now, EnforcedTimeLimits, CheckOpenForWork(by, now));
 
     /// <summary>Records a party's verdict, and confirms the findings that the request names.</summary>
     /// <remarks>
-    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.Words"/> must accept the
+    /// Three checks come first, and also refuse a repeated command: <see cref="ResponseTexts.PrepareText"/> must accept the
     /// statement's characters; the consultation must exist and not be hidden (<see cref="IsHiddenFrom"/>); and
     /// <see cref="CheckVerdictRequest"/> must pass.
     /// </remarks>
     /// <param name="given">The request as it will be stored.</param>
     /// <param name="statement">The request's normalised text; null if it has none.</param>
-    public Decision<ConsultationEvent> Judge(
-        WorkContext work,
+    public Decision<ConsultationEvent> GiveVerdictAndConfirmFindings(
+        ResponseWorkContext work,
         GivenVerdict request,
         CentreVerdict given,
         string? statement
     ) =>
         Response
             .Judge(work, given, statement)
-            .Then(events => With(events).Response.ConfirmEach(work.By, request.Confirmed))
-            .UnlessRefused(GivenVerdictFields.All.Check(request) ?? CheckHeadline(request))
-            .UnlessClosed(work.ClosedCentres, _ => SignsNow(request) ? [given.Centre] : []);
+            .Then(events => With(events).Response.ConfirmFindings(work.By, request.Confirmed))
+            .UnlessRefused(GivenVerdictFields.All.Check(request) ?? CheckHeadlineUnchanged(request))
+            .RefuseIfCentreClosed(work.ClosedCentres, _ => IsSignatureGivenNow(request) ? [given.Centre] : []);
 
     public Refusal? CheckVerdictRequest(Caller by, GivenVerdict request, DateTimeOffset now) =>
-        Response.CannotRead(by) ?? CheckBackdating(by, request.At, now);
+        Response.CheckCanRead(by) ?? CheckBackdating(by, request.At, now);
 
     /// <summary>Only an operator can give a verdict or a submission its own time, which must not be in the future.</summary>
     public static Refusal? CheckBackdating(Caller by, DateTimeOffset? at, DateTimeOffset now) =>
@@ -45,26 +45,26 @@ internal sealed partial record Consultation
             _ => null,
         };
 
-    /// <summary>A centre that has closed down can still say no, and an operator can record its earlier signature.</summary>
-    public static bool SignsNow(GivenVerdict request) =>
+    /// <summary>A centre that has closed down can still decline to sign, and an operator can record its earlier signature.</summary>
+    public static bool IsSignatureGivenNow(GivenVerdict request) =>
         request is { Verdict: Verdict.Sign or Verdict.SignExcept, At: null };
 
     /// <param name="written">The request as it will be stored.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
     public Decision<ConsultationEvent> WriteSection(
-        WorkContext work,
+        ResponseWorkContext work,
         int basedOn,
         SectionText request,
         Section written,
         OrganisationId? replaced
     ) =>
         Response
-            .Write(work, basedOn, written, replaced, request.Confirmed)
+            .WriteSection(work, basedOn, written, replaced, request.Confirmed)
             .UnlessRefused(SectionTextFields.All.Check(request));
 
-    /// <remarks><see cref="ResponseDiscussion.Check"/> has checked the range against the section's text.</remarks>
-    public Decision<ConsultationEvent> Propose(
-        WorkContext work,
+    /// <remarks><see cref="ResponseDiscussion.ValidateAmendment"/> has checked the range against the section's text.</remarks>
+    public Decision<ConsultationEvent> ProposeAmendment(
+        ResponseWorkContext work,
         int section,
         ProposedAmendment request,
         string textHash
@@ -75,8 +75,8 @@ internal sealed partial record Consultation
     }
 
     /// <param name="stored">The normalised text.</param>
-    public Decision<ConsultationEvent> Comment(
-        WorkContext work,
+    public Decision<ConsultationEvent> AddComment(
+        ResponseWorkContext work,
         int section,
         int? thread,
         string text,
@@ -85,24 +85,24 @@ internal sealed partial record Consultation
         Response.Comment(work, section, thread, stored.Body, stored.Hash).UnlessRefused(CommandTextFields.Comment.Check(text));
 
     /// <summary>Adds a last comment to a thread, and resolves it.</summary>
-    public Decision<ConsultationEvent> ConcludeThread(
-        WorkContext work,
+    public Decision<ConsultationEvent> CommentAndResolveThread(
+        ResponseWorkContext work,
         int section,
         int thread,
         string text,
         StoredText stored
-    ) => Comment(work, section, thread, text, stored).Then(events => With(events).Response.Resolve(work, thread));
+    ) => AddComment(work, section, thread, text, stored).Then(events => With(events).Response.ResolveThread(work, thread));
 
-    public Decision<ConsultationEvent> BeginSigning(WorkContext work) =>
-        Response.BeginSigning(work).UnlessRefused(Response.CannotAskUnreviewed());
+    public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
+        Response.BeginSigning(work).UnlessRefused(Response.CheckTextIsReviewed());
 
     /// <summary>Adds a party. The successor of a lead that has closed down also takes over the lead.</summary>
-    public Decision<ConsultationEvent> AddParty(WorkContext work, OrganisationId party, NewPartyContext context) =>
+    public Decision<ConsultationEvent> AddParty(ResponseWorkContext work, OrganisationId party, NewPartyContext context) =>
         Response
             .AddParty(work, party)
             .Then(events =>
-                context.SucceededLead is { } lead ? With(events).Response.InheritLead(lead, party) : Decision.AlreadySo
+                context.ClosedLeadItSucceeds is { } lead ? With(events).Response.InheritLead(lead, party) : Decision.AlreadySo
             )
-            .UnlessRefused(context.Exists ? null : ConsultationRefusals.NotCentres($"{party}"))
-            .UnlessClosed(work.ClosedCentres, _ => [party]);
+            .UnlessRefused(context.OrganisationExists ? null : ConsultationRefusals.NotCentres($"{party}"))
+            .RefuseIfCentreClosed(work.ClosedCentres, _ => [party]);
 }

@@ -39,22 +39,22 @@ internal sealed partial record Consultation
 
     /// <summary>The time of the next automatic change; null if none is due.</summary>
     [JsonIgnore]
-    public DateTimeOffset? NextDue =>
-        State == ConsultationState.Unknown ? null : Steps(now: null).Select(it => (DateTimeOffset?)it.At).Min();
+    public DateTimeOffset? NextDueAt =>
+        State == ConsultationState.Unknown ? null : ScheduledSteps(now: null).Select(it => (DateTimeOffset?)it.DueAt).Min();
 
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
     public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, ConsultationContext context)
     {
-        Decision<ConsultationEvent> decision = (ForManager(by, context.Coordinates), State) switch
+        Decision<ConsultationEvent> decision = (CheckManager(by, context.IsNationalCoordinator), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ConsultationState.Open) => Decision.AlreadySo,
-            (_, ConsultationState.Closed) when !Response.IsBegun && !IsLate(now) => new ConsultationOpened(),
+            (_, ConsultationState.Closed) when !Response.IsBegun && !IsPastReadyBy(now) => new ConsultationOpened(),
             (_, ConsultationState.Closed) => ConsultationRefusals.IsClosed,
-            _ when IsLate(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
+            _ when IsPastReadyBy(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
             _ => new ConsultationOpened(),
         };
-        return decision.UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
+        return decision.RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
     public Decision<ConsultationEvent> BeginResponse(
@@ -66,23 +66,23 @@ internal sealed partial record Consultation
     )
     {
         // The network and the closed centres are checked last, for all steps together.
-        var stepContext = ConsultationContext.None with { Coordinates = context.Coordinates };
+        var stepContext = ConsultationContext.None with { IsNationalCoordinator = context.IsNationalCoordinator };
         var opening = response.OpensConsultation ? Open(by, now, stepContext) : Decision.AlreadySo;
         return opening
             .Then(events =>
                 response.Change is { } change
-                    ? With(events).Change(by, basedOn: null, change, now, stepContext)
+                    ? With(events).ChangeAndResumeSignOff(by, basedOn: null, change, now, stepContext)
                     : Decision.AlreadySo
             )
             .Then(events => Response.Begin(by, With(events), response, context, sections, now))
-            .Then(events => response.Asks ? With(events).Response.AskAtOnce(by, response, now) : Decision.AlreadySo)
+            .Then(events => response.Asks ? With(events).Response.BeginSigningAtOnce(by, response, now) : Decision.AlreadySo)
             .UnlessRefused(SectionTextFields.All.CheckEach(response.Sections, []))
-            .UnlessRefused(context.CheckNetwork())
-            .UnlessClosed(context.ClosedCentres, _ => context.ClosedCentres);
+            .UnlessRefused(context.CheckCanPublishInNetwork())
+            .RefuseIfCentreClosed(context.ClosedCentres, _ => context.ClosedCentres);
     }
 
     public Decision<ConsultationEvent> Close(Caller by) =>
-        (ForManager(by), State) switch
+        (CheckManager(by), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ConsultationState.Closed) => Decision.AlreadySo,
@@ -94,16 +94,16 @@ internal sealed partial record Consultation
     /// It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.
     /// </summary>
     public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) =>
-        ForManager(by) switch
+        CheckManager(by) switch
         {
             { } refusal => refusal,
             _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
-            _ => Corrected(Profile with { IsCancelled = isCancelled }),
+            _ => ProfileChangedEvent(Profile with { IsCancelled = isCancelled }),
         };
 
     /// <summary>An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.</summary>
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
-        Response.Leave(by, party).Then(_ => PassOnFrom(party));
+        Response.Leave(by, party).Then(_ => PassOwnershipToLead(party));
 
     /// <summary>The lead takes another party off. Anybody else can only leave.</summary>
     public Decision<ConsultationEvent> RemoveParty(Caller by, OrganisationId party, ResponseAuthors authors)
@@ -114,18 +114,18 @@ internal sealed partial record Consultation
         }
 
         return Response
-            .TakeOff(by, party, authors)
-            .Then(events => events.IsEmpty ? Decision.AlreadySo : PassOnFrom(party));
+            .RemoveParty(by, party, authors)
+            .Then(events => events.IsEmpty ? Decision.AlreadySo : PassOwnershipToLead(party));
     }
 
     /// <summary>An abandoned response whose sign-off is over gets a new schedule for the days that are left.</summary>
     public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
     {
-        var needsSchedule = Response.State == ResponseState.Abandoned && now > Plan.SignOffStop && !by.IsOperator;
+        var needsSchedule = Response.State == ResponseState.Abandoned && now > EnforcedTimeLimits.SignOffStop && !by.IsOperator;
         ImmutableArray<ConsultationEvent> replanned = needsSchedule
-            ? [new ConsultationChanged(Profile, Deadline, FittedRule(now))]
+            ? [new ConsultationChanged(Profile, Deadline, PlanRuleStartingAt(now))]
             : [];
-        var work = WorkBy(by, now) with { Plan = With(replanned).Plan };
+        var work = WorkContextFor(by, now) with { Plan = With(replanned).EnforcedTimeLimits };
         return Response
             .Reopen(work, reason, reasonHash)
             .Then(_ => replanned)
@@ -133,11 +133,11 @@ internal sealed partial record Consultation
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(Caller by, DateTimeOffset now) => Response.CannotSubmit(SubmissionBy(by, now));
+    public Refusal? CheckCanSubmit(Caller by, DateTimeOffset now) => Response.CheckCanSubmit(SubmissionContextFor(by, now));
 
-    public Refusal? CannotSubmit(Caller by, NewSubmission request, DateTimeOffset now)
+    public Refusal? CheckCanSubmit(Caller by, NewSubmission request, DateTimeOffset now)
     {
-        if (Response.CannotSubmit(SubmissionBy(by, now), request) is { } refusal)
+        if (Response.CheckCanSubmit(SubmissionContextFor(by, now), request) is { } refusal)
         {
             return refusal;
         }
@@ -156,28 +156,28 @@ internal sealed partial record Consultation
         Submission? made,
         DateTimeOffset now
     ) =>
-        CannotSubmit(by, submission, now) switch
+        CheckCanSubmit(by, submission, now) switch
         {
             { } refusal => refusal,
             _ when made is null || !ReferenceEquals(this, madeOf) => ConsultationRefusals.ChangedMeanwhile,
             _ when submission.OnlyFixesFile => new ResponseFileFixed(made),
-            _ => Submitted(made).ToImmutableArray(),
+            _ => SubmissionEvents(made).ToImmutableArray(),
         };
 
     /// <summary>
     /// Applies all automatic changes up to an instant, in their planned order. The result is the same if no silo was running at the planned times.
     /// </summary>
-    public Decision<ConsultationEvent> Due(DateTimeOffset now)
+    public Decision<ConsultationEvent> ApplyDueSteps(DateTimeOffset now)
     {
         var consultation = this;
         var events = ImmutableArray.CreateBuilder<ConsultationEvent>();
         while (
             consultation.State != ConsultationState.Unknown
-            && consultation.Steps(now).Where(step => step.At <= now).OrderBy(step => step.At).FirstOrDefault()
+            && consultation.ScheduledSteps(now).Where(step => step.DueAt <= now).OrderBy(step => step.DueAt).FirstOrDefault()
                 is { } step
         )
         {
-            var next = step.Events();
+            var next = step.CreateEvents();
             events.AddRange(next);
             consultation = next.Aggregate(consultation, (state, change) => state.With(change));
         }
@@ -211,7 +211,7 @@ internal sealed partial record Consultation
             },
             ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
             ConsultationTaken taken => this with { Revision = Revision + 1, Owner = taken.Owner },
-            ConsultationNetworkRemoved removed => After(removed),
+            ConsultationNetworkRemoved removed => WithNetworkRemoved(removed),
             ConsultationRemovalSeen seen => this with { RemovedFrom = RemovedFrom.WithoutReason(seen.Network) },
             ConsultationDeclined declined => this with { Declined = Declined.Add(declined.Centre) },
             ConsultationReconsidered reconsidered => this with { Declined = Declined.Remove(reconsidered.Centre) },
@@ -220,7 +220,7 @@ internal sealed partial record Consultation
                 Revision = Revision + 1,
                 State = ConsultationState.Closed,
                 IsOver = closed.AtDeadline,
-                Response = Response.AfterDeadline(),
+                Response = Response.WithDeadlinePassed(),
             },
             SignOffEnded ended => this with { Response = ResponseAfter(ended) },
             ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with
@@ -246,21 +246,21 @@ internal sealed partial record Consultation
         events.Aggregate(this, (state, change) => state.With(change));
 
     /// <summary>Why the consultation accepts no work on its response from this caller; null if it does. Operators can import past work.</summary>
-    public Refusal? NotOpenTo(Caller by, DateTimeOffset now) =>
+    public Refusal? CheckOpenForWork(Caller by, DateTimeOffset now) =>
         State switch
         {
             ConsultationState.Unknown => ConsultationRefusals.NotFound,
-            _ when Response.FixedFile is not null && Response.Concerns(by) => ConsultationRefusals.FileIsFixed,
+            _ when Response.FixedFile is not null && Response.IsVisibleTo(by) => ConsultationRefusals.FileIsFixed,
             _ when by.IsOperator => null,
-            _ when Response.Rules.OutlastsDeadline && (State == ConsultationState.Open || IsOver) => null,
+            _ when Response.Rules.ContinuesAfterDeadline && (State == ConsultationState.Open || IsOver) => null,
             ConsultationState.Discovered => ConsultationRefusals.NotOpen,
             ConsultationState.Closed => ConsultationRefusals.IsClosed,
-            _ when IsLate(now) => ConsultationRefusals.DeadlinePassed,
+            _ when IsPastReadyBy(now) => ConsultationRefusals.DeadlinePassed,
             _ => null,
         };
 
     /// <summary>The automatic changes to come, each with its time.</summary>
-    private IEnumerable<DueStep> Steps(DateTimeOffset? now)
+    private IEnumerable<DueStep> ScheduledSteps(DateTimeOffset? now)
     {
         if (IsOpEd)
         {
@@ -270,7 +270,7 @@ internal sealed partial record Consultation
         if (!LeftToOperator && (State is ConsultationState.Open or ConsultationState.Discovered))
         {
             // One microsecond later, because the deadline itself is still in time.
-            yield return new(ReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () =>
+            yield return new(ResponseReadyBy.AddTicks(TimeSpan.TicksPerMicrosecond), () =>
                 [new ConsultationClosed(AtDeadline: true)]
             );
         }
@@ -280,34 +280,34 @@ internal sealed partial record Consultation
             yield break;
         }
 
-        foreach (var step in Response.Steps(Plan, Reminders, now))
+        foreach (var step in Response.ScheduledSteps(EnforcedTimeLimits, ReminderTimes, now))
         {
             yield return step;
         }
     }
 
-    private WorkContext SubmissionBy(Caller by, DateTimeOffset now) =>
-        new(by, now, Planning.Unlimited, NotOpen: HasAgreedNotes ? null : NotOpenTo(by, now));
+    private ResponseWorkContext SubmissionContextFor(Caller by, DateTimeOffset now) =>
+        new(by, now, Planning.UnlimitedPlan, ClosedRefusal: HasAgreedNotes ? null : CheckOpenForWork(by, now));
 
     /// <summary>The lead of the response manages the consultation, beside its owner.</summary>
-    private Refusal? ForManager(Caller by, bool coordinates = false) =>
-        Response.IsBegun && by.MayEditFor(Response.Lead) ? null : ForOwner(by, coordinates);
+    private Refusal? CheckManager(Caller by, bool coordinates = false) =>
+        Response.IsBegun && by.MayEditFor(Response.Lead) ? null : CheckOwner(by, coordinates);
 
     /// <summary>
     /// Why the caller may not manage the consultation; null for staff of the centre that registered it. Until a response is begun, every centre that
     /// coordinates the national network may.
     /// </summary>
-    public Refusal? ForOwner(Caller by, bool coordinates = false)
+    public Refusal? CheckOwner(Caller by, bool coordinates = false)
     {
         if (State == ConsultationState.Unknown)
         {
             return ConsultationRefusals.NotFound;
         }
 
-        return coordinates && !Response.IsBegun ? null : ForOwner(by, Owner);
+        return coordinates && !Response.IsBegun ? null : CheckOwner(by, Owner);
     }
 
-    private static Refusal? ForOwner(Caller by, OrganisationId owner)
+    private static Refusal? CheckOwner(Caller by, OrganisationId owner)
     {
         if (by.MayEditFor(owner))
         {
@@ -317,11 +317,11 @@ internal sealed partial record Consultation
         return by.Organisation == owner ? CommonRefusals.NotAnEditor : ConsultationRefusals.NotTheOwner;
     }
 
-    private Decision<ConsultationEvent> PassOnFrom(OrganisationId formerParty) =>
+    private Decision<ConsultationEvent> PassOwnershipToLead(OrganisationId formerParty) =>
         formerParty == Owner ? new ConsultationTaken(Response.Lead) : Decision.AlreadySo;
 }
 
 /// <summary>An automatic change.</summary>
-/// <param name="At">The time from which it is due.</param>
-/// <param name="Events">Creates its events.</param>
-internal sealed record DueStep(DateTimeOffset At, Func<ImmutableArray<ConsultationEvent>> Events);
+/// <param name="DueAt">The time from which it is due.</param>
+/// <param name="CreateEvents">Creates its events.</param>
+internal sealed record DueStep(DateTimeOffset DueAt, Func<ImmutableArray<ConsultationEvent>> CreateEvents);

@@ -62,7 +62,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationTaken taken => $"took over the consultation {id} for {taken.Owner}",
             ConsultationNetworkRemoved removed => $"removed the consultation {id} from the network {removed.Network}",
             ConsultationRemovalSeen seen => $"read why the network {seen.Network} removed the consultation {id}",
-            ResponseBegun begun => $"began the response of {Actor.And(begun.Centres)} to the consultation {id}",
+            ResponseBegun begun => $"began the response of {Actor.JoinWithAnd(begun.Centres)} to the consultation {id}",
             PartyAdded added => $"added {added.Party} to the parties of the response to {id}",
             PartyLeft { IsTakenOff: true } left => $"took {left.Party} off the parties of the response to {id}",
             PartyLeft left => $"left the response to {id} for {left.Party}",
@@ -87,7 +87,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ResponseAbandoned => $"abandoned the response to {id}",
             VerdictGiven { Verdict: var verdict } => $"gave the verdict of {verdict.Centre} on the response to {id}",
             CentresReminded => $"reminded the centres that had not answered of the response to {id}",
-            SignOffEnded ended => $"ended the sign-off of the response to {id}: {WordOf(ended.Outcome)}",
+            SignOffEnded ended => $"ended the sign-off of the response to {id}: {DescribeOutcome(ended.Outcome)}",
             SignOffResumed => $"resumed the work on the response to {id} with a later date",
             ResponseReady => $"marked the response to {id} as ready",
             ResponseNotReady => $"marked the response to {id} as no longer ready",
@@ -108,15 +108,15 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public IEnumerable<ConsultationEvent> RepeatedErasureEvents(RepeatedErasure<Consultation, ConsultationEvent> erased)
     {
-        var recorded = erased.History.SelectMany(it => RecordedText.In(it.Change, titleHash: null));
-        var texts = recorded.Where(it => it.Part is not null).IntersectBy(erased.ErasedTextHashes, it => it.Hash).ToArray();
+        var recorded = erased.History.SelectMany(it => RecordedText.AllIn(it.Change, titleHash: null));
+        var texts = recorded.Where(it => it.RedactablePart is not null).IntersectBy(erased.ErasedTextHashes, it => it.Hash).ToArray();
         foreach (var text in texts)
         {
             yield return new ResponseRedacted(
-                text.Part!.Value,
-                text.Number,
-                text.Version,
-                text.Party,
+                text.RedactablePart!.Value,
+                text.PartNumber,
+                text.SectionVersion,
+                text.StatementAuthor,
                 [text.Hash],
                 erased.Reason.Body
             );
@@ -143,18 +143,18 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         {
             ConsultationDeclined declined => [declined.Centre],
             ConsultationReconsidered reconsidered => [reconsidered.Centre],
-            ConsultationRemovalSeen => [after.Responsible],
+            ConsultationRemovalSeen => [after.ResponsibleCentre],
             PartyLeft => happened.Before.Response.Centres,
-            var change when IsOfHearing(change) => after.IsOpEd ? after.Parties : [after.Owner],
+            var change when ChangesConsultationRow(change) => after.IsOpEd ? after.OrganisationsListingIt : [after.Owner],
             FindingConfirmed confirmed when AuthorOfStatement(confirmed.Id) is { } centre => [centre],
             _ => after.Response.Centres,
         };
 
         OrganisationId? AuthorOfStatement(FindingId id) =>
-            after.Response.Findings.First(it => it.Finding.Id == id).Centre;
+            after.Response.PersonalDataFindings.First(it => it.Finding.Id == id).Centre;
     }
 
-    private static bool IsOfHearing(ConsultationEvent change) =>
+    private static bool ChangesConsultationRow(ConsultationEvent change) =>
         change
             is ConsultationDiscovered
                 or ConsultationChanged
@@ -193,35 +193,35 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         [
-            .. Row(happened),
-            .. Parties(happened),
-            .. ConsultationLabels.Rows(happened),
-            .. Declined(happened),
-            .. happened.After.RemovedFrom.Rows(
+            .. ConsultationRowStatements(happened),
+            .. PartyStatements(happened),
+            .. ConsultationLabels.StatementsFor(happened),
+            .. DeclinedCentreStatements(happened),
+            .. happened.After.RemovedFrom.OwnerTaskRows(
                 $"consultation/h:{happened.Id}",
                 happened.Id,
-                happened.Before.Responsible,
-                happened.After.Responsible
+                happened.Before.ResponsibleCentre,
+                happened.After.ResponsibleCentre
             ),
-            .. DiscussionRows.Of(happened),
-            .. Notices.Of(happened),
-            .. FixedFile(happened),
-            .. Submission(happened),
-            .. Change(happened),
-            .. SearchDocument.Rows(
+            .. DiscussionRows.StatementsFor(happened),
+            .. ResponseNotices.StatementsFor(happened),
+            .. FixedFileStatements(happened),
+            .. SubmissionStatements(happened),
+            .. PublicChangeStatements(happened),
+            .. SearchDocument.RowsForChange(
                 $"consultation/h:{happened.Id}",
                 happened.Id,
                 SearchDocumentOf(happened.Before),
                 SearchDocumentOf(happened.After)
             ),
-            .. Deadlines.Of($"consultation/h:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
+            .. Deadlines.RowsForChange($"consultation/h:{happened.Id}", happened.Before.NextDueAt, happened.After.NextDueAt),
         ];
 
     public bool HasOutbox => true;
 
-    public string? OutboxMessageFor(Consultation before, Consultation after) => SubmissionOutbox.MessageFor(before, after);
+    public string? OutboxMessageFor(Consultation before, Consultation after) => SubmissionOutbox.OutboxMessageForChange(before, after);
 
-    private static string WordOf(SignOffOutcome outcome) =>
+    private static string DescribeOutcome(SignOffOutcome outcome) =>
         outcome switch
         {
             SignOffOutcome.Met => "enough have signed",
@@ -252,11 +252,11 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
     }
 
-    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> applied)
+    private static ImmutableArray<Statement> ConsultationRowStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
         var before = applied.Before;
         var after = applied.After;
-        if (IsOfHearing(applied.Change))
+        if (ChangesConsultationRow(applied.Change))
         {
             var profile = JournalJson.Write(after.Profile);
             var rule = JournalJson.Write(after.Rule);
@@ -266,7 +266,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
                     $"""
                     INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
                     VALUES ({applied.Id}, {after.Revision}, {after.State.LowerCaseName()}, {after.Owner.Value}, {profile}, {after.Deadline},
-                      {rule}, {after.Response.State.LowerCaseName()}, {after.Profile.Kind.LowerCaseName()}, {after.ReadyBy}, {applied.At}, {applied.At})
+                      {rule}, {after.Response.State.LowerCaseName()}, {after.Profile.Kind.LowerCaseName()}, {after.ResponseReadyBy}, {applied.At}, {applied.At})
                     ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
                       profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
                     """
@@ -292,10 +292,10 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     }
 
     /// <summary>The owner and the participants, for lists by centre in the order of deadlines.</summary>
-    private static IEnumerable<Statement> Parties(AppliedEvent<Consultation, ConsultationEvent> applied)
+    private static IEnumerable<Statement> PartyStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
-        var parties = PartiesOf(applied.After);
-        if (PartiesOf(applied.Before).SetEquals(parties))
+        var parties = PartyRowsOf(applied.After);
+        if (PartyRowsOf(applied.Before).SetEquals(parties))
         {
             return [];
         }
@@ -311,15 +311,15 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         ];
     }
 
-    private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartiesOf(
+    private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartyRowsOf(
         Consultation consultation
     ) =>
         consultation.State == ConsultationState.Unknown
             ? []
-            : [.. consultation.Parties.Select(it => (it.Value, consultation.State.LowerCaseName(), consultation.Deadline))];
+            : [.. consultation.OrganisationsListingIt.Select(it => (it.Value, consultation.State.LowerCaseName(), consultation.Deadline))];
 
     /// <summary>The centres that are not asked any more.</summary>
-    private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) =>
+    private static ImmutableArray<Statement> DeclinedCentreStatements(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change switch
         {
             ConsultationDeclined declined =>
@@ -338,7 +338,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
 
     /// <summary>The lead's task to send the file is found by this, however old the consultation is.</summary>
-    private static IEnumerable<Statement> FixedFile(AppliedEvent<Consultation, ConsultationEvent> happened)
+    private static IEnumerable<Statement> FixedFileStatements(AppliedEvent<Consultation, ConsultationEvent> happened)
     {
         var response = happened.After.Response;
         if (response.FixedFile != happened.Before.Response.FixedFile)
@@ -349,7 +349,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     }
 
     /// <summary>The row by which a submission is listed, and found by the hash of its file.</summary>
-    private static IEnumerable<Statement> Submission(AppliedEvent<Consultation, ConsultationEvent> happened)
+    private static IEnumerable<Statement> SubmissionStatements(AppliedEvent<Consultation, ConsultationEvent> happened)
     {
         if (happened.Change is ResponseSubmitted { Submission: var submission })
         {
@@ -370,7 +370,7 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     }
 
     /// <summary>The public change events: the consultation, its state, the submission and its outcome. Nothing about work on the response, or op-eds.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Consultation, ConsultationEvent> applied)
+    private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<Consultation, ConsultationEvent> applied)
     {
         var type = applied.Change switch
         {
@@ -386,6 +386,6 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         };
         return type is null || applied.After.IsOpEd
             ? []
-            : [PublicChanges.Of(type, "consultation", applied.Id, applied.After.Revision, applied.At)];
+            : [PublicChanges.InsertPublic(type, "consultation", applied.Id, applied.After.Revision, applied.At)];
     }
 }

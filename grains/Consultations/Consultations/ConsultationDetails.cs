@@ -10,7 +10,7 @@ internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTime
     public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);
 
     /// <summary>Refuses the first local time that names no instant, or two.</summary>
-    public static Refusal? CheckMoments(params Moment?[] moments) =>
+    public static Refusal? CheckLocalTimesAreUnambiguous(params Moment?[] moments) =>
         moments.OfType<Moment>().Select(it => Oslo.InstantOf(it).Refusal).OfType<Refusal>().FirstOrDefault();
 
     public static DateTimeOffset? InstantOf(Moment? moment) =>

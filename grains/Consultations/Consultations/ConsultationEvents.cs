@@ -107,7 +107,7 @@ internal sealed record ResponseBegun(
 /// <summary>A section was created or changed.</summary>
 /// <param name="Section">The new version, with the hash of its text.</param>
 /// <param name="MadeBy">The accepted amendment that produced it, in events of releases before 0.6.0.</param>
-internal sealed record SectionWritten(Section Section, MadeBy? MadeBy = null) : ConsultationEvent;
+internal sealed record SectionWritten(Section Section, AppliedReplacement? MadeBy = null) : ConsultationEvent;
 
 /// <summary>Sections were moved, deleted or brought back.</summary>
 /// <param name="Numbers">The numbers of the remaining sections, in their new order.</param>
@@ -195,10 +195,10 @@ internal sealed record ResponseSubmitted(Submission Submission) : ConsultationEv
 }
 
 /// <summary>The details of dispatch and receipt changed.</summary>
-internal sealed record SubmissionChanged(SendingFacts Facts) : ConsultationEvent;
+internal sealed record SubmissionChanged(SubmissionDetailHashes Facts) : ConsultationEvent;
 
 /// <summary>The outcome of each request in the response. Replaces the previous outcome completely.</summary>
-internal sealed record OutcomeRecorded(ImmutableArray<StoredPoint> Points) : ConsultationEvent;
+internal sealed record OutcomeRecorded(ImmutableArray<StoredOutcomePoint> Points) : ConsultationEvent;
 
 /// <summary>Texts of the response were erased.</summary>
 /// <param name="Part">What they belonged to.</param>

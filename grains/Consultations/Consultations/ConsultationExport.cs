@@ -6,13 +6,13 @@ namespace NetworkBackend.Consultations;
 internal sealed class ConsultationExport(
     HistoricalStates<Consultation, ConsultationEvent> consultations,
     ResponseViews responses
-) : IExported<ConsultationView>
+) : IExportSource<ConsultationView>
 {
-    public Task<ExportSlice<ConsultationView>> Read(ExportRange range, CancellationToken cancellation) =>
-        consultations.Slice(
+    public Task<ExportSlice<ConsultationView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        consultations.ReadPublicSlice(
             range,
             it => !it.IsOpEd,
-            it => responses.View(new(it.Id), new(it.Then, it.Version), Caller.Public),
+            it => responses.BuildView(new(it.Id), new(it.StateAtPosition, it.Version), Caller.Public),
             cancellation
         );
 }

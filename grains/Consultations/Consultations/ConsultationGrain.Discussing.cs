@@ -17,13 +17,13 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var refusal = CannotReadResponse(command.By) ?? CheckSectionExists(section);
+        var refusal = CheckCanReadResponse(command.By) ?? CheckSectionExists(section);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var (stored, wrong) = await discussion.Check(Id, section, amendment, cancellation);
+        var (stored, wrong) = await discussion.ValidateAmendment(Id, section, amendment, cancellation);
         if (wrong is not null)
         {
             return wrong;
@@ -31,8 +31,8 @@ internal sealed partial class ConsultationGrain
 
         var outcome = await Record(
             command,
-            it => it.Propose(Work(it, command), section, amendment, stored!.Hash),
-            Storing([stored!]),
+            it => it.ProposeAmendment(WorkContextFor(it, command), section, amendment, stored!.Hash),
+            ExtrasWithTexts([stored!]),
             cancellation
         );
         return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
@@ -74,33 +74,33 @@ internal sealed partial class ConsultationGrain
     {
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         var before = Journal.DurableState.State;
-        var mayDecide = before.Response.CannotDecide(Work(before, command), id) is null;
+        var mayDecide = before.Response.CheckCanDecideAmendment(WorkContextFor(before, command), id) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
         var carried = open is null
             ? null
-            : await discussion.Carry(Id, open, before.Response.Sections[open.Section - 1], cancellation);
-        if (carried?.Check(open!.Section, version) is { } refusal)
+            : await discussion.RebaseAmendment(Id, open, before.Response.Sections[open.Section - 1], cancellation);
+        if (carried?.CheckCanAccept(open!.Section, version) is { } refusal)
         {
             return refusal;
         }
 
-        var written = carried is { Written: { } section, Text: { } made }
-            ? await findings.In(Id, section, made.Body)
+        var written = carried is { MergedSection: { } section, MergedText: { } made }
+            ? await findings.ScanForSaving(Id, section, made.Body)
             : null;
         return await Record(
             command,
             consultation =>
-                consultation.Response.Accept(
-                    Work(consultation, command) with
+                consultation.Response.AcceptAmendment(
+                    WorkContextFor(consultation, command) with
                     {
-                        Authors = authors,
+                        DiscussionAuthors = authors,
                     },
                     id,
-                    carried?.Version ?? 0,
+                    carried?.MergedSectionVersion ?? 0,
                     written,
                     confirmed
                 ),
-            carried?.Text is { } text ? Storing([text]) : AppendExtras.None,
+            carried?.MergedText is { } text ? ExtrasWithTexts([text]) : AppendExtras.None,
             cancellation
         );
     }
@@ -112,30 +112,30 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CannotReadResponse(command.By) is { } hidden)
+        if (CheckCanReadResponse(command.By) is { } hidden)
         {
             return hidden;
         }
 
-        if (await discussion.Find(Id, id, cancellation) is not { } old)
+        if (await discussion.FindAmendment(Id, id, cancellation) is not { } old)
         {
             return ConsultationRefusals.NoAmendment;
         }
 
-        if (await SectionHistory.At(readModel, Id, old.Section, basedOn, cancellation) is not { } version)
+        if (await SectionHistory.ReadVersion(readModel, Id, old.Section, basedOn, cancellation) is not { } version)
         {
             return ConsultationRefusals.NoSectionVersion;
         }
 
-        var renewal = await discussion.Renewal(Id, Journal.DurableState.State.Response, old, version, cancellation);
-        var stored = WrittenText.Salted(renewal?.Text ?? "");
+        var renewal = await discussion.RenewedReplacement(Id, Journal.DurableState.State.Response, old, version, cancellation);
+        var stored = WrittenText.ToSalted(renewal?.Text ?? "");
         OpenAmendment? renewed = renewal is { } range
             ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash)
             : null;
         var outcome = await Record(
             command,
-            consultation => consultation.Response.Renew(Work(consultation, command), old, renewed),
-            Storing([stored]),
+            consultation => consultation.Response.RenewAmendment(WorkContextFor(consultation, command), old, renewed),
+            ExtrasWithTexts([stored]),
             cancellation
         );
         return await AmendmentViewOf(outcome, it => it.Response.Amendments, cancellation);
@@ -148,7 +148,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.Words(reason);
+        var (_, stored, refusal) = ResponseTexts.PrepareText(reason);
         if (refusal is not null)
         {
             return refusal;
@@ -157,8 +157,8 @@ internal sealed partial class ConsultationGrain
         var authors = await discussion.AuthorsOfAmendment(Id, id, cancellation);
         var outcome = await Record(
             command,
-            it => it.Response.Reject(Work(it, command) with { Authors = authors }, id, reason, stored[0].Hash),
-            Storing(stored),
+            it => it.Response.RejectAmendment(WorkContextFor(it, command) with { DiscussionAuthors = authors }, id, reason, stored[0].Hash),
+            ExtrasWithTexts(stored),
             cancellation
         );
         return await AmendmentViewOf(outcome, _ => id, cancellation);
@@ -166,12 +166,12 @@ internal sealed partial class ConsultationGrain
 
     public async Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation)
     {
-        if (CannotReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } hidden)
         {
             return hidden;
         }
 
-        var amendment = await discussion.Show(Id, Journal.DurableState.State.Response, id, cancellation);
+        var amendment = await discussion.ShowAmendment(Id, Journal.DurableState.State.Response, id, cancellation);
         return amendment is null ? ConsultationRefusals.NoAmendment : amendment;
     }
 
@@ -182,9 +182,9 @@ internal sealed partial class ConsultationGrain
         int limit,
         CancellationToken cancellation
     ) =>
-        CannotReadResponse(by) is { } hidden
+        CheckCanReadResponse(by) is { } hidden
             ? hidden
-            : await discussion.Amendments(Id, state, after, limit, cancellation);
+            : await discussion.ListAmendments(Id, state, after, limit, cancellation);
 
     public Task<Outcome<CommentView>> Comment(
         Command command,
@@ -196,7 +196,7 @@ internal sealed partial class ConsultationGrain
         RecordComment(
             command,
             text,
-            (state, stored) => state.Comment(Work(state, command), section, thread, text, stored),
+            (state, stored) => state.AddComment(WorkContextFor(state, command), section, thread, text, stored),
             cancellation
         );
 
@@ -213,7 +213,7 @@ internal sealed partial class ConsultationGrain
             command,
             text,
             (state, stored) =>
-                state.ConcludeThread(Work(state, command) with { Authors = authors }, section, thread, text, stored),
+                state.CommentAndResolveThread(WorkContextFor(state, command) with { DiscussionAuthors = authors }, section, thread, text, stored),
             cancellation
         );
     }
@@ -226,8 +226,8 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var refusal = CannotReadResponse(by) ?? CheckSectionExists(section);
-        return refusal is not null ? refusal : await discussion.Comments(Id, section, after, limit, cancellation);
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(section);
+        return refusal is not null ? refusal : await discussion.ListComments(Id, section, after, limit, cancellation);
     }
 
     public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation)
@@ -235,7 +235,7 @@ internal sealed partial class ConsultationGrain
         var authors = await discussion.AuthorsOfThread(Id, comment, cancellation);
         var outcome = await Record(
             command,
-            it => it.Response.Resolve(Work(it, command) with { Authors = authors }, comment),
+            it => it.Response.ResolveThread(WorkContextFor(it, command) with { DiscussionAuthors = authors }, comment),
             AppendExtras.None,
             cancellation
         );
@@ -248,7 +248,7 @@ internal sealed partial class ConsultationGrain
         int section,
         CancellationToken cancellation
     ) =>
-        RecordResponse(
+        RecordAndViewResponse(
             command,
             it => it.Response.SeeReplaced(command.By, organisation, section),
             AppendExtras.None,
@@ -261,17 +261,17 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CannotReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } hidden)
         {
             return hidden;
         }
 
         var consultation = Journal.DurableState.State;
-        var unanswered = await discussion.Unanswered(Id, consultation.Response, organisation, cancellation);
-        var sections = unanswered.RemoveAll(section => !consultation.Response.IsPart(section));
-        return new ResponseSteps(ResponseTasks.Of(consultation, organisation, !sections.IsEmpty, Clock.Now()), sections)
+        var unanswered = await discussion.SectionsAwaitingAnswer(Id, consultation.Response, organisation, cancellation);
+        var sections = unanswered.RemoveAll(section => !consultation.Response.IsCurrentSection(section));
+        return new ResponseSteps(ResponseTasks.ForParty(consultation, organisation, !sections.IsEmpty, Clock.Now()), sections)
         {
-            PartyChanges = consultation.Response.UnseenBy(organisation),
+            PartyChanges = consultation.Response.ChangesUnseenBy(organisation),
             Replaced =
             [
                 .. consultation
@@ -288,13 +288,13 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.Words(text);
+        var (_, stored, refusal) = ResponseTexts.PrepareText(text);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var outcome = await Record(command, it => decide(it, stored[0]), Storing(stored), cancellation);
+        var outcome = await Record(command, it => decide(it, stored[0]), ExtrasWithTexts(stored), cancellation);
         return await CommentViewOf(outcome, it => it.Response.Comments, cancellation);
     }
 
@@ -302,7 +302,7 @@ internal sealed partial class ConsultationGrain
         Outcome<Versioned<Consultation>> outcome,
         Func<Consultation, int> selectId,
         CancellationToken cancellation
-    ) => outcome.Then(async it => (await discussion.Show(Id, it.State.Response, selectId(it.State), cancellation))!);
+    ) => outcome.Then(async it => (await discussion.ShowAmendment(Id, it.State.Response, selectId(it.State), cancellation))!);
 
     private Task<Outcome<CommentView>> CommentViewOf(
         Outcome<Versioned<Consultation>> outcome,
@@ -312,7 +312,7 @@ internal sealed partial class ConsultationGrain
         outcome.Then(async current =>
         {
             var id = selectId(current.State);
-            var section = await discussion.SectionOf(Id, id, cancellation);
-            return (await discussion.Comments(Id, section!.Value, id - 1, 1, cancellation)).Single();
+            var section = await discussion.SectionOfComment(Id, id, cancellation);
+            return (await discussion.ListComments(Id, section!.Value, id - 1, 1, cancellation)).Single();
         });
 }

@@ -33,7 +33,7 @@ internal sealed partial class ConsultationGrain
     {
         var outcome = await Record(
             command,
-            it => it.AcknowledgeRemoval(command.By, network, Journal.Stream),
+            it => it.AcknowledgeNetworkRemoval(command.By, network, Journal.Stream),
             AppendExtras.SkipIfNoEvents,
             cancellation
         );

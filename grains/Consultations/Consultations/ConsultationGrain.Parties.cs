@@ -16,7 +16,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CannotReadResponse(command.By) is { } hidden)
+        if (CheckCanReadResponse(command.By) is { } hidden)
         {
             return hidden;
         }
@@ -26,10 +26,10 @@ internal sealed partial class ConsultationGrain
         var lead = Journal.DurableState.State.Response.Lead;
         var leadCentre = await GrainFactory.Centre(lead).Get(cancellation);
         var isSuccessor = leadCentre.Value?.Closing?.Successor == party;
-        NewPartyContext context = new(Exists: missing.IsEmpty, SucceededLead: isSuccessor ? lead : null);
-        return await RecordResponse(
+        NewPartyContext context = new(OrganisationExists: missing.IsEmpty, ClosedLeadItSucceeds: isSuccessor ? lead : null);
+        return await RecordAndViewResponse(
             command,
-            it => it.AddParty(Work(it, command) with { ClosedCentres = closed }, party, context),
+            it => it.AddParty(WorkContextFor(it, command) with { ClosedCentres = closed }, party, context),
             AppendExtras.None,
             cancellation
         );
@@ -50,19 +50,19 @@ internal sealed partial class ConsultationGrain
     public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
     {
         var response = Journal.DurableState.State.Response;
-        var refusal = CannotReadResponse(by) ?? response.CannotChangeParties(by);
+        var refusal = CheckCanReadResponse(by) ?? response.CheckCanChangeParties(by);
         if (refusal is not null)
         {
             return [];
         }
 
         var authors = await ResponseAuthors.Read(readModel, Id, response, cancellation);
-        return [.. response.Centres.Where(it => response.CannotTakeOff(by, it, authors) is null)];
+        return [.. response.Centres.Where(it => response.CheckCanRemoveParty(by, it, authors) is null)];
     }
 
     public async Task<Outcome<ResponseLead>> Lead(Caller by, CancellationToken cancellation)
     {
-        if (CannotRead(by) is { } unknown)
+        if (CheckCanRead(by) is { } unknown)
         {
             return unknown;
         }
@@ -80,11 +80,11 @@ internal sealed partial class ConsultationGrain
     {
         var missing = await GrainFactory.CentreQueries.Missing([lead], cancellation);
         var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
-        return await RecordResponse(
+        return await RecordAndViewResponse(
             command,
             state =>
                 state.Response.HandOver(
-                    Work(state, command) with
+                    WorkContextFor(state, command) with
                     {
                         ClosedCentres = closed,
                     },
@@ -108,7 +108,7 @@ internal sealed partial class ConsultationGrain
         int count,
         CancellationToken cancellation
     ) =>
-        RecordResponse(
+        RecordAndViewResponse(
             command,
             it => it.Response.SeePartyChanges(command.By, party, count),
             AppendExtras.None,
@@ -120,7 +120,7 @@ internal sealed partial class ConsultationGrain
         ImmutableArray<OrganisationId> speakers,
         CancellationToken cancellation
     ) =>
-        RecordResponse(
+        RecordAndViewResponse(
             command,
             it => it.Response.ChooseSpeakers(command.By, speakers),
             AppendExtras.None,

@@ -9,10 +9,10 @@ namespace NetworkBackend.Consultations;
 internal sealed partial class ConsultationGrain
 {
     public async Task<bool> Mentions(Caller by, string words, CancellationToken cancellation) =>
-        CannotRead(by) is null && await textParts.Mention(by, words, cancellation);
+        CheckCanRead(by) is null && await textParts.ContainsWords(by, words, cancellation);
 
     public async Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation) =>
-        CannotRead(by) is null ? await textParts.With(by, words, cancellation) : [];
+        CheckCanRead(by) is null ? await textParts.FindPartsWithWords(by, words, cancellation) : [];
 
     public async Task<Outcome<ResponseView>> Redact(
         Command command,
@@ -21,18 +21,18 @@ internal sealed partial class ConsultationGrain
     )
     {
         var response = Journal.DurableState.State.Response;
-        var refusal = CannotReadResponse(command.By) ?? response.CannotRedact(command.By);
+        var refusal = CheckCanReadResponse(command.By) ?? response.CheckCanRedact(command.By);
         if (refusal is not null)
         {
             return refusal; // before the whole history is read
         }
 
-        var inventory = await textParts.Inventory(cancellation);
-        var hashes = inventory.HashesFor(redaction);
-        var outcome = await RecordResponse(
+        var inventory = await textParts.ReadInventory(cancellation);
+        var hashes = inventory.HashesErasedBy(redaction);
+        var outcome = await RecordAndViewResponse(
             command,
-            consultation => consultation.Redact(command.By, redaction, hashes),
-            ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
+            consultation => consultation.RedactResponseTextOrTitle(command.By, redaction, hashes),
+            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
             cancellation
         );
         await outbox.DispatchSoon(Id, Journal, cancellation);

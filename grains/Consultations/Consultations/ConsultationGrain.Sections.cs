@@ -19,7 +19,7 @@ internal sealed partial class ConsultationGrain
     )
     {
         var (section, stored, invalid) = await PrepareSection(number, text, command.By, cancellation);
-        var refusal = invalid ?? CannotReadResponse(command.By);
+        var refusal = invalid ?? CheckCanReadResponse(command.By);
         if (refusal is not null)
         {
             return refusal;
@@ -27,18 +27,18 @@ internal sealed partial class ConsultationGrain
 
         // The version before the new one: a command that is based on another one is refused.
         var replaced = text.Replaces
-            ? (await SectionHistory.Versions(readModel, Id, number, basedOn - 1, 1, [], cancellation)).FirstOrDefault()
+            ? (await SectionHistory.ListVersions(readModel, Id, number, basedOn - 1, 1, [], cancellation)).FirstOrDefault()
             : null;
-        var written = await findings.In(Id, section!, stored!.Body);
+        var written = await findings.ScanForSaving(Id, section!, stored!.Body);
         var outcome = await Record(
             command,
-            it => it.WriteSection(Work(it, command), basedOn, text, written, replaced?.Organisation),
-            Storing([stored!]),
+            it => it.WriteSection(WorkContextFor(it, command), basedOn, text, written, replaced?.Organisation),
+            ExtrasWithTexts([stored!]),
             cancellation
         );
         if (outcome.Refusal is { Kind: RefusalKind.Stale } stale && basedOn > 0)
         {
-            return await WithDifference(stale, number, basedOn, $"{section!.Title}\n\n{stored.Body}", cancellation);
+            return await RefuseWithDifferences(stale, number, basedOn, $"{section!.Title}\n\n{stored.Body}", cancellation);
         }
 
         if (!outcome.Succeeded)
@@ -60,25 +60,25 @@ internal sealed partial class ConsultationGrain
         int? before,
         CancellationToken cancellation
     ) =>
-        RecordResponse(
+        RecordAndViewResponse(
             command,
-            it => it.Response.Move(Work(it, command), number, before),
+            it => it.Response.MoveSection(WorkContextFor(it, command), number, before),
             AppendExtras.None,
             cancellation
         );
 
     public Task<Outcome<ResponseView>> DeleteSection(Command command, int number, CancellationToken cancellation) =>
-        RecordResponse(command, it => it.Response.Delete(Work(it, command), number), AppendExtras.None, cancellation);
+        RecordAndViewResponse(command, it => it.Response.DeleteSection(WorkContextFor(it, command), number), AppendExtras.None, cancellation);
 
     public async Task<Outcome<SectionView>> Section(Caller by, int number, CancellationToken cancellation)
     {
-        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        return await View(Journal.DurableState.State.Response.Sections[number - 1], cancellation);
+        return await BuildView(Journal.DurableState.State.Response.Sections[number - 1], cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<SectionVersion>>> SectionVersions(
@@ -89,14 +89,14 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
         if (refusal is not null)
         {
             return refusal;
         }
 
         var redacted = Journal.DurableState.State.Response.Redacted;
-        return await SectionHistory.Versions(readModel, Id, number, after, limit, redacted, cancellation);
+        return await SectionHistory.ListVersions(readModel, Id, number, after, limit, redacted, cancellation);
     }
 
     public async Task<Outcome<SectionView>> SectionAt(
@@ -106,14 +106,14 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var section = await SectionHistory.At(readModel, Id, number, version, cancellation);
-        return section is null ? ConsultationRefusals.NoSectionVersion : await View(section, cancellation);
+        var section = await SectionHistory.ReadVersion(readModel, Id, number, version, cancellation);
+        return section is null ? ConsultationRefusals.NoSectionVersion : await BuildView(section, cancellation);
     }
 
     public async Task<Outcome<VersionDifference>> SectionDifference(
@@ -124,7 +124,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var refusal = CannotReadResponse(by) ?? CheckSectionExists(number);
+        var refusal = CheckCanReadResponse(by) ?? CheckSectionExists(number);
         if (refusal is not null)
         {
             return refusal;
@@ -132,16 +132,16 @@ internal sealed partial class ConsultationGrain
 
         var last = to ?? Journal.DurableState.State.Response.Sections[number - 1].Version;
         var first = from ?? Math.Max(1, last - 1);
-        var before = await SectionHistory.At(readModel, Id, number, first, cancellation);
-        var after = await SectionHistory.At(readModel, Id, number, last, cancellation);
+        var before = await SectionHistory.ReadVersion(readModel, Id, number, first, cancellation);
+        var after = await SectionHistory.ReadVersion(readModel, Id, number, last, cancellation);
         if (before is null || after is null)
         {
             return ConsultationRefusals.NoSectionVersion;
         }
 
-        var oldText = await texts.Body(before.Stored, cancellation);
-        var newText = await texts.Body(after.Stored, cancellation);
-        return new VersionDifference(first, last, Difference.Runs(oldText, newText));
+        var oldText = await texts.ReadText(before.Stored, cancellation);
+        var newText = await texts.ReadText(after.Stored, cancellation);
+        return new VersionDifference(first, last, Difference.RunsBetween(oldText, newText));
     }
 
     public async Task<Outcome<ImmutableArray<SectionDifference>>> DifferenceSinceVerdict(
@@ -150,7 +150,7 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CannotReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } hidden)
         {
             return hidden;
         }
@@ -162,23 +162,23 @@ internal sealed partial class ConsultationGrain
         }
 
         var differences = ImmutableArray.CreateBuilder<SectionDifference>();
-        foreach (var number in response.LapsedOn(given with { IsForEarlierHeadline = false }))
+        foreach (var number in response.LapsedSectionsOf(given with { IsForEarlierHeadline = false }))
         {
             var current = response.Sections[number - 1];
             var read = given.Read.FirstOrDefault(it => it.Number == number) is { } was
-                ? await SectionHistory.At(readModel, Id, number, was.Version, cancellation)
+                ? await SectionHistory.ReadVersion(readModel, Id, number, was.Version, cancellation)
                 : null;
-            var before = read is null ? "" : await SignedText(read, cancellation);
-            var after = response.IsPart(number) ? await SignedText(current, cancellation) : "";
-            differences.Add(new(number, Difference.Runs(before, after)));
+            var before = read is null ? "" : await ReadSignedText(read, cancellation);
+            var after = response.IsCurrentSection(number) ? await ReadSignedText(current, cancellation) : "";
+            differences.Add(new(number, Difference.RunsBetween(before, after)));
         }
 
         return differences.ToImmutable();
     }
 
     /// <summary>The text that a signature covers: the section's title and body.</summary>
-    private async Task<string> SignedText(Section section, CancellationToken cancellation) =>
-        $"{section.Title}\n\n{await texts.Body(section.Stored, cancellation)}";
+    private async Task<string> ReadSignedText(Section section, CancellationToken cancellation) =>
+        $"{section.Title}\n\n{await texts.ReadText(section.Stored, cancellation)}";
 
     /// <summary>Creates a section from the given text, or from a quoted part of an activity's proceedings, and the text to store.</summary>
     private async Task<(Section? Section, StoredText? Text, Refusal? Refusal)> PrepareSection(
@@ -190,17 +190,17 @@ internal sealed partial class ConsultationGrain
     {
         if (text.Source is not { } source)
         {
-            return ResponseTexts.Section(number, text);
+            return ResponseTexts.PrepareSection(number, text);
         }
 
         var quoted = await GrainFactory
             .Proceedings(source.Activity)
             .Quote(by, source.Part, source.Version, cancellation);
-        return quoted.Succeeded ? ResponseTexts.Section(number, text, quoted.Value) : (null, null, quoted.Refusal);
+        return quoted.Succeeded ? ResponseTexts.PrepareSection(number, text, quoted.Value) : (null, null, quoted.Refusal);
     }
 
     /// <summary>Adds the differences between the versions to the refusal of a conflicting edit. Nothing of the edit is saved.</summary>
-    private async Task<Outcome<SectionView>> WithDifference(
+    private async Task<Outcome<SectionView>> RefuseWithDifferences(
         Refusal stale,
         int number,
         int basedOn,
@@ -209,19 +209,19 @@ internal sealed partial class ConsultationGrain
     )
     {
         var current = Journal.DurableState.State.Response.Sections[number - 1];
-        var before = await SectionHistory.At(readModel, Id, number, basedOn, cancellation);
+        var before = await SectionHistory.ReadVersion(readModel, Id, number, basedOn, cancellation);
         if (before is null)
         {
             return stale;
         }
 
-        var original = await SignedText(before, cancellation);
-        var theirs = await SignedText(current, cancellation);
-        return stale with { Difference = SectionHistory.Compared(original, mine, theirs) };
+        var original = await ReadSignedText(before, cancellation);
+        var theirs = await ReadSignedText(current, cancellation);
+        return stale with { Difference = SectionHistory.CompareThreeWay(original, mine, theirs) };
     }
 
-    private async Task<SectionView> View(Section section, CancellationToken cancellation) =>
-        new(section.Summary, await texts.Body(section.Stored, cancellation))
+    private async Task<SectionView> BuildView(Section section, CancellationToken cancellation) =>
+        new(section.Summary, await texts.ReadText(section.Stored, cancellation))
         {
             PartyChanges = Journal.DurableState.State.Response.PartyChanges,
         };

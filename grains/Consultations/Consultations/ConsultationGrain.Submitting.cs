@@ -19,19 +19,19 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        if (CannotReadResponse(by) is { } hidden)
+        if (CheckCanReadResponse(by) is { } hidden)
         {
             return hidden;
         }
 
         var response = Journal.DurableState.State.Response;
         var page = response
-            .Shown(by)
+            .FindingsShownTo(by)
             .Index()
             .Skip(after)
             .Where(one => confirmed is null || response.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
-        return await FindingViews(
+        return await BuildFindingViews(
             Journal.DurableState.State,
             by,
             [.. page.Select(one => (one.Index + 1, one.Item))],
@@ -46,20 +46,20 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var coordinates = await Coordinates(by, cancellation);
+        var coordinates = await IsNationalCoordinator(by, cancellation);
         var state = Journal.DurableState.State;
         var accessRefusal = state.Response.IsBegun
-            ? CannotReadResponse(by)
-            : CannotRead(by) ?? state.ForOwner(by, coordinates);
-        var (section, stored, invalid) = ResponseTexts.Section(number, text);
+            ? CheckCanReadResponse(by)
+            : CheckCanRead(by) ?? state.CheckOwner(by, coordinates);
+        var (section, stored, invalid) = ResponseTexts.PrepareSection(number, text);
         var refusal = accessRefusal ?? invalid;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var found = await findings.Preview(Id, section!, stored!.Body);
-        return Unconfirmed(by, found, section, party: null);
+        var found = await findings.ScanUnsavedText(Id, section!, stored!.Body);
+        return UnconfirmedFindingViews(by, found, section, party: null);
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
@@ -69,15 +69,15 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var accessRefusal = CannotReadResponse(by) ?? JointResponse.CannotPreviewStatement(by, party);
-        var (words, _, invalid) = ResponseTexts.Words(statement);
+        var accessRefusal = CheckCanReadResponse(by) ?? JointResponse.CheckCanPreviewStatement(by, party);
+        var (words, _, invalid) = ResponseTexts.PrepareText(statement);
         var refusal = accessRefusal ?? invalid;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        return Unconfirmed(by, await findings.Preview(Id, party, words!), section: null, party);
+        return UnconfirmedFindingViews(by, await findings.ScanUnsavedText(Id, party, words!), section: null, party);
     }
 
     public async Task<Outcome<FindingView>> ConfirmFinding(
@@ -88,14 +88,14 @@ internal sealed partial class ConsultationGrain
     {
         var outcome = await Record(
             command,
-            it => it.Response.Confirm(Work(it, command), finding),
+            it => it.Response.ConfirmFinding(WorkContextFor(it, command), finding),
             AppendExtras.None,
             cancellation
         );
         return await outcome.Then(async current =>
         {
-            var confirmed = current.State.Response.Findings.Where(it => it.Finding.Id == finding);
-            var shown = await FindingViews(
+            var confirmed = current.State.Response.PersonalDataFindings.Where(it => it.Finding.Id == finding);
+            var shown = await BuildFindingViews(
                 current.State,
                 command.By,
                 [.. confirmed.Select(it => (0, it))],
@@ -108,9 +108,9 @@ internal sealed partial class ConsultationGrain
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
         var consultation = Journal.DurableState.State;
-        return consultation.Response.Submission is null && CannotReadResponse(by) is { } hidden
+        return consultation.Response.Submission is null && CheckCanReadResponse(by) is { } hidden
             ? hidden
-            : await files.Current(consultation, format, cancellation);
+            : await files.RenderCurrent(consultation, format, cancellation);
     }
 
     public async Task<Outcome<SubmissionView>> Submit(
@@ -136,13 +136,13 @@ internal sealed partial class ConsultationGrain
         {
             var before = Journal.DurableState.State;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
-            var sent = before.CannotSubmit(command.By, submission, Clock.Now()) is null
-                ? await Render(before, submission, at, cancellation)
+            var sent = before.CheckCanSubmit(command.By, submission, Clock.Now()) is null
+                ? await RenderSubmission(before, submission, at, cancellation)
                 : null;
             var recorded = await Record(
                 command,
                 it => it.Submit(command.By, submission, before, sent?.Submission, Clock.Now()),
-                sent is null ? AppendExtras.None : Storing(sent.Stored),
+                sent is null ? AppendExtras.None : ExtrasWithTexts(sent.StoredTexts),
                 cancellation
             );
             return recorded.OutdatedIfRefusedWith(ConsultationRefusals.ChangedMeanwhile);
@@ -150,7 +150,7 @@ internal sealed partial class ConsultationGrain
     }
 
     public Task<Outcome<ResponseView>> DiscardFile(Command command, CancellationToken cancellation) =>
-        RecordResponse(
+        RecordAndViewResponse(
             command,
             it => it.Response.DiscardFile(command.By, Clock.Now()),
             AppendExtras.None,
@@ -161,7 +161,7 @@ internal sealed partial class ConsultationGrain
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
         var state = Journal.DurableState.State;
-        if (state.Response.FixedFile is not null && await files.Submitted(state, cancellation) is null)
+        if (state.Response.FixedFile is not null && await files.ReadSubmitted(state, cancellation) is null)
         {
             await DiscardFile(command, cancellation);
         }
@@ -171,19 +171,19 @@ internal sealed partial class ConsultationGrain
     {
         await Journal.WaitUntilSettled(cancellation);
         var state = Journal.DurableState.State;
-        return CannotReadSubmission(by) is { } refusal
+        return CheckCanReadSubmission(by) is { } refusal
             ? refusal
-            : await views.View(Id, state, state.SubmissionReader(by), cancellation);
+            : await views.BuildView(Id, state, state.AsSubmissionReader(by), cancellation);
     }
 
     public async Task<Outcome<ResponseFile>> SubmittedFile(Caller by, CancellationToken cancellation)
     {
-        if (CannotReadSubmission(by) is { } refusal)
+        if (CheckCanReadSubmission(by) is { } refusal)
         {
             return refusal;
         }
 
-        var file = await files.Submitted(Journal.DurableState.State, cancellation);
+        var file = await files.ReadSubmitted(Journal.DurableState.State, cancellation);
         return file is null ? ConsultationRefusals.FileRedacted : file;
     }
 
@@ -194,8 +194,8 @@ internal sealed partial class ConsultationGrain
         CancellationToken cancellation
     )
     {
-        var (facts, lines) = ResponseTexts.Lines(change);
-        var (points, words, refusal) = ResponseTexts.Points(change.Outcome ?? []);
+        var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(change);
+        var (points, words, refusal) = ResponseTexts.PrepareOutcomePoints(change.Outcome ?? []);
         if (refusal is not null)
         {
             return refusal;
@@ -212,7 +212,7 @@ internal sealed partial class ConsultationGrain
         {
             var sending = change.SentAt is null
                 ? Decision.AlreadySo
-                : state.ConfirmSending(command.By, change.SentFile, Clock.Now());
+                : state.ConfirmFileWasSent(command.By, change.SentFile, Clock.Now());
             var sent = state.With(sending.Events).Response;
             return sending
                 .Then(_ => sent.ChangeSubmission(command.By, basedOn, state.Revision, change, facts))
@@ -227,10 +227,10 @@ internal sealed partial class ConsultationGrain
         {
             var ever = await Journal
                 .ReadHistory(cancellation)
-                .SelectMany(it => it.After.Response.FinalFile?.Texts() ?? [])
+                .SelectMany(it => it.After.Response.FinalFile?.ChangeableTextHashes() ?? [])
                 .ToListAsync(cancellation);
-            var replaced = ever.Except(before.With(events).Response.Submission!.Texts());
-            return new(Decision.AlreadySo, extras with { ExtraStatements = ErasedTexts.Delete(Journal.Stream, replaced) });
+            var replaced = ever.Except(before.With(events).Response.Submission!.ChangeableTextHashes());
+            return new(Decision.AlreadySo, extras with { ExtraStatements = ErasedTexts.DeleteReplacedStatements(Journal.Stream, replaced) });
         }
     }
 
@@ -249,22 +249,22 @@ internal sealed partial class ConsultationGrain
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
-    private sealed record RenderedSubmission(Submission Submission, ImmutableArray<StoredText> Stored);
+    private sealed record RenderedSubmission(Submission Submission, ImmutableArray<StoredText> StoredTexts);
 
-    private async Task<RenderedSubmission> Render(
+    private async Task<RenderedSubmission> RenderSubmission(
         Consultation consultation,
         NewSubmission submission,
         DateTimeOffset at,
         CancellationToken cancellation
     )
     {
-        var (file, names, sender) = await files.Final(consultation, submission, at, cancellation);
-        var stored = ResponseFiles.ToStore(file);
-        var (facts, lines) = ResponseTexts.Lines(
+        var (file, names, sender) = await files.RenderFinal(consultation, submission, at, cancellation);
+        var stored = ResponseFiles.EncodeForStorage(file);
+        var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(
             new(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
             isSalted: submission.OnlyFixesFile
         );
-        SendingFacts sending = new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
+        SubmissionDetailHashes sending = new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
         {
             IsUnsent = submission.IsUnsent || submission.OnlyFixesFile,
         };
@@ -276,16 +276,16 @@ internal sealed partial class ConsultationGrain
         Outcome<Versioned<Consultation>> outcome,
         Caller by,
         CancellationToken cancellation
-    ) => outcome.Then(it => views.View(Id, it.State, by, cancellation));
+    ) => outcome.Then(it => views.BuildView(Id, it.State, by, cancellation));
 
-    private Refusal? CannotReadSubmission(Caller by)
+    private Refusal? CheckCanReadSubmission(Caller by)
     {
         var state = Journal.DurableState.State;
-        return CannotRead(state.SubmissionReader(by)) ?? state.CannotReadSubmission(by);
+        return CheckCanRead(state.AsSubmissionReader(by)) ?? state.CheckCanReadSubmission(by);
     }
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
-    private async Task<ImmutableArray<FindingView>> FindingViews(
+    private async Task<ImmutableArray<FindingView>> BuildFindingViews(
         Consultation text,
         Caller by,
         ImmutableArray<(int Number, PlacedFinding Placed)> page,
@@ -310,7 +310,7 @@ internal sealed partial class ConsultationGrain
                     text.Response.Confirmed.Contains(one.Placed.Finding.Id)
                 )
                 {
-                    CanBeConfirmed = allowed.CanConfirm(one.Placed),
+                    CanBeConfirmed = allowed.CanConfirmFinding(one.Placed),
                 })
             );
         }
@@ -329,17 +329,17 @@ internal sealed partial class ConsultationGrain
         {
             var section = response.Sections[sectionNumber - 1];
             return findings
-                .Of(Id, sectionNumber, section.Title, await texts.Body(section.Stored, cancellation))
-                .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, section.Title));
+                .Scan(Id, sectionNumber, section.Title, await texts.ReadText(section.Stored, cancellation))
+                .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PositionOf(it, section.Title));
         }
 
-        var words = await texts.Body(response.Verdicts.First(it => it.Centre == centre).TextHash!, cancellation);
+        var words = await texts.ReadText(response.Verdicts.First(it => it.Centre == centre).TextHash!, cancellation);
         return findings
-            .Of(Id, centre!.Value, words)
-            .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, title: null));
+            .Scan(Id, centre!.Value, words)
+            .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PositionOf(it, title: null));
     }
 
-    private ImmutableArray<FindingView> Unconfirmed(
+    private ImmutableArray<FindingView> UnconfirmedFindingViews(
         Caller caller,
         ImmutableArray<Finding> found,
         Section? section,
@@ -349,7 +349,7 @@ internal sealed partial class ConsultationGrain
             .. from finding in found.Take(ResponseFindings.MaxPerText)
             let id = ResponseFindings.IdOf(finding)
             where !Journal.DurableState.State.Response.Confirmed.Contains(id)
-            let part = ResponseFindings.PartOf(finding, section?.Title)
+            let part = ResponseFindings.PositionOf(finding, section?.Title)
             select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
             {
                 CanBeConfirmed = JointResponse.MayConfirmFindings(caller),

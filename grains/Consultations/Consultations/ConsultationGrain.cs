@@ -28,7 +28,7 @@ internal sealed partial class ConsultationGrain(
 {
     private ConsultationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.DurableState.State.NextDue;
+    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.NextDueAt;
 
     public async Task<Outcome<ConsultationView>> Discover(
         Command command,
@@ -39,11 +39,11 @@ internal sealed partial class ConsultationGrain(
         ConsultationContext context = new(await GrainFactory.CentreQueries.Missing([consultation.Owner], cancellation))
         {
             ClosedCentres = await GrainFactory.ClosedAmong([consultation.Owner], command.By, cancellation),
-            NamesForeignNetwork = await IsForeign(consultation.Profile.Network, command.By, cancellation),
+            NamesForeignNetwork = await IsForeignNetwork(consultation.Profile.Network, command.By, cancellation),
         };
-        return await RecordConsultation(
+        return await RecordAndViewConsultation(
             command,
-            it => it.Discover(command.By, consultation, context, Clock.Now()),
+            it => it.Register(command.By, consultation, context, Clock.Now()),
             cancellation
         );
     }
@@ -55,7 +55,7 @@ internal sealed partial class ConsultationGrain(
             return ConsultationRefusals.NotFound;
         }
 
-        return await View(current, by, cancellation);
+        return await BuildView(current, by, cancellation);
     }
 
     public async Task<Outcome<ConsultationView>> Change(
@@ -67,12 +67,12 @@ internal sealed partial class ConsultationGrain(
     {
         var context = ConsultationContext.None with
         {
-            Coordinates = await Coordinates(command.By, cancellation),
-            NamesForeignNetwork = await IsForeign(change.Network, command.By, cancellation),
+            IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
+            NamesForeignNetwork = await IsForeignNetwork(change.Network, command.By, cancellation),
         };
-        var outcome = await RecordConsultation(
+        var outcome = await RecordAndViewConsultation(
             command,
-            it => it.Change(command.By, basedOn, change, Clock.Now(), context),
+            it => it.ChangeAndResumeSignOff(command.By, basedOn, change, Clock.Now(), context),
             cancellation
         );
         await outbox.DispatchSoon(Id, Journal, cancellation);
@@ -84,32 +84,32 @@ internal sealed partial class ConsultationGrain(
         OrganisationId[] opener = command.By.Organisation is { } own ? [own] : [];
         var context = ConsultationContext.None with
         {
-            Coordinates = await Coordinates(command.By, cancellation),
+            IsNationalCoordinator = await IsNationalCoordinator(command.By, cancellation),
             ClosedCentres = await GrainFactory.ClosedAmong(opener, command.By, cancellation),
         };
-        return await RecordConsultation(command, it => it.Open(command.By, Clock.Now(), context), cancellation);
+        return await RecordAndViewConsultation(command, it => it.Open(command.By, Clock.Now(), context), cancellation);
     }
 
     public Task<Outcome<ConsultationView>> Close(Command command, CancellationToken cancellation) =>
-        RecordConsultation(command, it => it.Close(command.By), cancellation);
+        RecordAndViewConsultation(command, it => it.Close(command.By), cancellation);
 
     public Task<Outcome<ConsultationView>> SetCancelled(
         Command command,
         bool isCancelled,
         CancellationToken cancellation
-    ) => RecordConsultation(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
+    ) => RecordAndViewConsultation(command, it => it.SetCancelled(command.By, isCancelled), cancellation);
 
     public Task<Outcome<ConsultationView>> Decline(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => RecordConsultation(command, it => it.Decline(command.By, centre), cancellation);
+    ) => RecordAndViewConsultation(command, it => it.DeclineToRespond(command.By, centre), cancellation);
 
     public Task<Outcome<ConsultationView>> Reconsider(
         Command command,
         OrganisationId centre,
         CancellationToken cancellation
-    ) => RecordConsultation(command, it => it.Reconsider(command.By, centre), cancellation);
+    ) => RecordAndViewConsultation(command, it => it.WithdrawDecline(command.By, centre), cancellation);
 
     public async Task<Outcome<ResponseView>> BeginResponse(
         Command command,
@@ -117,22 +117,22 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var notCentres = await UnknownParticipants(response, cancellation);
-        var coordinates = await Coordinates(command.By, cancellation);
+        var notCentres = await FindIneligibleParticipants(response, cancellation);
+        var coordinates = await IsNationalCoordinator(command.By, cancellation);
         var written = new List<(Section? Section, StoredText? Text, Refusal? Refusal)>();
         foreach (var (i, section) in response.Sections.Index())
         {
             written.Add(await PrepareSection(i + 1, section, command.By, cancellation));
         }
 
-        var accessRefusal = CannotRead(command.By) ?? Journal.DurableState.State.ForOwner(command.By, coordinates);
+        var accessRefusal = CheckCanRead(command.By) ?? Journal.DurableState.State.CheckOwner(command.By, coordinates);
         var refusal = written.FirstOrDefault(it => it.Refusal is not null).Refusal ?? accessRefusal;
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var sections = await Task.WhenAll(written.Select(it => findings.In(Id, it.Section!, it.Text!.Body)));
+        var sections = await Task.WhenAll(written.Select(it => findings.ScanForSaving(Id, it.Section!, it.Text!.Body)));
         ConsultationContext context = new(notCentres, coordinates)
         {
             ClosedCentres = await GrainFactory.ClosedAmong(
@@ -140,24 +140,24 @@ internal sealed partial class ConsultationGrain(
                 command.By,
                 cancellation
             ),
-            NamesForeignNetwork = await IsForeign(response.Change?.Network, command.By, cancellation),
+            NamesForeignNetwork = await IsForeignNetwork(response.Change?.Network, command.By, cancellation),
         };
-        return await RecordResponse(
+        return await RecordAndViewResponse(
             command,
             it => it.BeginResponse(command.By, response, context, [.. sections], Clock.Now()),
-            Storing([.. written.Select(section => section.Text!).DistinctBy(text => text.Hash)]),
+            ExtrasWithTexts([.. written.Select(section => section.Text!).DistinctBy(text => text.Hash)]),
             cancellation
         );
     }
 
     public async Task<Outcome<ResponseView>> Response(Caller by, CancellationToken cancellation) =>
-        CannotReadResponse(by) is { } hidden ? hidden : await views.View(Id, Journal.DurableState, by, cancellation);
+        CheckCanReadResponse(by) is { } hidden ? hidden : await views.BuildView(Id, Journal.DurableState, by, cancellation);
 
     public Task<Outcome<ResponseView>> Freeze(Command command, CancellationToken cancellation) =>
-        RecordResponse(command, it => it.Response.Freeze(Work(it, command)), AppendExtras.None, cancellation);
+        RecordAndViewResponse(command, it => it.Response.Freeze(WorkContextFor(it, command)), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> BeginSigning(Command command, CancellationToken cancellation) =>
-        RecordResponse(command, it => it.BeginSigning(Work(it, command)), AppendExtras.None, cancellation);
+        RecordAndViewResponse(command, it => it.BeginSigning(WorkContextFor(it, command)), AppendExtras.None, cancellation);
 
     public async Task<Outcome<ResponseView>> Advance(
         Command command,
@@ -165,9 +165,9 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var outcome = await RecordResponse(
+        var outcome = await RecordAndViewResponse(
             command,
-            it => it.Response.Advance(Work(it, command), review),
+            it => it.Response.ConfirmFindingsAndAdvance(WorkContextFor(it, command), review),
             AppendExtras.None,
             cancellation
         );
@@ -175,7 +175,7 @@ internal sealed partial class ConsultationGrain(
     }
 
     public Task<Outcome<ResponseView>> EndSigning(Command command, CancellationToken cancellation) =>
-        RecordResponse(command, it => it.Response.EndSigning(Work(it, command)), AppendExtras.None, cancellation);
+        RecordAndViewResponse(command, it => it.Response.EndSigning(WorkContextFor(it, command)), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> Reopen(Command command, string reason, CancellationToken cancellation) =>
         Journal.DurableState.State.Response.FixedFile is null
@@ -197,9 +197,9 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var (words, stored, invalid) = ResponseTexts.Words(verdict.Text);
+        var (words, stored, invalid) = ResponseTexts.PrepareText(verdict.Text);
         var refusal = invalid
-            ?? CannotRead(command.By)
+            ?? CheckCanRead(command.By)
             ?? Journal.DurableState.State.CheckVerdictRequest(command.By, verdict, Clock.GetUtcNow());
         if (refusal is not null)
         {
@@ -208,7 +208,7 @@ internal sealed partial class ConsultationGrain(
 
         // Stored texts are salted. An unchanged statement keeps its hash, so that a repeated verdict changes nothing.
         var before = Journal.DurableState.State.Response.Verdicts.FirstOrDefault(it => it.Centre == centre)?.TextHash;
-        if (words is not null && before is not null && await texts.Body(before, cancellation) == words)
+        if (words is not null && before is not null && await texts.ReadText(before, cancellation) == words)
         {
             stored = [];
         }
@@ -226,27 +226,27 @@ internal sealed partial class ConsultationGrain(
             verdict.At?.ToUniversalTime() ?? Clock.Now()
         )
         {
-            IsDated = verdict.At is not null,
-            Findings = words is null ? [] : await findings.In(Id, centre, words),
+            IsBackdated = verdict.At is not null,
+            Findings = words is null ? [] : await findings.ScanForSaving(Id, centre, words),
         };
         var closed = await GrainFactory.ClosedAmong(
-            Consultation.SignsNow(verdict) ? [centre] : [],
+            Consultation.IsSignatureGivenNow(verdict) ? [centre] : [],
             command.By,
             cancellation
         );
-        return await RecordResponse(
+        return await RecordAndViewResponse(
             command,
-            it => it.Judge(Work(it, command) with { ClosedCentres = closed }, verdict, given, words),
-            Storing(stored),
+            it => it.GiveVerdictAndConfirmFindings(WorkContextFor(it, command) with { ClosedCentres = closed }, verdict, given, words),
+            ExtrasWithTexts(stored),
             cancellation
         );
     }
 
-    protected override Task HandleDue(CancellationToken cancellation)
+    protected override Task RecordDueEvents(CancellationToken cancellation)
     {
         // The outcome follows from the state alone, so a call that comes too early leaves no trace.
         Command command = new(Caller.System, $"{Id}:due@{Journal.DurableState.Version}", "");
-        return Record(command, it => it.Due(Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
+        return Record(command, it => it.ApplyDueSteps(Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
     protected override Task<Outcome<Versioned<Consultation>>> AppendDecision(
@@ -261,12 +261,12 @@ internal sealed partial class ConsultationGrain(
         Decision<ConsultationEvent> Decide(Consultation state) =>
             state.IsHiddenFrom(command.By)
                 ? Consultation.RefuseAsUnknown(decide)
-                : state.DiscardingOutdatedFile(decide(state), Journal.Stream, Clock.Now());
+                : state.DiscardFileIfOutdated(decide(state), Journal.Stream, Clock.Now());
     }
 
     protected override void OnRecorded(AppendExtras extras)
     {
-        texts.Keep(extras.Texts);
+        texts.AddToCache(extras.Texts);
         base.OnRecorded(extras);
     }
 
@@ -277,32 +277,32 @@ internal sealed partial class ConsultationGrain(
         CancellationToken cancellation
     )
     {
-        var (_, stored, refusal) = ResponseTexts.Words(words);
+        var (_, stored, refusal) = ResponseTexts.PrepareText(words);
         if (refusal is not null)
         {
             return Task.FromResult<Outcome<ResponseView>>(refusal);
         }
 
-        return RecordResponse(command, it => decide(it, stored.FirstOrDefault()?.Hash), Storing(stored), cancellation);
+        return RecordAndViewResponse(command, it => decide(it, stored.FirstOrDefault()?.Hash), ExtrasWithTexts(stored), cancellation);
     }
 
-    private async Task<Outcome<ConsultationView>> RecordConsultation(
+    private async Task<Outcome<ConsultationView>> RecordAndViewConsultation(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
         CancellationToken cancellation
     )
     {
         var outcome = await Record(command, decide, AppendExtras.None, cancellation);
-        return await outcome.Then(it => View(it, command.By, cancellation));
+        return await outcome.Then(it => BuildView(it, command.By, cancellation));
     }
 
-    private async Task<ConsultationView> View(
+    private async Task<ConsultationView> BuildView(
         Versioned<Consultation> current,
         Caller by,
         CancellationToken cancellation
-    ) => views.View(Id, current, by, await Coordinates(by, cancellation));
+    ) => views.BuildView(Id, current, by, await IsNationalCoordinator(by, cancellation));
 
-    private async Task<Outcome<ResponseView>> RecordResponse(
+    private async Task<Outcome<ResponseView>> RecordAndViewResponse(
         Command command,
         Func<Consultation, Decision<ConsultationEvent>> decide,
         AppendExtras extras,
@@ -310,21 +310,21 @@ internal sealed partial class ConsultationGrain(
     )
     {
         var outcome = await Record(command, decide, extras, cancellation);
-        return await outcome.Then(it => views.View(Id, it, command.By, cancellation));
+        return await outcome.Then(it => views.BuildView(Id, it, command.By, cancellation));
     }
 
-    private WorkContext Work(Consultation state, Command command) => state.WorkBy(command.By, Clock.Now());
+    private ResponseWorkContext WorkContextFor(Consultation state, Command command) => state.WorkContextFor(command.By, Clock.Now());
 
-    private static AppendExtras Storing(ImmutableArray<StoredText> stored) => AppendExtras.None with { Texts = stored };
+    private static AppendExtras ExtrasWithTexts(ImmutableArray<StoredText> stored) => AppendExtras.None with { Texts = stored };
 
     /// <summary>True if the caller edits for a centre that coordinates the national network. The owner needs no such right, so it is not looked up.</summary>
-    private async Task<bool> Coordinates(Caller by, CancellationToken cancellation) =>
+    private async Task<bool> IsNationalCoordinator(Caller by, CancellationToken cancellation) =>
         Journal.DurableState.State is { Response.IsBegun: false } consultation
-        && consultation.ForOwner(by) is not null
+        && consultation.CheckOwner(by) is not null
         && await GrainFactory.MayEditForAll(by, cancellation);
 
     /// <summary>True for a new network in which the caller cannot publish.</summary>
-    private async Task<bool> IsForeign(NetworkId? network, Caller by, CancellationToken cancellation)
+    private async Task<bool> IsForeignNetwork(NetworkId? network, Caller by, CancellationToken cancellation)
     {
         if (network is not { } named || named == Journal.DurableState.State.Profile.Network)
         {
@@ -332,11 +332,11 @@ internal sealed partial class ConsultationGrain(
         }
 
         var poster = by.Organisation ?? Journal.DurableState.State.Owner;
-        return !await GrainFactory.MayName(by, poster, [named], cancellation);
+        return !await GrainFactory.MayAddNetworks(by, poster, [named], cancellation);
     }
 
     /// <summary>Only a centre can lead. Centres and member organisations can take part.</summary>
-    private async Task<ImmutableArray<OrganisationId>> UnknownParticipants(
+    private async Task<ImmutableArray<OrganisationId>> FindIneligibleParticipants(
         NewResponse response,
         CancellationToken cancellation
     )
@@ -346,9 +346,9 @@ internal sealed partial class ConsultationGrain(
         return [.. notLeading.Union(unknown)];
     }
 
-    private Refusal? CannotReadResponse(Caller by) => CannotRead(by) ?? Journal.DurableState.State.Response.CannotRead(by);
+    private Refusal? CheckCanReadResponse(Caller by) => CheckCanRead(by) ?? Journal.DurableState.State.Response.CheckCanRead(by);
 
-    private Refusal? CannotRead(Caller by)
+    private Refusal? CheckCanRead(Caller by)
     {
         DeactivateSoonIfUnknown();
         return !Exists || Journal.DurableState.State.IsHiddenFrom(by) ? ConsultationRefusals.NotFound : null;

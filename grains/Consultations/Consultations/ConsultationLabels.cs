@@ -6,7 +6,7 @@ namespace NetworkBackend.Consultations;
 /// <summary>The kind, network and topics of consultations, by which all their lists select.</summary>
 internal static class ConsultationLabels
 {
-    public static IEnumerable<Statement> Rows(AppliedEvent<Consultation, ConsultationEvent> happened)
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> happened)
     {
         if (happened.Change is not (ConsultationDiscovered or ConsultationChanged or ConsultationNetworkRemoved))
         {
@@ -17,12 +17,12 @@ internal static class ConsultationLabels
         yield return Statement.Of($"DELETE FROM consultation_label WHERE consultation = {happened.Id}");
         foreach (var topic in profile.Topics.Distinct())
         {
-            yield return Insert(happened.Id, Criterion.Topic, topic);
+            yield return InsertLabel(happened.Id, Criterion.Topic, topic);
         }
 
         if (profile.Network is { } network)
         {
-            yield return Insert(happened.Id, Criterion.Network, network.Value);
+            yield return InsertLabel(happened.Id, Criterion.Network, network.Value);
         }
     }
 
@@ -33,18 +33,18 @@ internal static class ConsultationLabels
         where.Add(
             selection.Kinds.IsEmpty
                 ? $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())}"
-                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.LowerCaseName())]).In("c.kind", where)
+                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.LowerCaseName())]).ColumnInValuesSql("c.kind", where)
         );
         foreach (
-            var criterion in Criterion.NamedBy(selection).Where(it => it.Kind is Criterion.Network or Criterion.Topic)
+            var criterion in Criterion.ExplicitIn(selection).Where(it => it.LabelKind is Criterion.Network or Criterion.Topic)
         )
         {
-            var matches = $"l.kind = {where.AddParameter(criterion.Kind)} AND {criterion.In("l.value", where)}";
+            var matches = $"l.kind = {where.AddParameter(criterion.LabelKind)} AND {criterion.ColumnInValuesSql("l.value", where)}";
             where.Add($"EXISTS (SELECT 1 FROM consultation_label l WHERE l.consultation = c.id AND {matches})");
         }
     }
 
-    private static Statement Insert(string consultation, string kind, string value) =>
+    private static Statement InsertLabel(string consultation, string kind, string value) =>
         Statement.Of(
             $"INSERT INTO consultation_label (consultation, kind, value) VALUES ({consultation}, {kind}, {value})"
         );

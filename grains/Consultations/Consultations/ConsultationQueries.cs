@@ -52,14 +52,14 @@ internal sealed class ConsultationQueries(
         );
         where.Add(
             Criterion
-                .NamedBy(selection)
-                .FirstOrDefault(it => it.Kind == Criterion.Centre)
-                ?.In(table == "p" ? "p.centre" : "c.owner", where)
+                .ExplicitIn(selection)
+                .FirstOrDefault(it => it.LabelKind == Criterion.Centre)
+                ?.ColumnInValuesSql(table == "p" ? "p.centre" : "c.owner", where)
         );
         ConsultationLabels.Select(selection, where);
         if (!selection.Kinds.IsEmpty && !by.IsOperator)
         {
-            where.Add(VisibleTo(by, where));
+            where.Add(VisibilityCondition(by, where));
         }
 
         where.AddIfGiven($"({table}.deadline, {id}) <", before?.Deadline, before?.Id.Value);
@@ -68,7 +68,7 @@ internal sealed class ConsultationQueries(
             where.ToStatement(
                 $"SELECT {Columns} FROM {from} WHERE {where} ORDER BY {table}.deadline DESC, {id} DESC LIMIT {where.AddParameter((long)limit)}"
             ),
-            View,
+            ReadConsultation,
             cancellation
         );
     }
@@ -78,7 +78,7 @@ internal sealed class ConsultationQueries(
         ResponseCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => [.. await submitted.Of(selection, before, cancellation).Take(limit).ToListAsync(cancellation)];
+    ) => [.. await submitted.ListSelected(selection, before, cancellation).Take(limit).ToListAsync(cancellation)];
 
     public async Task<ImmutableArray<ConsultationView>> Same(
         string? url,
@@ -93,12 +93,12 @@ internal sealed class ConsultationQueries(
             FROM consultation_row c WHERE c.deadline > {clock.GetUtcNow()} AND (c.state <> 'closed' OR c.response = 'submitted')
             ORDER BY c.deadline DESC, c.id DESC LIMIT {MostCurrent}
             """,
-            View,
+            ReadConsultation,
             cancellation
         );
         return
         [
-            .. current.Where(it => it.Profile.Kind != JointTextKind.OpEd && SameHearing.Is(it.Profile, url, reference)),
+            .. current.Where(it => it.Profile.Kind != JointTextKind.OpEd && HearingMatcher.IsSameHearing(it.Profile, url, reference)),
         ];
     }
 
@@ -107,7 +107,7 @@ internal sealed class ConsultationQueries(
         ConsultationCursor? after,
         int limit,
         CancellationToken cancellation
-    ) => [.. (await open.Of(selection, after, cancellation)).Take(limit)];
+    ) => [.. (await open.ListSelected(selection, after, cancellation)).Take(limit)];
 
     public Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation) =>
         readModel.Query(
@@ -130,7 +130,7 @@ internal sealed class ConsultationQueries(
     }
 
     /// <summary>The condition for those that are not <see cref="Consultation.IsHiddenFrom"/> the caller.</summary>
-    private static string VisibleTo(Caller by, Conditions where)
+    private static string VisibilityCondition(Caller by, Conditions where)
     {
         var visible = $"c.kind <> {where.AddParameter(JointTextKind.OpEd.LowerCaseName())} OR c.response = 'submitted'";
         if (by.Organisation is { } own && by.MayReadFor(own))
@@ -142,7 +142,7 @@ internal sealed class ConsultationQueries(
         return $"({visible})";
     }
 
-    internal static ConsultationView View(IRow row)
+    internal static ConsultationView ReadConsultation(IRow row)
     {
         var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
         var deadline = row.Time("deadline");
@@ -156,7 +156,7 @@ internal sealed class ConsultationQueries(
             Profile: profile,
             Deadline: deadline,
             Rule: rule,
-            Plan: Planning.Of(profile.ReadyBy(deadline), rule),
+            Plan: Planning.CalculatePlan(profile.ReadyBy(deadline), rule),
             Response: row.Text("response") == "submitted" ? ResponseState.Submitted : null,
             Forecast: null
         );

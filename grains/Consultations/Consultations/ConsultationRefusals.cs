@@ -247,7 +247,7 @@ internal static class ConsultationRefusals
 
     public static Refusal Stale(int revision) => CommonRefusals.StaleVersion(revision);
 
-    public static Refusal NotRead(string sections) => new(
+    public static Refusal SectionsNotRead(string sections) => new(
         RefusalKind.Invalid, "verdict.not_read", $"Send in `read` the hash of each section that you sign. Missing: {sections}.");
 
     public static Refusal ChangedSinceRead(string sections) => new(

@@ -10,15 +10,15 @@ namespace NetworkBackend.Consultations;
 internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex search, TimeProvider clock) : ISingleton
 {
     /// <summary>All of them after a cursor, earliest deadline first.</summary>
-    public async Task<ImmutableArray<CurrentConsultation>> Of(
+    public async Task<ImmutableArray<CurrentConsultation>> ListSelected(
         Selection selection,
         ConsultationCursor? after,
         CancellationToken cancellation
     )
     {
         var found = await readModel.Query(
-            Query(selection, after),
-            row => new CurrentConsultation(ConsultationQueries.View(row), row.Time("registered"), row.Time("changed")),
+            BuildQuery(selection, after),
+            row => new CurrentConsultation(ConsultationQueries.ReadConsultation(row), row.Time("registered"), row.Time("changed")),
             cancellation
         );
         if (selection.Words is not { } words)
@@ -27,11 +27,11 @@ internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex se
         }
 
         WordFilter filter = new(search, ThingKind.Consultation, words);
-        var withWords = await filter.Among(found.Select(it => it.Consultation.Id.Value), cancellation);
+        var withWords = await filter.MatchingIdsAmong(found.Select(it => it.Consultation.Id.Value), cancellation);
         return [.. found.Where(it => withWords.Contains(it.Consultation.Id.Value))];
     }
 
-    private Statement Query(Selection selection, ConsultationCursor? after)
+    private Statement BuildQuery(Selection selection, ConsultationCursor? after)
     {
         Conditions where = new(
             ("c.kind <>", JointTextKind.OpEd.LowerCaseName()),

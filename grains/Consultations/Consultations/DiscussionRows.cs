@@ -9,7 +9,7 @@ internal static class DiscussionRows
     /// <summary>The refusal code if a thread does not exist or is already resolved.</summary>
     public const string NoThread = "comment.no_open_thread";
 
-    public static ImmutableArray<Statement> Of(AppliedEvent<Consultation, ConsultationEvent> happened) =>
+    public static ImmutableArray<Statement> StatementsFor(AppliedEvent<Consultation, ConsultationEvent> happened) =>
         happened.Change switch
         {
             SectionWritten written => [Insert(happened.Id, written)],

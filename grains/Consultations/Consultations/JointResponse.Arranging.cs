@@ -13,12 +13,12 @@ internal sealed partial record JointResponse
 
     /// <summary>The sections that the text consists of, in order. A deleted section is none of them, and keeps its versions.</summary>
     [JsonIgnore]
-    public ImmutableArray<Section> Parts => Order is { } order ? [.. order.Select(it => Sections[it - 1])] : Sections;
+    public ImmutableArray<Section> CurrentSections => Order is { } order ? [.. order.Select(it => Sections[it - 1])] : Sections;
 
     [JsonIgnore]
-    public IEnumerable<Section> Deleted => Sections.Where(it => !IsPart(it.Number));
+    public IEnumerable<Section> DeletedSections => Sections.Where(it => !IsCurrentSection(it.Number));
 
-    public bool IsPart(int section) => section >= 1 && section <= Sections.Length && Order?.Contains(section) != false;
+    public bool IsCurrentSection(int section) => section >= 1 && section <= Sections.Length && Order?.Contains(section) != false;
 
     /// <summary>A deleted section still exists.</summary>
     public Refusal? CheckSectionExists(int section) =>
@@ -27,54 +27,54 @@ internal sealed partial record JointResponse
     /// <summary>Moves a section. A deleted one comes back.</summary>
     /// <param name="section">The section's number.</param>
     /// <param name="before">The number of the section that it comes to stand before; null for the end.</param>
-    public Decision<ConsultationEvent> Move(WorkContext work, int section, int? before)
+    public Decision<ConsultationEvent> MoveSection(ResponseWorkContext work, int section, int? before)
     {
-        if (CannotArrange(work, section) is { } refusal)
+        if (CheckCanArrange(work, section) is { } refusal)
         {
             return refusal;
         }
 
-        ImmutableArray<int> others = [.. Parts.Select(it => it.Number).Where(it => it != section)];
+        ImmutableArray<int> others = [.. CurrentSections.Select(it => it.Number).Where(it => it != section)];
         if (before is { } next && !others.Contains(next))
         {
             return ConsultationRefusals.NoSection;
         }
 
         var index = before is null ? others.Length : others.IndexOf(before.Value);
-        return Arranged(others.Insert(index, section));
+        return SetSectionOrder(others.Insert(index, section));
     }
 
     /// <summary>Deletes a section from the text. Its versions stay, and moving or writing it brings it back.</summary>
-    public Decision<ConsultationEvent> Delete(WorkContext work, int section) =>
-        CannotArrange(work, section) is { } refusal
+    public Decision<ConsultationEvent> DeleteSection(ResponseWorkContext work, int section) =>
+        CheckCanArrange(work, section) is { } refusal
             ? refusal
-            : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
+            : SetSectionOrder([.. CurrentSections.Select(it => it.Number).Where(it => it != section)]);
 
-    public Refusal? CannotArrange(WorkContext work) =>
-        ForLead(work.By) ?? work.NotOpen ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
+    public Refusal? CheckCanArrange(ResponseWorkContext work) =>
+        CheckLead(work.By) ?? work.ClosedRefusal ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
 
     /// <summary>The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had read them.</summary>
     /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
-    public ImmutableArray<int> LapsedOn(CentreVerdict given) =>
+    public ImmutableArray<int> LapsedSectionsOf(CentreVerdict given) =>
         given switch
         {
             { IsForEarlierHeadline: true } =>
             [
-                .. Parts.Select(it => it.Number).Union(LapsedOn(given with { IsForEarlierHeadline = false })),
+                .. CurrentSections.Select(it => it.Number).Union(LapsedSectionsOf(given with { IsForEarlierHeadline = false })),
             ],
             { IsSignature: false } when !Rules.CorrectionLapsesEveryAnswer => [],
             _ =>
             [
-                .. given.LapsedOn(Parts),
+                .. given.LapsedSections(CurrentSections),
                 .. given
                     .Read.Select(it => it.Number)
                     .Union(given.Except)
-                    .Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
+                    .Where(it => !IsCurrentSection(it) && Sections[it - 1].Bytes > 0),
             ],
         };
 
-    private Decision<ConsultationEvent> Arranged(ImmutableArray<int> numbers) =>
-        numbers.SequenceEqual(Parts.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);
+    private Decision<ConsultationEvent> SetSectionOrder(ImmutableArray<int> numbers) =>
+        numbers.SequenceEqual(CurrentSections.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);
 
-    private Refusal? CannotArrange(WorkContext work, int section) => CannotArrange(work) ?? CheckSectionExists(section);
+    private Refusal? CheckCanArrange(ResponseWorkContext work, int section) => CheckCanArrange(work) ?? CheckSectionExists(section);
 }

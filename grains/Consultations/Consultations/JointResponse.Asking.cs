@@ -39,28 +39,28 @@ internal sealed partial record JointResponse
 
     /// <summary>True while verdicts, discussion and the lead's corrections go on side by side.</summary>
     [JsonIgnore]
-    public bool IsAsking => Rules.CorrectsWhileAsking && TakesVerdicts;
+    public bool IsSigningWhileEditable => Rules.CanCorrectWhileSigning && AcceptsVerdicts;
 
     [JsonIgnore]
-    public bool TakesVerdicts =>
+    public bool AcceptsVerdicts =>
         State is ResponseState.Signing or ResponseState.Ready && SignOff == SignOffOutcome.None;
 
     /// <summary>True while the text has to be reopened before it can change.</summary>
     [JsonIgnore]
-    public bool IsLockedForSigning => State is ResponseState.Signing or ResponseState.Ready && !IsAsking;
+    public bool IsLockedForSigning => State is ResponseState.Signing or ResponseState.Ready && !IsSigningWhileEditable;
 
     [JsonIgnore]
-    public bool IsDiscussed => State is ResponseState.Drafting or ResponseState.Frozen || IsAsking;
+    public bool IsOpenForDiscussion => State is ResponseState.Drafting or ResponseState.Frozen || IsSigningWhileEditable;
 
     [JsonIgnore]
-    public bool HasText => Parts.Any(it => it.Bytes > 0);
+    public bool HasText => CurrentSections.Any(it => it.Bytes > 0);
 
     /// <summary>
     /// Follows the start of the text. A refusal refuses that too, so no party sees an unreviewed draft, unless the
     /// text <see cref="WaitsForReview"/>.
     /// </summary>
-    public Decision<ConsultationEvent> AskAtOnce(Caller by, NewResponse request, DateTimeOffset now) =>
-        ConfirmEach(by, request.Sections.SelectMany(it => it.Confirmed))
+    public Decision<ConsultationEvent> BeginSigningAtOnce(Caller by, NewResponse request, DateTimeOffset now) =>
+        ConfirmFindings(by, request.Sections.SelectMany(it => it.Confirmed))
             .Then(events =>
             {
                 var reviewed = With(events);
@@ -71,16 +71,16 @@ internal sealed partial record JointResponse
                 }
 
                 return reviewed
-                    .BeginSigning(new WorkContext(by, now, Planning.Unlimited, NotOpen: null))
+                    .BeginSigning(new ResponseWorkContext(by, now, Planning.UnlimitedPlan, ClosedRefusal: null))
                     .UnlessRefused(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
             });
 
-    public ImmutableArray<ConsultationEvent> LapseOnHeadline() =>
-        Verdicts.IsEmpty ? [] : Advanced([new HeadlineChanged()]);
+    public ImmutableArray<ConsultationEvent> LapseVerdictsOnHeadlineChange() =>
+        Verdicts.IsEmpty ? [] : AppendReadinessChange([new HeadlineChanged()]);
 
-    public JointResponse AfterDeadline() => this with { MissedDeadline = [.. Unanswered] };
+    public JointResponse WithDeadlinePassed() => this with { MissedDeadline = [.. PartiesWithPendingVerdict] };
 
-    private JointResponse AfterAnswerOf(OrganisationId party) =>
+    private JointResponse WithAnswerCounted(OrganisationId party) =>
         this with
         {
             AnswerCounts = AnswerCounts.SetItem(party.Value, AnswerCounts.GetValueOrDefault(party.Value) + 1),
@@ -88,14 +88,14 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>Completes the events of a new version. If the parties are asked, it must be fit to sign.</summary>
-    private Decision<ConsultationEvent> Corrected(
+    private Decision<ConsultationEvent> CompleteCorrection(
         Caller by,
         ImmutableArray<ConsultationEvent> events,
         Section written,
         IEnumerable<FindingId> confirmed
     )
     {
-        if (!IsAsking)
+        if (!IsSigningWhileEditable)
         {
             return events;
         }
@@ -110,16 +110,16 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.FindingsInCorrection;
         }
 
-        Decision<ConsultationEvent> correction = Advanced(events);
-        return correction.Then(it => With(it).ConfirmEach(by, confirmed));
+        Decision<ConsultationEvent> correction = AppendReadinessChange(events);
+        return correction.Then(it => With(it).ConfirmFindings(by, confirmed));
     }
 
-    /// <summary>A program need not say what it said no to. That no still has to lapse with a correction.</summary>
-    private ImmutableArray<SignedSection> ReadFor(CentreVerdict given)
+    /// <summary>A program need not name the sections that it declined to sign. That verdict still has to lapse with a correction.</summary>
+    private ImmutableArray<SignedSection> SectionsCoveredBy(CentreVerdict given)
     {
         if (Rules.CorrectionLapsesEveryAnswer && !given.IsSignature)
         {
-            return [.. Parts.Select(it => new SignedSection(it.Number, it.Version, it.Hash))];
+            return [.. CurrentSections.Select(it => new SignedSection(it.Number, it.Version, it.Hash))];
         }
 
         return [.. given.Read.Select(it => it with { Version = Sections[it.Number - 1].Version })];

@@ -25,7 +25,7 @@ internal sealed record OpenAmendment(int Id, int Section, int BasedOn, int From,
 /// <param name="From">The start of the replaced range, in the previous version.</param>
 /// <param name="To">The end of the replaced range.</param>
 /// <param name="Stored">The hash of the stored replacement text.</param>
-internal sealed record MadeBy(int Id, int From, int To, string Stored);
+internal sealed record AppliedReplacement(int Id, int From, int To, string Stored);
 
 /// <summary>Comments and amendments.</summary>
 internal sealed partial record JointResponse
@@ -36,11 +36,11 @@ internal sealed partial record JointResponse
     /// <summary>How many decisions their authors were told of. Unlike <see cref="PartyChanges"/>, it is in no ETag.</summary>
     public int DecisionNotices { get; init; }
 
-    public Decision<ConsultationEvent> Propose(WorkContext work, OpenAmendment amendment) =>
-        CannotDiscuss(work) switch
+    public Decision<ConsultationEvent> Propose(ResponseWorkContext work, OpenAmendment amendment) =>
+        CheckCanDiscuss(work) switch
         {
             { } refusal => refusal,
-            _ when !IsPart(amendment.Section) => ConsultationRefusals.NoSection,
+            _ when !IsCurrentSection(amendment.Section) => ConsultationRefusals.NoSection,
             _ when amendment.BasedOn < 1 || amendment.BasedOn > Sections[amendment.Section - 1].Version =>
                 ConsultationRefusals.NoSectionVersion,
             _ => new AmendmentProposed(amendment with { Id = Amendments + 1 }),
@@ -49,11 +49,11 @@ internal sealed partial record JointResponse
     /// <summary>Proposes an amendment again. An open one came in time, so the comment stop does not apply to it.</summary>
     /// <param name="old">The amendment that collides.</param>
     /// <param name="renewed">The same changes on a later version; null if it does not collide with that.</param>
-    public Decision<ConsultationEvent> Renew(WorkContext work, AmendmentView old, OpenAmendment? renewed)
+    public Decision<ConsultationEvent> RenewAmendment(ResponseWorkContext work, AmendmentView old, OpenAmendment? renewed)
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
-        return ForStaff(work.By) switch
+        return CheckStaff(work.By) switch
         {
             { } refusal => refusal,
             _ when !work.By.IsOperator && work.By.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
@@ -64,26 +64,26 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Accepts an amendment and applies it to the text.</summary>
-    /// <remarks>If the caller can decide, <see cref="RebasedAmendment.Check"/> comes first.</remarks>
+    /// <remarks>If the caller can decide, <see cref="RebasedAmendment.CheckCanAccept"/> comes first.</remarks>
     /// <param name="id">The amendment's number.</param>
     /// <param name="carriedTo">The section's version with which the amendment was merged.</param>
     /// <param name="written">The resulting section; null if the text already contains the amendment.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
-    public Decision<ConsultationEvent> Accept(
-        WorkContext work,
+    public Decision<ConsultationEvent> AcceptAmendment(
+        ResponseWorkContext work,
         int id,
         int carriedTo,
         Section? written,
         IEnumerable<FindingId>? confirmed = null
     )
     {
-        if (CannotDecide(work, id) is { } refusal)
+        if (CheckCanDecideAmendment(work, id) is { } refusal)
         {
             return refusal;
         }
 
         var section = Sections[OpenAmendments.First(it => it.Id == id).Section - 1];
-        AmendmentAccepted accepted = new(id) { Notice = NoticeOf(work) };
+        AmendmentAccepted accepted = new(id) { Notice = DecisionNoticeFor(work) };
         if (section.Version != carriedTo)
         {
             return ConsultationRefusals.WrittenMeanwhile;
@@ -94,8 +94,8 @@ internal sealed partial record JointResponse
             return accepted;
         }
 
-        return Check(written, Centres)
-            ?? Corrected(work.By, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
+        return CheckInput(written, Centres)
+            ?? CompleteCorrection(work.By, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
 
         Section Next(Section text) =>
             text with
@@ -107,46 +107,46 @@ internal sealed partial record JointResponse
             };
     }
 
-    public Decision<ConsultationEvent> Reject(WorkContext work, int id, string reason, string reasonHash) =>
-        CannotDecide(work, id) switch
+    public Decision<ConsultationEvent> RejectAmendment(ResponseWorkContext work, int id, string reason, string reasonHash) =>
+        CheckCanDecideAmendment(work, id) switch
         {
             { } refusal => refusal,
             _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
             _ when CommandTextFields.ResponseReason.Check(reason) is { } tooLong => tooLong,
-            _ => new AmendmentRejected(id, reasonHash) { Notice = NoticeOf(work) },
+            _ => new AmendmentRejected(id, reasonHash) { Notice = DecisionNoticeFor(work) },
         };
 
     public Decision<ConsultationEvent> Comment(
-        WorkContext work,
+        ResponseWorkContext work,
         int section,
         int? thread,
         string text,
         string stored
     ) =>
-        CannotDiscuss(work) switch
+        CheckCanDiscuss(work) switch
         {
             { } refusal => refusal,
-            _ when !IsPart(section) => ConsultationRefusals.NoSection,
+            _ when !IsCurrentSection(section) => ConsultationRefusals.NoSection,
             _ when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoComment,
             _ when thread > Comments => ConsultationRefusals.NoThread,
             _ => new Commented(Comments + 1, section, thread, stored),
         };
 
-    public Decision<ConsultationEvent> Resolve(WorkContext work, int comment) =>
-        (ForStaff(work.By) ?? work.NotOpen) switch
+    public Decision<ConsultationEvent> ResolveThread(ResponseWorkContext work, int comment) =>
+        (CheckStaff(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
             _ when !IsUnderWay => ConsultationRefusals.NotUnderWay,
             _ when comment < 1 || comment > Comments => ConsultationRefusals.NoThread,
-            _ => new ThreadResolved(comment) { Notice = NoticeOf(work) },
+            _ => new ThreadResolved(comment) { Notice = DecisionNoticeFor(work) },
         };
 
     /// <summary>
     /// Why the caller cannot accept or reject an amendment; null if they can. Open to the section's contributors, also after the comment stop.
     /// </summary>
-    public Refusal? CannotDecide(WorkContext work, int id)
+    public Refusal? CheckCanDecideAmendment(ResponseWorkContext work, int id)
     {
-        var refusal = ForStaff(work.By) ?? work.NotOpen;
+        var refusal = CheckStaff(work.By) ?? work.ClosedRefusal;
         if (refusal is not null)
         {
             return refusal;
@@ -157,31 +157,31 @@ internal sealed partial record JointResponse
         {
             null when wasProposed => ConsultationRefusals.AmendmentDecided,
             null => ConsultationRefusals.NoAmendment,
-            _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,
-            _ when IsAsking => ForLead(work.By),
-            var open => ForContributor(work.By, Sections[open.Section - 1]),
+            _ when !IsOpenForDiscussion => ConsultationRefusals.NotDiscussed,
+            _ when IsSigningWhileEditable => CheckLead(work.By),
+            var open => CheckContributor(work.By, Sections[open.Section - 1]),
         };
     }
 
     /// <summary>
     /// Why the caller cannot comment or propose amendments. All participants can, until the comment stop and while the text can still change.
     /// </summary>
-    public Refusal? CannotDiscuss(WorkContext work) =>
-        (ForStaff(work.By) ?? work.NotOpen) switch
+    public Refusal? CheckCanDiscuss(ResponseWorkContext work) =>
+        (CheckStaff(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
-            _ when !IsDiscussed => ConsultationRefusals.NotDiscussed,
+            _ when !IsOpenForDiscussion => ConsultationRefusals.NotDiscussed,
             _ when work.Now > work.Plan.CommentStop && !work.By.IsOperator => ConsultationRefusals.CommentsOver,
             _ => null,
         };
 
-    private DecisionNotice? NoticeOf(WorkContext work)
+    private DecisionNotice? DecisionNoticeFor(ResponseWorkContext work)
     {
-        var others = work.Authors.Intersect(Centres).Where(it => it != work.By.Organisation).ToImmutableArray();
+        var others = work.DiscussionAuthors.Intersect(Centres).Where(it => it != work.By.Organisation).ToImmutableArray();
         return others.IsEmpty ? null : new(work.By.Organisation ?? Lead, others);
     }
 
-    private JointResponse TellingAuthors(PartyChangeKind kind, DecisionNotice? notice)
+    private JointResponse WithAuthorsNotified(PartyChangeKind kind, DecisionNotice? notice)
     {
         if (notice is null)
         {

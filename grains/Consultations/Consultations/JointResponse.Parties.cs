@@ -35,9 +35,9 @@ internal sealed partial record JointResponse
     /// <summary>The speakers that the document may name: those who signed, as far as that is no secret.</summary>
     [JsonIgnore]
     public IEnumerable<OrganisationId> NamedSpeakers =>
-        ShowsVerdicts ? Speakers.Intersect(Signatures.Select(it => it.Centre)) : [];
+        ShowsVerdictsToAllParties ? Speakers.Intersect(ValidSignatures.Select(it => it.Centre)) : [];
 
-    private Refusal? IfFinished =>
+    private Refusal? FinishedRefusal =>
         this switch
         {
             { State: ResponseState.Submitted } => ConsultationRefusals.IsSubmitted,
@@ -46,48 +46,48 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
-    public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfFinished;
+    public Refusal? CheckCanChangeParties(Caller by) => CheckLead(by) ?? FinishedRefusal;
 
-    public Decision<ConsultationEvent> AddParty(WorkContext work, OrganisationId party)
+    public Decision<ConsultationEvent> AddParty(ResponseWorkContext work, OrganisationId party)
     {
         var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && work.Now <= work.Plan.SignOffStop;
-        return (CannotChangeParties(work.By) ?? work.NotOpen) switch
+        return (CheckCanChangeParties(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
             _ when Centres.Contains(party) => Decision.AlreadySo,
             _ when Centres.Length > MostBesideLead => ConsultationRefusals.TooManyParties,
-            _ => Advanced([new PartyAdded(party, work.By.Organisation, resumesSignOff)]),
+            _ => AppendReadinessChange([new PartyAdded(party, work.By.Organisation, resumesSignOff)]),
         };
     }
 
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
-        CannotLeave(by, party) is { } refusal ? refusal : Advanced([new PartyLeft(party)]);
+        CheckCanLeave(by, party) is { } refusal ? refusal : AppendReadinessChange([new PartyLeft(party)]);
 
     /// <summary>It takes a leader, because it ends a verdict, which only leaders give.</summary>
-    public Refusal? CannotLeave(Caller by, OrganisationId party) =>
+    public Refusal? CheckCanLeave(Caller by, OrganisationId party) =>
         State switch
         {
-            _ when !Concerns(by) => ConsultationRefusals.NoResponse,
+            _ when !IsVisibleTo(by) => ConsultationRefusals.NoResponse,
             _ when by.Organisation != party => ConsultationRefusals.NotYourParty,
             _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
-            _ when IfFinished is { } finished => finished,
+            _ when FinishedRefusal is { } finished => finished,
             _ when party == Lead => ConsultationRefusals.LeadStays,
             _ => null,
         };
 
-    /// <summary>Removes a party that was added by mistake. One that has contributed stays, so that the lead cannot remove a no.</summary>
-    public Decision<ConsultationEvent> TakeOff(Caller by, OrganisationId party, ResponseAuthors authors)
+    /// <summary>Removes a party that was added by mistake. One that has contributed stays, so that the lead cannot remove a dissent.</summary>
+    public Decision<ConsultationEvent> RemoveParty(Caller by, OrganisationId party, ResponseAuthors authors)
     {
-        if (CannotTakeOff(by, party, authors) is { } refusal)
+        if (CheckCanRemoveParty(by, party, authors) is { } refusal)
         {
             return refusal;
         }
 
-        return Centres.Contains(party) ? Advanced([new PartyLeft(party) { IsTakenOff = true }]) : Decision.AlreadySo;
+        return Centres.Contains(party) ? AppendReadinessChange([new PartyLeft(party) { IsTakenOff = true }]) : Decision.AlreadySo;
     }
 
-    public Refusal? CannotTakeOff(Caller by, OrganisationId party, ResponseAuthors authors) =>
-        CannotChangeParties(by) switch
+    public Refusal? CheckCanRemoveParty(Caller by, OrganisationId party, ResponseAuthors authors) =>
+        CheckCanChangeParties(by) switch
         {
             { } refusal => refusal,
             _ when party == Lead => ConsultationRefusals.LeadStays,
@@ -97,9 +97,9 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    public Decision<ConsultationEvent> HandOver(WorkContext work, OrganisationId lead, bool isCentre)
+    public Decision<ConsultationEvent> HandOver(ResponseWorkContext work, OrganisationId lead, bool isCentre)
     {
-        Decision<ConsultationEvent> decision = CannotChangeParties(work.By) switch
+        Decision<ConsultationEvent> decision = CheckCanChangeParties(work.By) switch
         {
             { } refusal => refusal,
             _ when lead == Lead => Decision.AlreadySo,
@@ -108,7 +108,7 @@ internal sealed partial record JointResponse
         };
         return decision
             .UnlessRefused(isCentre ? null : ConsultationRefusals.NotCentres($"{lead}"))
-            .UnlessClosed(work.ClosedCentres, _ => [lead]);
+            .RefuseIfCentreClosed(work.ClosedCentres, _ => [lead]);
     }
 
     /// <summary>A successor that does not take part inherits nothing: the parties have not shown it their text.</summary>
@@ -118,16 +118,16 @@ internal sealed partial record JointResponse
             : Decision.AlreadySo;
 
     public Decision<ConsultationEvent> SeePartyChanges(Caller by, OrganisationId party, int count) =>
-        ForStaff(by) switch
+        CheckStaff(by) switch
         {
             { } refusal => refusal,
             _ when !by.MayEditFor(party) => CommonRefusals.NotAnEditor,
-            _ when count < 1 || UnseenBy(party).IsEmpty => Decision.AlreadySo,
+            _ when count < 1 || ChangesUnseenBy(party).IsEmpty => Decision.AlreadySo,
             _ => new PartyChangesSeen(party, count),
         };
 
     public Decision<ConsultationEvent> ChooseSpeakers(Caller by, ImmutableArray<OrganisationId> speakers) =>
-        CannotChangeParties(by) switch
+        CheckCanChangeParties(by) switch
         {
             { } refusal => refusal,
             _ when Kind != JointTextKind.OralHearing => ConsultationRefusals.NotOral,
@@ -148,19 +148,19 @@ internal sealed partial record JointResponse
         return new ResponseLead(IsBegun ? Lead : null, State == ResponseState.Abandoned);
     }
 
-    public ImmutableArray<PartyChange> UnseenBy(OrganisationId party) =>
+    public ImmutableArray<PartyChange> ChangesUnseenBy(OrganisationId party) =>
         [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
 
-    public JointResponse WithHearingMoved() => Telling(new(PartyChangeKind.HearingMoved, Lead), actor: null);
+    public JointResponse WithHearingMoved() => WithPartiesNotified(new(PartyChangeKind.HearingMoved, Lead), actor: null);
 
-    /// <summary>A party that has not seen the opposite yet needs only the latest word.</summary>
+    /// <summary>A party that has not seen the opposite change yet is notified only of the latest one.</summary>
     public JointResponse WithHearingCancelled(bool isCancelled)
     {
         var kind = isCancelled ? PartyChangeKind.HearingCancelled : PartyChangeKind.HearingReinstated;
         var others = Unseen.RemoveAll(it =>
             it.Change.Kind is PartyChangeKind.HearingCancelled or PartyChangeKind.HearingReinstated
         );
-        return (this with { Unseen = others }).Telling(new(kind, Lead), actor: null);
+        return (this with { Unseen = others }).WithPartiesNotified(new(kind, Lead), actor: null);
     }
 
     private JointResponse With(ResponseReopened reopened)
@@ -172,16 +172,16 @@ internal sealed partial record JointResponse
             DraftingSince = reopened.At,
             LeftToOperator = reopened.LeftToOperator,
             SignOff = SignOffOutcome.None,
-            Verdicts = Verdicts.RemoveAll(RestsOnErasedText),
+            Verdicts = Verdicts.RemoveAll(DependsOnErasedText),
         };
-        return State == ResponseState.Abandoned ? after.Telling(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new(PartyChangeKind.Resumed, Lead), Lead) : after;
     }
 
-    /// <summary>Its party would stand behind what it opposed, or behind a shorter text than it has read.</summary>
-    private bool RestsOnErasedText(CentreVerdict verdict)
+    /// <summary>Its party would sign what it opposed, or a shorter text than it has read.</summary>
+    private bool DependsOnErasedText(CentreVerdict verdict)
     {
-        var hasLostReservation = verdict.IsReservation && Redacted.Contains(verdict.TextHash!);
-        var hasLostSection = Rules.ErasureLapsesAnswers && Parts.Any(it => Redacted.Contains(it.Stored));
+        var hasLostReservation = verdict.HasReservation && Redacted.Contains(verdict.TextHash!);
+        var hasLostSection = Rules.ErasureLapsesAnswers && CurrentSections.Any(it => Redacted.Contains(it.Stored));
         return hasLostReservation || hasLostSection;
     }
 
@@ -194,7 +194,7 @@ internal sealed partial record JointResponse
             Sections = [.. Sections.Select(Shared)],
             SignOff = added.ResumesSignOff ? SignOffOutcome.None : SignOff,
         };
-        return after.Telling(new(PartyChangeKind.Added, added.Party), added.By);
+        return after.WithPartiesNotified(new(PartyChangeKind.Added, added.Party), added.By);
 
         Section Shared(Section section)
         {
@@ -237,13 +237,13 @@ internal sealed partial record JointResponse
             return after with { Unseen = after.Unseen.RemoveAll(it => it.Change == joined) };
         }
 
-        return after.Telling(new(PartyChangeKind.Left, party), party);
+        return after.WithPartiesNotified(new(PartyChangeKind.Left, party), party);
     }
 
     private JointResponse With(LeadChanged changed)
     {
         var after = this with { Lead = changed.Lead, Centres = [changed.Lead, .. Centres.Remove(changed.Lead)] };
-        return after.Telling(new(PartyChangeKind.Leads, changed.Lead), changed.By);
+        return after.WithPartiesNotified(new(PartyChangeKind.Leads, changed.Lead), changed.By);
     }
 
     private JointResponse With(PartyChangesSeen seen) =>
@@ -256,15 +256,15 @@ internal sealed partial record JointResponse
             ],
         };
 
-    private JointResponse TellingOfEnd(PartyChangeKind kind, OrganisationId? actor) => Telling(new(kind, Lead), actor);
+    private JointResponse WithPartiesNotifiedOfEnd(PartyChangeKind kind, OrganisationId? actor) => WithPartiesNotified(new(kind, Lead), actor);
 
-    private JointResponse WithoutEnding() =>
+    private JointResponse WithoutAbandonmentNotices() =>
         this with
         {
             Unseen = Unseen.RemoveAll(it => it.Change.Kind == PartyChangeKind.GivenUp),
         };
 
-    private JointResponse Telling(PartyChange change, OrganisationId? actor) =>
+    private JointResponse WithPartiesNotified(PartyChange change, OrganisationId? actor) =>
         this with
         {
             PartyChanges = PartyChanges + 1,

@@ -6,11 +6,11 @@ namespace NetworkBackend.Consultations;
 /// <summary>The changes of the parties that a restore repeats.</summary>
 internal sealed partial record JointResponse
 {
-    public Decision<ConsultationEvent> HandOverAgain(OrganisationId lead) =>
+    public Decision<ConsultationEvent> RepeatHandOver(OrganisationId lead) =>
         lead == Lead ? Decision.AlreadySo : InheritLead(Lead, lead);
 
     /// <summary>If the party leads in the backup, the next one takes over. The only party stays.</summary>
-    public Decision<ConsultationEvent> LeaveAgain(OrganisationId party, bool isTakenOff)
+    public Decision<ConsultationEvent> RepeatLeave(OrganisationId party, bool isTakenOff)
     {
         if (!Centres.Contains(party) || Centres.Length == 1 || State == ResponseState.Submitted)
         {
@@ -19,9 +19,9 @@ internal sealed partial record JointResponse
 
         if (party == Lead)
         {
-            return Advanced([new LeadChanged(Centres.First(it => it != party), By: null), new PartyLeft(party)]);
+            return AppendReadinessChange([new LeadChanged(Centres.First(it => it != party), By: null), new PartyLeft(party)]);
         }
 
-        return Advanced([new PartyLeft(party) { IsTakenOff = isTakenOff }]);
+        return AppendReadinessChange([new PartyLeft(party) { IsTakenOff = isTakenOff }]);
     }
 }

@@ -12,16 +12,16 @@ internal sealed partial record JointResponse
     public ImmutableHashSet<string> Redacted { get; init; } = [];
 
     /// <summary>Why the caller cannot erase texts; null if they can.</summary>
-    public Refusal? CannotRedact(Caller by) => ForLead(by);
+    public Refusal? CheckCanRedact(Caller by) => CheckLead(by);
 
-    /// <summary>True for an answer to the text that is being worked on. Only its party can change its words.</summary>
-    public bool StillCounts(CentreVerdict verdict) => IsUnderWay && LapsedOn(verdict).IsEmpty;
+    /// <summary>True for a verdict on the text that is being worked on. Only its party can change its statement.</summary>
+    public bool IsVerdictInForce(CentreVerdict verdict) => IsUnderWay && LapsedSectionsOf(verdict).IsEmpty;
 
     /// <param name="redaction">The requested redaction.</param>
     /// <param name="texts">The hashes of all texts that it concerns, also of erased ones.</param>
     public Decision<ConsultationEvent> Redact(Caller by, ResponseRedaction redaction, ImmutableArray<string> texts)
     {
-        if (CannotRedact(by) is { } refusal)
+        if (CheckCanRedact(by) is { } refusal)
         {
             return refusal;
         }
@@ -36,11 +36,11 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.TextStillStands;
         }
 
-        return Erasures(redaction, texts.RemoveAll(Redacted.Contains)).ToImmutableArray();
+        return ErasureEvents(redaction, texts.RemoveAll(Redacted.Contains)).ToImmutableArray();
     }
 
     /// <summary>An open amendment that goes with its section gets an event of its own, which rejects it.</summary>
-    private IEnumerable<ConsultationEvent> Erasures(ResponseRedaction redaction, ImmutableArray<string> texts)
+    private IEnumerable<ConsultationEvent> ErasureEvents(ResponseRedaction redaction, ImmutableArray<string> texts)
     {
         var amendments = OpenAmendments.Where(it =>
             redaction.Part == ResponsePart.Section && texts.Contains(it.Stored)
@@ -88,8 +88,8 @@ internal sealed partial record JointResponse
         // If the lead restored the earlier text, the signature would count again, without its reservation.
         bool LosesLapsedReservation(CentreVerdict verdict)
         {
-            var losesReservation = verdict.IsReservation && erasure.Hashes.Contains(verdict.TextHash!);
-            return losesReservation && IsUnderWay && !StillCounts(verdict);
+            var losesReservation = verdict.HasReservation && erasure.Hashes.Contains(verdict.TextHash!);
+            return losesReservation && IsUnderWay && !IsVerdictInForce(verdict);
         }
     }
 
@@ -98,8 +98,8 @@ internal sealed partial record JointResponse
     /// </summary>
     private IEnumerable<string> TextsInUse(ResponseRedaction redaction)
     {
-        var sections = Parts.Where(it => IsUnderWay || !NamesSection(it));
-        var verdicts = Verdicts.Where(it => !NamesVerdict(it) || StillCounts(it));
+        var sections = CurrentSections.Where(it => IsUnderWay || !NamesSection(it));
+        var verdicts = Verdicts.Where(it => !NamesVerdict(it) || IsVerdictInForce(it));
         return sections.Select(it => it.Stored).Concat(verdicts.Select(it => it.TextHash).OfType<string>());
 
         bool NamesSection(Section section) =>

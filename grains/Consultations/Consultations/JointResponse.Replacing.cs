@@ -13,7 +13,7 @@ internal sealed partial record JointResponse
 
     /// <summary>Notes that an organisation knows that its text was replaced.</summary>
     public Decision<ConsultationEvent> SeeReplaced(Caller by, OrganisationId organisation, int section) =>
-        ForStaff(by) switch
+        CheckStaff(by) switch
         {
             { } refusal => refusal,
             _ when !by.MayEditFor(organisation) => CommonRefusals.NotAnEditor,
@@ -27,7 +27,7 @@ internal sealed partial record JointResponse
     /// <summary>The events of a new version of a section.</summary>
     /// <param name="written">The new version.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
-    private ImmutableArray<ConsultationEvent> Written(Caller by, Section written, OrganisationId? replaced)
+    private ImmutableArray<ConsultationEvent> NewVersionEvents(Caller by, Section written, OrganisationId? replaced)
     {
         ImmutableArray<ConsultationEvent> events =
         [

@@ -12,25 +12,25 @@ internal sealed partial record JointResponse
     public bool WaitsForReview { get; init; }
 
     /// <summary>Findings in verdicts do not count: only their centres can confirm them, and nobody signs them.</summary>
-    private bool IsTextReviewed => Parts.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
+    private bool IsTextReviewed => CurrentSections.SelectMany(it => it.Findings).All(it => Confirmed.Contains(it.Id));
 
     /// <summary>A named person answers for each confirmation, so a key without a person cannot give one.</summary>
     public static bool MayConfirmFindings(Caller by) => by.Person is not null;
 
     /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
-    public Refusal? CannotAskUnreviewed() =>
+    public Refusal? CheckTextIsReviewed() =>
         WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
 
     /// <summary>
     /// Ignores findings that no longer exist: a colleague can have removed a passage since it was shown.
     /// </summary>
-    public Decision<ConsultationEvent> ConfirmEach(Caller by, IEnumerable<FindingId> findings)
+    public Decision<ConsultationEvent> ConfirmFindings(Caller by, IEnumerable<FindingId> findings)
     {
         Decision<ConsultationEvent> decision = Decision.AlreadySo;
         var reviewed = this;
-        foreach (var id in findings.Intersect(Shown(by).Select(it => it.Finding.Id)))
+        foreach (var id in findings.Intersect(FindingsShownTo(by).Select(it => it.Finding.Id)))
         {
-            var confirmation = reviewed.ConfirmAs(by, id);
+            var confirmation = reviewed.RecordConfirmation(by, id);
             decision = decision.Then(_ => confirmation);
             reviewed = reviewed.With(confirmation.Events);
         }
@@ -41,10 +41,10 @@ internal sealed partial record JointResponse
     /// <summary>
     /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
     /// </summary>
-    public Decision<ConsultationEvent> Advance(WorkContext work, ReviewedStep review)
+    public Decision<ConsultationEvent> ConfirmFindingsAndAdvance(ResponseWorkContext work, ReviewedStep review)
     {
         var step = StepFrom(this);
-        var decision = step.Refusal ?? ConfirmEach(work.By, review.Confirmed);
+        var decision = step.Refusal ?? ConfirmFindings(work.By, review.Confirmed);
         var reviewed = With(decision.Events);
         return reviewed.IsTextReviewed || step.Events.IsEmpty
             ? decision.Then(_ => StepFrom(reviewed))
@@ -54,7 +54,7 @@ internal sealed partial record JointResponse
             review.Step == LockingStep.Freeze ? state.Freeze(work) : state.BeginSigning(work);
     }
 
-    /// <summary>Refuses a step that <see cref="Advance"/> left out. Its confirmations stay recorded.</summary>
+    /// <summary>Refuses a step that <see cref="ConfirmFindingsAndAdvance"/> left out. Its confirmations stay recorded.</summary>
     public static Refusal? CheckStepWasTaken(LockingStep step, ResponseState? after) =>
         after switch
         {
@@ -63,6 +63,6 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    public static Refusal? CannotPreviewStatement(Caller by, OrganisationId party) =>
+    public static Refusal? CheckCanPreviewStatement(Caller by, OrganisationId party) =>
         by.MayLead(party) ? null : ConsultationRefusals.NotALeader;
 }

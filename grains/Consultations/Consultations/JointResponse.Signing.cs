@@ -31,20 +31,20 @@ internal sealed partial record JointResponse
         Quorum.IfMissed switch
         {
             _ when HasQuorum => SignOffOutcome.Met,
-            IfMissed.SubmitForSigners when Signatures.Any() => SignOffOutcome.SignersOnly,
+            IfMissed.SubmitForSigners when ValidSignatures.Any() => SignOffOutcome.SignersOnly,
             _ => SignOffOutcome.NotSubmitted,
         };
 
     /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
-    /// <remarks>The first step of <see cref="Consultation.Judge"/>.</remarks>
-    public Decision<ConsultationEvent> Judge(WorkContext work, CentreVerdict given, string? text)
+    /// <remarks>The first step of <see cref="Consultation.GiveVerdictAndConfirmFindings"/>.</remarks>
+    public Decision<ConsultationEvent> Judge(ResponseWorkContext work, CentreVerdict given, string? text)
     {
-        if (CannotJudge(work, given.Centre) is { } refusal)
+        if (CheckCanGiveVerdict(work, given.Centre) is { } refusal)
         {
             return refusal;
         }
 
-        var invalid = CheckWords(given, text) ?? CheckRead(given);
+        var invalid = CheckVerdictContent(given, text) ?? CheckReadHashes(given);
         if (invalid is not null)
         {
             return invalid;
@@ -55,37 +55,37 @@ internal sealed partial record JointResponse
             return ConsultationRefusals.TooManyFindings;
         }
 
-        return RecordVerdict(given with { Read = ReadFor(given) });
+        return RecordVerdict(given with { Read = SectionsCoveredBy(given) });
     }
 
     /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
-    public Refusal? CannotJudge(WorkContext work, OrganisationId party) =>
-        CheckSigner(work.By, party) ?? work.NotOpen ?? CheckSigningIsOpen(work.Plan, work.Now);
+    public Refusal? CheckCanGiveVerdict(ResponseWorkContext work, OrganisationId party) =>
+        CheckSigner(work.By, party) ?? work.ClosedRefusal ?? CheckSigningIsOpen(work.Plan, work.Now);
 
     /// <summary>A party's verdict; null if it has given none, or if it is hidden from the caller.</summary>
     public CentreVerdict? VerdictShownTo(Caller by, OrganisationId party) =>
-        ShowsVerdicts || by.Organisation == party ? Verdicts.FirstOrDefault(it => it.Centre == party) : null;
+        ShowsVerdictsToAllParties || by.Organisation == party ? Verdicts.FirstOrDefault(it => it.Centre == party) : null;
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
-    public Decision<ConsultationEvent> EndSigning(WorkContext work) =>
-        (ForLead(work.By) ?? work.NotOpen, State) switch
+    public Decision<ConsultationEvent> EndSigning(ResponseWorkContext work) =>
+        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Ready) => Decision.AlreadySo,
             (_, not ResponseState.Signing) => ConsultationRefusals.NotReady,
             _ when SignOff != SignOffOutcome.None => Decision.AlreadySo,
             _ when !CanEndSigning => ConsultationRefusals.NotReady,
-            _ => Advanced([new SignOffEnded(QuorumOutcome, work.Now)]),
+            _ => AppendReadinessChange([new SignOffEnded(QuorumOutcome, work.Now)]),
         };
 
     public ImmutableArray<ConsultationEvent> ResumeSignOff() =>
-        IsStoppedByClock ? Advanced([new SignOffResumed(StoppedIn!.Value)]) : [];
+        IsStoppedByClock ? AppendReadinessChange([new SignOffResumed(StoppedIn!.Value)]) : [];
 
     /// <summary>True if a new plan would end at once what the centres are doing, and the old one would not.</summary>
-    public bool IsCutShort(ConsultationPlan before, ConsultationPlan after, DateTimeOffset now)
+    public bool WouldCutStepShort(ConsultationPlan before, ConsultationPlan after, DateTimeOffset now)
     {
         return !LeftToOperator
-            && Rules.HasStops
+            && Rules.HasAutomaticStops
             && SignOff == SignOffOutcome.None
             && Current(before) > now
             && Current(after) <= now;
@@ -103,7 +103,7 @@ internal sealed partial record JointResponse
     /// <param name="plan">The planned times.</param>
     /// <param name="reminders">The times of the reminders to those without a verdict.</param>
     /// <param name="now">The current time: of several missed reminders, only the last is sent. Null to get the next change only.</param>
-    public IEnumerable<DueStep> Steps(
+    public IEnumerable<DueStep> ScheduledSteps(
         ConsultationPlan plan,
         ImmutableArray<DateTimeOffset> reminders,
         DateTimeOffset? now
@@ -114,7 +114,7 @@ internal sealed partial record JointResponse
             yield break;
         }
 
-        if (State == ResponseState.Drafting && plan.DraftFreeze > DraftingSince && Rules.HasStops)
+        if (State == ResponseState.Drafting && plan.DraftFreeze > DraftingSince && Rules.HasAutomaticStops)
         {
             yield return new(plan.DraftFreeze, () => [new ResponseFrozen(true)]);
         }
@@ -123,24 +123,24 @@ internal sealed partial record JointResponse
             State == ResponseState.Signing
                 ? reminders.Where(it => it > SigningSince && (RemindedFor is null || it > RemindedFor)).ToArray()
                 : [];
-        if (pending is [var first, ..] && Unanswered.Any())
+        if (pending is [var first, ..] && PartiesWithPendingVerdict.Any())
         {
             var next = pending.LastOrDefault(it => it <= now, first);
-            yield return new(next, () => [new CentresReminded([.. Unanswered], next)]);
+            yield return new(next, () => [new CentresReminded([.. PartiesWithPendingVerdict], next)]);
         }
 
-        if (IsUnderWay && SignOff == SignOffOutcome.None && Rules.HasStops)
+        if (IsUnderWay && SignOff == SignOffOutcome.None && Rules.HasAutomaticStops)
         {
             // One microsecond later, because a verdict at the stop itself is still in time.
             var afterStop = plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond);
-            yield return new(afterStop, () => EndOfSignOff(plan.SignOffStop));
+            yield return new(afterStop, () => EndOfSignOffEvents(plan.SignOffStop));
         }
     }
 
     private Refusal? CheckSigner(Caller by, OrganisationId party) =>
         by switch
         {
-            _ when !Concerns(by) => ConsultationRefusals.NoResponse,
+            _ when !IsVisibleTo(by) => ConsultationRefusals.NoResponse,
             _ when !Centres.Contains(party) => ConsultationRefusals.NotTakingPart,
             { IsOperator: true } => null,
             _ when by.Organisation != party => ConsultationRefusals.NotYourCentre,
@@ -165,32 +165,32 @@ internal sealed partial record JointResponse
     {
         var earlier = Verdicts.FirstOrDefault(it => it.Centre == given.Centre);
         var isRepeated = earlier is not null && earlier.EqualsExceptTime(given);
-        var correctsDate = given.IsDated && given.At != earlier?.At;
-        return isRepeated && !correctsDate ? Decision.AlreadySo : Advanced([new VerdictGiven(given)]);
+        var correctsDate = given.IsBackdated && given.At != earlier?.At;
+        return isRepeated && !correctsDate ? Decision.AlreadySo : AppendReadinessChange([new VerdictGiven(given)]);
     }
 
     /// <summary>Applies the quorum rule at the end of the sign-off.</summary>
-    private ImmutableArray<ConsultationEvent> EndOfSignOff(DateTimeOffset stop)
+    private ImmutableArray<ConsultationEvent> EndOfSignOffEvents(DateTimeOffset stop)
     {
         var isSigning = State is ResponseState.Signing or ResponseState.Ready;
         var outcome = isSigning ? QuorumOutcome : SignOffOutcome.NotSubmitted;
         SignOffEnded ended = new(outcome, stop);
         return outcome == SignOffOutcome.NotSubmitted
             ? [ended, new ResponseAbandoned(ReasonHash: null) { TellsParties = true }]
-            : Advanced([ended]);
+            : AppendReadinessChange([ended]);
     }
 
     private JointResponse With(SignOffResumed resumed)
     {
         var after = this with { State = resumed.State, SignOff = SignOffOutcome.None, StoppedIn = null };
-        return State == ResponseState.Abandoned ? after.Telling(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new(PartyChangeKind.Resumed, Lead), Lead) : after;
     }
 
     /// <summary>Adds the change to or from the ready state, if the events cause one.</summary>
-    private ImmutableArray<ConsultationEvent> Advanced(ImmutableArray<ConsultationEvent> events)
+    private ImmutableArray<ConsultationEvent> AppendReadinessChange(ImmutableArray<ConsultationEvent> events)
     {
         var after = With(events);
-        return (after.State, after.IsComplete) switch
+        return (after.State, after.IsReadyToSubmit) switch
         {
             (ResponseState.Signing, true) => events.Add(new ResponseReady()),
             (ResponseState.Ready, false) => events.Add(new ResponseNotReady()),
@@ -199,20 +199,20 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>True if the response can be submitted.</summary>
-    private bool IsComplete => IsSigned && !OpenFindings.Any();
+    private bool IsReadyToSubmit => HasCompletedSigning && !UnconfirmedFindingsToPublish.Any();
 
     /// <summary>True if the quorum is reached and no verdict is pending, or the sign-off ended with enough signatures.</summary>
-    private bool IsSigned =>
-        SignOff is SignOffOutcome.Met or SignOffOutcome.SignersOnly || (HasQuorum && !Unanswered.Any());
+    private bool HasCompletedSigning =>
+        SignOff is SignOffOutcome.Met or SignOffOutcome.SignersOnly || (HasQuorum && !PartiesWithPendingVerdict.Any());
 
-    private Refusal? CheckWords(CentreVerdict given, string? text) =>
+    private Refusal? CheckVerdictContent(CentreVerdict given, string? text) =>
         given.Verdict switch
         {
             Verdict.None => ConsultationRefusals.NoVerdict,
             Verdict.SignExcept when given.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
                 ConsultationRefusals.NoException,
-            Verdict.SignExcept when given.Except.Any(it => !IsPart(it)) => ConsultationRefusals.NoSection,
-            Verdict.SignExcept when given.Except.Distinct().Count() == Parts.Length => ConsultationRefusals.AllExcepted,
+            Verdict.SignExcept when given.Except.Any(it => !IsCurrentSection(it)) => ConsultationRefusals.NoSection,
+            Verdict.SignExcept when given.Except.Distinct().Count() == CurrentSections.Length => ConsultationRefusals.AllExcepted,
             not Verdict.SignExcept when !given.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,
             Verdict.Dissent when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoDissentText,
             Verdict.Sign or Verdict.Abstain or Verdict.NoComment when text is not null =>
@@ -221,22 +221,22 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>A signature must name the current hash of each section that it covers. Hashes given with other verdicts must be current too.</summary>
-    private Refusal? CheckRead(CentreVerdict given)
+    private Refusal? CheckReadHashes(CentreVerdict given)
     {
         if (given.IsSignature)
         {
-            var covered = Parts.Select(it => it.Number).Except(given.Except);
+            var covered = CurrentSections.Select(it => it.Number).Except(given.Except);
             int[] unread = [.. covered.Except(given.Read.Select(it => it.Number))];
             if (unread.Length > 0)
             {
-                return ConsultationRefusals.NotRead(string.Join(", ", unread));
+                return ConsultationRefusals.SectionsNotRead(string.Join(", ", unread));
             }
         }
 
         int[] changed =
         [
             .. given
-                .Read.Where(read => Parts.All(it => it.Number != read.Number || it.Hash != read.Hash))
+                .Read.Where(read => CurrentSections.All(it => it.Number != read.Number || it.Hash != read.Hash))
                 .Select(read => read.Number),
         ];
         return changed is [] ? null : ConsultationRefusals.ChangedSinceRead(string.Join(", ", changed));

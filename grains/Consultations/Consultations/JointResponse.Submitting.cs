@@ -32,9 +32,9 @@ internal sealed partial record JointResponse
 
     /// <summary>The findings that a person must review, first by section and then by verdict.</summary>
     [JsonIgnore]
-    public IEnumerable<PlacedFinding> Findings =>
+    public IEnumerable<PlacedFinding> PersonalDataFindings =>
         [
-            .. Parts.SelectMany(section => section.Findings.Select(it => new PlacedFinding(it, section.Number, null))),
+            .. CurrentSections.SelectMany(section => section.Findings.Select(it => new PlacedFinding(it, section.Number, null))),
             .. Verdicts.SelectMany(verdict =>
                 verdict.Findings.Select(it => new PlacedFinding(it, null, verdict.Centre))
             ),
@@ -49,23 +49,23 @@ internal sealed partial record JointResponse
         Centres
             .Select(centre => Verdicts.FirstOrDefault(it => it.Centre == centre))
             .OfType<CentreVerdict>()
-            .Where(it => it.IsSignature ? LapsedOn(it).IsEmpty : !NamesSignersOnly);
+            .Where(it => it.IsSignature ? LapsedSectionsOf(it).IsEmpty : !NamesSignersOnly);
 
     [JsonIgnore]
     public bool NamesSignersOnly =>
-        Rules.PrintsNo switch
+        Rules.NamesNonSigners switch
         {
-            PrintedNo.Never => true,
-            PrintedNo.WithQuorum => ForSignersOnly,
+            NonSignerNaming.Never => true,
+            NonSignerNaming.WithQuorum => IsForSignersOnly,
             _ => false,
         };
 
     /// <summary>True if the letter has the lead's name and address at its head.</summary>
     [JsonIgnore]
-    public bool IsLeadSender => (!NamesSignersOnly && !Rules.SenderMustSign) || Signatures.Any(it => it.Centre == Lead);
+    public bool IsLeadSender => (!NamesSignersOnly && !Rules.SenderMustSign) || ValidSignatures.Any(it => it.Centre == Lead);
 
     [JsonIgnore]
-    public bool CanBeFinished => FixedFile is null && CannotFinish is null;
+    public bool CanBeFinished => FixedFile is null && NotReadyRefusal is null;
 
     /// <summary>Changes with all that the lead reads before it finishes the text.</summary>
     [JsonIgnore]
@@ -77,38 +77,38 @@ internal sealed partial record JointResponse
                     Centres,
                     Verdicts,
                     OpenAmendments,
-                    Text = Parts.Select(it => it.Hash),
+                    Text = CurrentSections.Select(it => it.Hash),
                 }
             )
         );
 
     /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
-    public IEnumerable<PlacedFinding> Shown(Caller by)
+    public IEnumerable<PlacedFinding> FindingsShownTo(Caller by)
     {
-        var all = Verdicts.All(it => it.Findings.IsEmpty) || ShowsVerdicts;
-        return Findings.Where(it => all || it.Centre is null || by.Organisation == it.Centre);
+        var all = Verdicts.All(it => it.Findings.IsEmpty) || ShowsVerdictsToAllParties;
+        return PersonalDataFindings.Where(it => all || it.Centre is null || by.Organisation == it.Centre);
     }
 
     /// <summary>Records a person's confirmation that a finding may be published.</summary>
-    public Decision<ConsultationEvent> Confirm(WorkContext work, FindingId id) =>
-        ForStaff(work.By) ?? work.NotOpen ?? ConfirmAs(work.By, id);
+    public Decision<ConsultationEvent> ConfirmFinding(ResponseWorkContext work, FindingId id) =>
+        CheckStaff(work.By) ?? work.ClosedRefusal ?? RecordConfirmation(work.By, id);
 
-    public Refusal? CannotConfirm(WorkContext work, PlacedFinding? finding) =>
-        ForStaff(work.By) ?? work.NotOpen ?? CheckFinding(work.By, finding);
+    public Refusal? CheckCanConfirm(ResponseWorkContext work, PlacedFinding? finding) =>
+        CheckStaff(work.By) ?? work.ClosedRefusal ?? CheckCanReviewFinding(work.By, finding);
 
     /// <summary>Confirms a finding within a command that has checked that the consultation accepts work.</summary>
-    private Decision<ConsultationEvent> ConfirmAs(Caller by, FindingId id)
+    private Decision<ConsultationEvent> RecordConfirmation(Caller by, FindingId id)
     {
-        var finding = Shown(by).FirstOrDefault(it => it.Finding.Id == id);
-        return (ForStaff(by) ?? CheckFinding(by, finding)) switch
+        var finding = FindingsShownTo(by).FirstOrDefault(it => it.Finding.Id == id);
+        return (CheckStaff(by) ?? CheckCanReviewFinding(by, finding)) switch
         {
             { } refusal => refusal,
             _ when Confirmed.Contains(id) => Decision.AlreadySo,
-            _ => Advanced([new FindingConfirmed(id)]),
+            _ => AppendReadinessChange([new FindingConfirmed(id)]),
         };
     }
 
-    private Refusal? CheckFinding(Caller by, PlacedFinding? finding)
+    private Refusal? CheckCanReviewFinding(Caller by, PlacedFinding? finding)
     {
         if (finding is null)
         {
@@ -120,13 +120,13 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
-    public Refusal? CannotSubmit(WorkContext work) => ForLead(work.By) ?? IfFinished ?? work.NotOpen ?? CannotFinish;
+    public Refusal? CheckCanSubmit(ResponseWorkContext work) => CheckLead(work.By) ?? FinishedRefusal ?? work.ClosedRefusal ?? NotReadyRefusal;
 
-    public Refusal? CannotSubmit(WorkContext work, NewSubmission request) => CannotSubmit(work) ?? Check(request);
+    public Refusal? CheckCanSubmit(ResponseWorkContext work, NewSubmission request) => CheckCanSubmit(work) ?? CheckInput(request);
 
     /// <summary>The work goes on where it was, with all its answers.</summary>
     public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
-        ForLead(by) switch
+        CheckLead(by) switch
         {
             { } refusal => refusal,
             _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
@@ -146,7 +146,7 @@ internal sealed partial record JointResponse
         SubmissionChange stored
     )
     {
-        var refusal = CannotChangeSubmission(by) ?? Check(change);
+        var refusal = CheckCanChangeSubmission(by) ?? CheckInput(change);
         if (refusal is not null)
         {
             return refusal;
@@ -165,9 +165,9 @@ internal sealed partial record JointResponse
         Caller by,
         long? basedOn,
         int revision,
-        ImmutableArray<StoredPoint> points
+        ImmutableArray<StoredOutcomePoint> points
     ) =>
-        CannotChangeSubmission(by) switch
+        CheckCanChangeSubmission(by) switch
         {
             { } refusal => refusal,
             _ when points.Any(it => it.Outcome == OutcomeOfPoint.None) => ConsultationRefusals.NoOutcome,
@@ -177,34 +177,34 @@ internal sealed partial record JointResponse
         };
 
     /// <summary>A submission is public, so the refusal may reveal that it exists.</summary>
-    public Refusal? CannotChangeSubmission(Caller by) =>
+    public Refusal? CheckCanChangeSubmission(Caller by) =>
         Submission switch
         {
-            null => ForLead(by) ?? ConsultationRefusals.NotSubmitted,
+            null => CheckLead(by) ?? ConsultationRefusals.NotSubmitted,
             _ when by.MayEditFor(Lead) => null,
             _ when by.Organisation == Lead => CommonRefusals.NotAnEditor,
             _ => ConsultationRefusals.NotTheLead,
         };
 
     /// <summary>The next step that is missing before the response can be submitted; null if none is.</summary>
-    private Refusal? CannotFinish =>
+    private Refusal? NotReadyRefusal =>
         State switch
         {
             ResponseState.Ready => null,
             not ResponseState.Signing => ConsultationRefusals.NotReady,
-            _ when IsSigned => ConsultationRefusals.FindingsOpen,
-            _ when !IsAsking || QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
-            _ when OpenFindings.Any() => ConsultationRefusals.FindingsOpen,
+            _ when HasCompletedSigning => ConsultationRefusals.FindingsOpen,
+            _ when !IsSigningWhileEditable || QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
+            _ when UnconfirmedFindingsToPublish.Any() => ConsultationRefusals.FindingsOpen,
             _ => null,
         };
 
     /// <summary>The unconfirmed findings in texts that will be published. Others do not delay the submission.</summary>
-    private IEnumerable<PlacedFinding> OpenFindings
+    private IEnumerable<PlacedFinding> UnconfirmedFindingsToPublish
     {
         get
         {
             var named = Verdicts.Any(it => !it.Findings.IsEmpty) ? Named.Select(it => it.Centre).ToHashSet() : [];
-            return Findings.Where(it =>
+            return PersonalDataFindings.Where(it =>
                 (it.Centre is null || named.Contains(it.Centre.Value)) && !Confirmed.Contains(it.Finding.Id)
             );
         }
@@ -212,8 +212,8 @@ internal sealed partial record JointResponse
 
     /// <summary>The organisations that must review findings, if the response waits only for that.</summary>
     [JsonIgnore]
-    public ImmutableArray<OrganisationId> BlockedBy =>
-        State == ResponseState.Signing && IsSigned ? [.. OpenFindings.SelectMany(ReviewersOf).Distinct()] : [];
+    public ImmutableArray<OrganisationId> PendingReviewers =>
+        State == ResponseState.Signing && HasCompletedSigning ? [.. UnconfirmedFindingsToPublish.SelectMany(ReviewersOf).Distinct()] : [];
 
     private IEnumerable<OrganisationId> ReviewersOf(PlacedFinding finding) =>
         finding.Centre is { } centre ? [centre] : Sections[finding.Section!.Value - 1].Contributors.Prepend(Lead);
@@ -231,10 +231,10 @@ internal sealed partial record JointResponse
 
         if (finding.Centre is not { } author)
         {
-            return ForContributor(by, Sections[finding.Section!.Value - 1]);
+            return CheckContributor(by, Sections[finding.Section!.Value - 1]);
         }
 
-        var leadMayStepIn = Rules.FinishesWhileAsking || SignOff != SignOffOutcome.None;
+        var leadMayStepIn = Rules.CanFinishWhileSigning || SignOff != SignOffOutcome.None;
         var isReviewer = by.Organisation == author || (leadMayStepIn && by.MayEditFor(Lead));
         return isReviewer ? null : ConsultationRefusals.FindingOfOthers;
     }
@@ -242,26 +242,26 @@ internal sealed partial record JointResponse
     private JointResponse With(SubmissionChanged changed)
     {
         var after = this with { Submission = Submission! with { Facts = changed.Facts } };
-        return IsSentNoticePending ? after.TellingOnceSent() : after;
+        return IsSentNoticePending ? after.WithPartiesNotifiedIfSent() : after;
     }
 
-    private JointResponse TellingOnceSent()
+    private JointResponse WithPartiesNotifiedIfSent()
     {
         if (Submission!.Facts.IsUnsent)
         {
             return this with { IsSentNoticePending = true };
         }
 
-        return TellingOfEnd(PartyChangeKind.Sent, Lead) with
+        return WithPartiesNotifiedOfEnd(PartyChangeKind.Sent, Lead) with
         {
             IsSentNoticePending = false,
         };
     }
 
-    private Refusal? Check(NewSubmission request)
+    private Refusal? CheckInput(NewSubmission request)
     {
         SubmissionChange details = new(request.Channel, request.Receipt, request.Reference, request.PublishedUrl);
-        return Check(details) switch
+        return CheckInput(details) switch
         {
             { } invalid => invalid,
             _ when (request.IsUnsent || request.OnlyFixesFile) && Kind == JointTextKind.OpEd =>
@@ -271,15 +271,15 @@ internal sealed partial record JointResponse
         };
     }
 
-    private static Refusal? Check(SubmissionChange details)
+    private static Refusal? CheckInput(SubmissionChange details)
     {
         string?[] lines = [details.Channel, details.Receipt, details.Reference];
-        if (!lines.OfType<string>().All(OneLine.Is))
+        if (!lines.OfType<string>().All(OneLine.IsValid))
         {
             return ConsultationRefusals.NotOneLine;
         }
 
-        if (details.PublishedUrl is { Length: > 0 } url && !HttpUrl.Is(url))
+        if (details.PublishedUrl is { Length: > 0 } url && !HttpUrl.IsValid(url))
         {
             return ConsultationRefusals.PublishedNotAnAddress;
         }

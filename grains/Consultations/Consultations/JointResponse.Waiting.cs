@@ -11,7 +11,7 @@ internal sealed partial record JointResponse
     /// <param name="plan">The time limits of the steps.</param>
     /// <param name="deadline">The consultation's deadline.</param>
     /// <param name="isAsked">True if comments or amendments wait for the organisation's answer.</param>
-    public IEnumerable<ResponseStep> StepsFor(
+    public IEnumerable<ResponseStep> PendingStepsFor(
         OrganisationId organisation,
         ConsultationPlan plan,
         DateTimeOffset deadline,
@@ -19,20 +19,20 @@ internal sealed partial record JointResponse
     )
     {
         OrganisationId? asker = organisation == Lead ? null : Lead;
-        if (State == ResponseState.Drafting && Parts.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation)))
+        if (State == ResponseState.Drafting && CurrentSections.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation)))
         {
             yield return new(WaitingTypes.Section, plan.DraftFreeze, By: asker);
         }
 
         if (
             State == ResponseState.Drafting
-            && Replaced.FirstOrDefault(it => it.Of == organisation && IsPart(it.Section)) is { } replaced
+            && Replaced.FirstOrDefault(it => it.Of == organisation && IsCurrentSection(it.Section)) is { } replaced
         )
         {
             yield return new(WaitingTypes.Replaced, plan.DraftFreeze) { Section = replaced.Section, By = replaced.By };
         }
 
-        if (IsDiscussed && isAsked)
+        if (IsOpenForDiscussion && isAsked)
         {
             yield return new(WaitingTypes.Discussion, plan.CommentStop);
         }
@@ -42,7 +42,7 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Signing, plan.SignOffStop);
         }
 
-        if (TakesVerdicts && Unanswered.Contains(organisation))
+        if (AcceptsVerdicts && PartiesWithPendingVerdict.Contains(organisation))
         {
             var hasAnswered = Verdicts.Any(it => it.Centre == organisation);
             yield return new(WaitingTypes.Signature, plan.SignOffStop, By: asker) { IsAskedAgain = hasAnswered };
@@ -60,7 +60,7 @@ internal sealed partial record JointResponse
             yield return new(changes.Key, deadline, By: sender) { Change = latest.Number };
         }
 
-        if (BlockedBy.Contains(organisation))
+        if (PendingReviewers.Contains(organisation))
         {
             yield return new(WaitingTypes.Findings, deadline);
         }
@@ -77,7 +77,7 @@ internal sealed partial record JointResponse
     }
 
     /// <summary>True for those who answer comments on a section first: the lead, and the section's contributors unless all participants are.</summary>
-    public bool AnswersFor(OrganisationId organisation, int section)
+    public bool IsResponsibleForSection(OrganisationId organisation, int section)
     {
         if (organisation == Lead)
         {

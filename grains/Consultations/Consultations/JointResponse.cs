@@ -20,7 +20,7 @@ internal sealed partial record JointResponse
 
     public static JointResponse None { get; } = new();
 
-    public static ImmutableArray<string> Languages { get; } = ["nb", "nn", "en"];
+    public static ImmutableArray<string> SupportedLanguages { get; } = ["nb", "nn", "en"];
 
     public ResponseState State { get; init; }
     public JointTextKind Kind { get; init; }
@@ -73,31 +73,31 @@ internal sealed partial record JointResponse
 
     /// <summary>The signatures that are valid for the current text.</summary>
     [JsonIgnore]
-    public IEnumerable<CentreVerdict> Signatures => Verdicts.Where(it => it.IsSignature && LapsedOn(it).IsEmpty);
+    public IEnumerable<CentreVerdict> ValidSignatures => Verdicts.Where(it => it.IsSignature && LapsedSectionsOf(it).IsEmpty);
 
     /// <summary>The participants whose verdict is pending: they gave none, or the text that they signed has changed.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Unanswered =>
-        Centres.Where(centre => Verdicts.All(it => it.Centre != centre || !LapsedOn(it).IsEmpty));
+    public IEnumerable<OrganisationId> PartiesWithPendingVerdict =>
+        Centres.Where(centre => Verdicts.All(it => it.Centre != centre || !LapsedSectionsOf(it).IsEmpty));
 
     [JsonIgnore]
     public bool HasQuorum =>
-        Signatures.Count() >= Quorum.AtLeast && Quorum.MustSign.All(it => Signatures.Any(one => one.Centre == it));
+        ValidSignatures.Count() >= Quorum.AtLeast && Quorum.MustSign.All(it => ValidSignatures.Any(one => one.Centre == it));
 
     /// <summary>True if all participants may see each other's verdicts.</summary>
     [JsonIgnore]
-    public bool ShowsVerdicts =>
-        !HidesVerdicts || SignOff != SignOffOutcome.None || !Unanswered.Any() || State == ResponseState.Submitted;
+    public bool ShowsVerdictsToAllParties =>
+        !HidesVerdicts || SignOff != SignOffOutcome.None || !PartiesWithPendingVerdict.Any() || State == ResponseState.Submitted;
 
     [JsonIgnore]
-    public bool ForSignersOnly =>
+    public bool IsForSignersOnly =>
         SignOff == SignOffOutcome.SignersOnly
-        || (Rules.FinishesWhileAsking && QuorumOutcome == SignOffOutcome.SignersOnly);
+        || (Rules.CanFinishWhileSigning && QuorumOutcome == SignOffOutcome.SignersOnly);
 
     /// <summary>True if the caller may see the response before its submission.</summary>
-    public bool Concerns(Caller by) => IsBegun && Centres.Any(by.MayReadFor);
+    public bool IsVisibleTo(Caller by) => IsBegun && Centres.Any(by.MayReadFor);
 
-    public Refusal? CannotRead(Caller by) => Concerns(by) ? null : ConsultationRefusals.NoResponse;
+    public Refusal? CheckCanRead(Caller by) => IsVisibleTo(by) ? null : ConsultationRefusals.NoResponse;
 
     /// <summary>
     /// Starts the response. The consultation's owner can, and every centre that coordinates the national network, which then becomes the owner. Any centre can
@@ -112,20 +112,20 @@ internal sealed partial record JointResponse
         DateTimeOffset now
     )
     {
-        if (CannotBegin(by, consultation, context.Coordinates, now) is { } refusal)
+        if (CheckCanBegin(by, consultation, context.IsNationalCoordinator, now) is { } refusal)
         {
             return refusal;
         }
 
         var rule = FirstPlanRule(by, consultation, request, now);
-        var isLate = now > (consultation with { Rule = rule }).Plan.SignOffStop;
+        var isLate = now > (consultation with { Rule = rule }).EnforcedTimeLimits.SignOffStop;
         if (isLate && !by.IsOperator)
         {
             return ConsultationRefusals.SignOffOver;
         }
 
         ImmutableArray<OrganisationId> centres = [.. request.Centres.Prepend(request.Lead).Distinct()];
-        var invalid = context.CheckCentres() ?? Check(request, centres) ?? Check(sections, centres);
+        var invalid = context.CheckAllAreCentres() ?? CheckInput(request, centres) ?? CheckInput(sections, centres);
         if (invalid is not null)
         {
             return invalid;
@@ -140,18 +140,18 @@ internal sealed partial record JointResponse
         return ImmutableArray.Create([
             .. TakeOverAndReplan(by, consultation, rule),
             begun,
-            .. FirstVersions(sections, centres),
+            .. FirstVersionEvents(sections, centres),
         ]);
     }
 
-    public Refusal? CannotBegin(Caller by, Consultation consultation, bool coordinates, DateTimeOffset now) =>
-        consultation.ForOwner(by, coordinates)
-        ?? consultation.NotOpenTo(by, now)
+    public Refusal? CheckCanBegin(Caller by, Consultation consultation, bool coordinates, DateTimeOffset now) =>
+        consultation.CheckOwner(by, coordinates)
+        ?? consultation.CheckOpenForWork(by, now)
         ?? (IsBegun ? ConsultationRefusals.ResponseExists : null);
 
     /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
-    public Decision<ConsultationEvent> Write(
-        WorkContext work,
+    public Decision<ConsultationEvent> WriteSection(
+        ResponseWorkContext work,
         int basedOn,
         Section written,
         OrganisationId? replaced = null,
@@ -159,20 +159,20 @@ internal sealed partial record JointResponse
     )
     {
         var current = Sections.FirstOrDefault(it => it.Number == written.Number);
-        if (CannotWrite(work, current) is { } refusal)
+        if (CheckCanWrite(work, current) is { } refusal)
         {
             return refusal;
         }
 
-        var next = NextVersion(current, written);
+        var next = AsNextSectionVersion(current, written);
         var changesContributors = current is not null && !next.Contributors.SequenceEqual(current.Contributors);
         if (changesContributors && !work.By.MayEditFor(Lead))
         {
             return ConsultationRefusals.ContributorsAreTheLeads;
         }
 
-        var conflict = current is null ? CheckNewSection(next.Number, basedOn) : CheckVersion(current, basedOn);
-        var invalid = Check(next, Centres) ?? conflict;
+        var conflict = current is null ? CheckNewSection(next.Number, basedOn) : CheckBasedOnCurrentVersion(current, basedOn);
+        var invalid = CheckInput(next, Centres) ?? conflict;
         if (invalid is not null)
         {
             return invalid;
@@ -183,46 +183,46 @@ internal sealed partial record JointResponse
             return Decision.AlreadySo;
         }
 
-        return Corrected(work.By, Written(work.By, next, replaced), next, confirmed ?? []);
+        return CompleteCorrection(work.By, NewVersionEvents(work.By, next, replaced), next, confirmed ?? []);
     }
 
     /// <summary>Why the caller cannot write a section, or add one if it is null; null if they can.</summary>
-    public Refusal? CannotWrite(WorkContext work, Section? section) =>
-        (ForStaff(work.By) ?? work.NotOpen) switch
+    public Refusal? CheckCanWrite(ResponseWorkContext work, Section? section) =>
+        (CheckStaff(work.By) ?? work.ClosedRefusal) switch
         {
             { } refusal => refusal,
-            _ when IsAsking && work.By.MayEditFor(Lead) => null,
+            _ when IsSigningWhileEditable && work.By.MayEditFor(Lead) => null,
             _ when State != ResponseState.Drafting => ConsultationRefusals.NotDrafting,
-            _ when section is null => ForLead(work.By),
-            _ => ForContributor(work.By, section),
+            _ when section is null => CheckLead(work.By),
+            _ => CheckContributor(work.By, section),
         };
 
-    public Decision<ConsultationEvent> Freeze(WorkContext work) =>
-        (ForLead(work.By) ?? work.NotOpen, State) switch
+    public Decision<ConsultationEvent> Freeze(ResponseWorkContext work) =>
+        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Frozen) => Decision.AlreadySo,
             (_, not ResponseState.Drafting) => ConsultationRefusals.NotDrafting,
-            _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
+            _ when CurrentSections.IsEmpty => ConsultationRefusals.NothingWritten,
             _ => new ResponseFrozen(false),
         };
 
-    public Decision<ConsultationEvent> BeginSigning(WorkContext work) =>
-        (ForLead(work.By) ?? work.NotOpen, State) switch
+    public Decision<ConsultationEvent> BeginSigning(ResponseWorkContext work) =>
+        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
-            _ when Rules.CorrectsWhileAsking && IsUnderWay && HasText => Advanced([new SigningBegun(work.Now)]),
-            (_, ResponseState.Drafting) when Rules.CorrectsWhileAsking => ConsultationRefusals.NothingWritten,
+            _ when Rules.CanCorrectWhileSigning && IsUnderWay && HasText => AppendReadinessChange([new SigningBegun(work.Now)]),
+            (_, ResponseState.Drafting) when Rules.CanCorrectWhileSigning => ConsultationRefusals.NothingWritten,
             (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
-            _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
-            _ when OpenAmendments.Any(it => IsPart(it.Section)) => ConsultationRefusals.AmendmentsOpen,
+            _ when CurrentSections.IsEmpty => ConsultationRefusals.NothingWritten,
+            _ when OpenAmendments.Any(it => IsCurrentSection(it.Section)) => ConsultationRefusals.AmendmentsOpen,
             _ when work.Now > work.Plan.SignOffStop && !work.By.IsOperator => ConsultationRefusals.SignOffOver,
-            _ => Advanced([new SigningBegun(work.Now)]),
+            _ => AppendReadinessChange([new SigningBegun(work.Now)]),
         };
 
-    public Decision<ConsultationEvent> Reopen(WorkContext work, string reason, string reasonHash) =>
-        (ForLead(work.By) ?? work.NotOpen, State) switch
+    public Decision<ConsultationEvent> Reopen(ResponseWorkContext work, string reason, string reasonHash) =>
+        (CheckLead(work.By) ?? work.ClosedRefusal, State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Drafting) => Decision.AlreadySo,
@@ -234,7 +234,7 @@ internal sealed partial record JointResponse
 
     public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash)
     {
-        Decision<ConsultationEvent> decision = (ForLead(by), State) switch
+        Decision<ConsultationEvent> decision = (CheckLead(by), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, ResponseState.Abandoned) => Decision.AlreadySo,
@@ -274,21 +274,21 @@ internal sealed partial record JointResponse
             },
             SectionsArranged arranged => this with { Order = arranged.Numbers },
             AmendmentProposed proposed => With(proposed),
-            AmendmentAccepted accepted => TellingAuthors(PartyChangeKind.AmendmentAccepted, accepted.Notice) with
+            AmendmentAccepted accepted => WithAuthorsNotified(PartyChangeKind.AmendmentAccepted, accepted.Notice) with
             {
                 OpenAmendments = [.. OpenAmendments.Where(open => open.Id != accepted.Id)],
             },
-            AmendmentRejected rejected => TellingAuthors(PartyChangeKind.AmendmentRejected, rejected.Notice) with
+            AmendmentRejected rejected => WithAuthorsNotified(PartyChangeKind.AmendmentRejected, rejected.Notice) with
             {
                 OpenAmendments = [.. OpenAmendments.Where(open => open.Id != rejected.Id)],
             },
             Commented commented => this with { Comments = commented.Id },
-            ThreadResolved resolved => TellingAuthors(PartyChangeKind.ThreadResolved, resolved.Notice),
+            ThreadResolved resolved => WithAuthorsNotified(PartyChangeKind.ThreadResolved, resolved.Notice),
             ResponseFrozen => this with { State = ResponseState.Frozen },
             SigningBegun begun => this with { State = ResponseState.Signing, SigningSince = begun.At },
-            ResponseReopened reopened => WithoutEnding().With(reopened),
+            ResponseReopened reopened => WithoutAbandonmentNotices().With(reopened),
             ResponseAbandoned { TellsParties: true } abandoned => With(abandoned with { TellsParties = false })
-                .TellingOfEnd(PartyChangeKind.GivenUp, actor: abandoned.ReasonHash is null ? null : Lead),
+                .WithPartiesNotifiedOfEnd(PartyChangeKind.GivenUp, actor: abandoned.ReasonHash is null ? null : Lead),
             ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
             ResponseAbandoned abandoned => this with
             {
@@ -296,14 +296,14 @@ internal sealed partial record JointResponse
                 ReasonHash = abandoned.ReasonHash,
                 StoppedIn = null,
             },
-            VerdictGiven given => AfterAnswerOf(given.Verdict.Centre) with { Verdicts = With(given.Verdict) },
+            VerdictGiven given => WithAnswerCounted(given.Verdict.Centre) with { Verdicts = With(given.Verdict) },
             HeadlineChanged => this with
             {
                 Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })],
             },
             CentresReminded reminded => this with { RemindedFor = reminded.For, Reminders = Reminders + 1 },
             SignOffEnded ended => this with { SignOff = ended.Outcome },
-            SignOffResumed resumed => WithoutEnding().With(resumed),
+            SignOffResumed resumed => WithoutAbandonmentNotices().With(resumed),
             ResponseReady => this with { State = ResponseState.Ready },
             ResponseNotReady => this with { State = ResponseState.Signing },
             FindingConfirmed confirmed => this with { Confirmed = Confirmed.Add(confirmed.Id) },
@@ -312,7 +312,7 @@ internal sealed partial record JointResponse
             // The reminders that fell due meanwhile are not made up for.
             ResponseFileDiscarded discarded => this with { FixedFile = null, RemindedFor = discarded.At },
             ResponseSubmitted { TellsParties: true } submitted => With(submitted with { TellsParties = false })
-                .TellingOnceSent(),
+                .WithPartiesNotifiedIfSent(),
             ResponseSubmitted submitted => this with
             {
                 State = ResponseState.Submitted,
@@ -345,29 +345,29 @@ internal sealed partial record JointResponse
             : Verdicts.Add(verdict);
 
     /// <summary>Why the caller may not work on the response. To outsiders it does not exist.</summary>
-    private Refusal? ForStaff(Caller by) =>
-        CannotRead(by) ?? (Centres.Any(by.MayEditFor) ? null : CommonRefusals.NotAnEditor);
+    private Refusal? CheckStaff(Caller by) =>
+        CheckCanRead(by) ?? (Centres.Any(by.MayEditFor) ? null : CommonRefusals.NotAnEditor);
 
-    public Refusal? ForLead(Caller by) =>
-        ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
+    public Refusal? CheckLead(Caller by) =>
+        CheckStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
-    public Refusal? ForContributor(Caller by, Section section) =>
+    public Refusal? CheckContributor(Caller by, Section section) =>
         by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;
 
     private PlanRule FirstPlanRule(Caller by, Consultation consultation, NewResponse request, DateTimeOffset now)
     {
-        if (!JointTextRules.Of(request.LeadFinishes, Kind).HasStops)
+        if (!JointTextRules.Of(request.LeadFinishes, Kind).HasAutomaticStops)
         {
-            return Planning.WithoutStops(consultation.Rule);
+            return Planning.WithRemindersOnly(consultation.Rule);
         }
 
         // An operator imports past work with the plan that it had.
-        return by.IsOperator ? consultation.Rule : consultation.FittedRule(now);
+        return by.IsOperator ? consultation.Rule : consultation.PlanRuleStartingAt(now);
     }
 
     private static IEnumerable<ConsultationEvent> TakeOverAndReplan(Caller by, Consultation consultation, PlanRule rule)
     {
-        var isOwner = consultation.ForOwner(by) is null;
+        var isOwner = consultation.CheckOwner(by) is null;
         if (!isOwner && by.Organisation is { } coordinator)
         {
             yield return new ConsultationTaken(coordinator);
@@ -379,7 +379,7 @@ internal sealed partial record JointResponse
         }
     }
 
-    private static IEnumerable<ConsultationEvent> FirstVersions(
+    private static IEnumerable<ConsultationEvent> FirstVersionEvents(
         ImmutableArray<Section> sections,
         ImmutableArray<OrganisationId> centres
     ) =>
@@ -395,7 +395,7 @@ internal sealed partial record JointResponse
                 )
         );
 
-    private Section NextVersion(Section? current, Section written) =>
+    private Section AsNextSectionVersion(Section? current, Section written) =>
         written with
         {
             Contributors = written.Contributors.IsEmpty ? current?.Contributors ?? Centres : written.Contributors,
@@ -403,10 +403,10 @@ internal sealed partial record JointResponse
             Source = written.Source ?? current?.Source,
         };
 
-    /// <summary>The same words are a change if they bring back an erased or deleted section.</summary>
+    /// <summary>The same text is a change if it brings back an erased or deleted section.</summary>
     private bool IsUnchanged(Section current, Section next)
     {
-        var isInText = IsPart(current.Number) && !Redacted.Contains(current.Stored);
+        var isInText = IsCurrentSection(current.Number) && !Redacted.Contains(current.Stored);
         return isInText && next.Equals(current with { Version = next.Version });
     }
 
@@ -419,7 +419,7 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    private static Refusal? CheckVersion(Section current, int basedOn) =>
+    private static Refusal? CheckBasedOnCurrentVersion(Section current, int basedOn) =>
         basedOn switch
         {
             0 => CommonRefusals.AlreadyExists(current.Version),
@@ -427,26 +427,26 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    private static Refusal? Check(ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres)
+    private static Refusal? CheckInput(ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres)
     {
-        var invalid = sections.Select(it => Check(it, centres)).OfType<Refusal>().FirstOrDefault();
+        var invalid = sections.Select(it => CheckInput(it, centres)).OfType<Refusal>().FirstOrDefault();
         return invalid ?? (sections.Length > MostSections ? ConsultationRefusals.TooManySections : null);
     }
 
-    private static Refusal? Check(Section section, ImmutableArray<OrganisationId> centres) =>
+    private static Refusal? CheckInput(Section section, ImmutableArray<OrganisationId> centres) =>
         section switch
         {
-            _ when !OneLine.Is(section.Title) => ConsultationRefusals.NoSectionTitle,
+            _ when !OneLine.IsValid(section.Title) => ConsultationRefusals.NoSectionTitle,
             { Bytes: > MostBytes } => ConsultationRefusals.SectionTooLong,
             { Findings.Length: > ResponseFindings.MaxPerText } => ConsultationRefusals.TooManyFindings,
             _ when !section.Contributors.All(centres.Contains) => ConsultationRefusals.ContributorNotThere,
             _ => null,
         };
 
-    private static Refusal? Check(NewResponse request, ImmutableArray<OrganisationId> centres) =>
+    private static Refusal? CheckInput(NewResponse request, ImmutableArray<OrganisationId> centres) =>
         request.Quorum switch
         {
-            _ when !Languages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
+            _ when !SupportedLanguages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
             _ when request is { LeadFinishes: true, HidesVerdicts: true } =>
                 ConsultationRefusals.VerdictsCannotBeHidden,
             { AtLeast: var needed } when needed < 1 || needed > centres.Length => ConsultationRefusals.QuorumOutOfReach,

@@ -13,14 +13,14 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     private const int ReadAtOnce = 200;
     private const int ExcerptLength = 60;
 
-    public async Task<TextInventory> Inventory(CancellationToken cancellation)
+    public async Task<TextInventory> ReadInventory(CancellationToken cancellation)
     {
         List<RecordedText> found = [];
         var response = JointResponse.None;
         await foreach (var (recorded, after) in journal.ReadHistory(cancellation))
         {
             var change = EventJson<ConsultationEvent>.Read(recorded.Type, recorded.Payload);
-            found.AddRange(RecordedText.In(change, EventTexts.TextsHashOf(recorded.Payload)));
+            found.AddRange(RecordedText.AllIn(change, EventTexts.TextsHashOf(recorded.Payload)));
             response = after.Response;
         }
 
@@ -28,46 +28,46 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     }
 
     /// <inheritdoc cref="IConsultationGrain.Mentions"/>
-    public async Task<bool> Mention(Caller by, string words, CancellationToken cancellation)
+    public async Task<bool> ContainsWords(Caller by, string words, CancellationToken cancellation)
     {
-        var parts = await Read(by, cancellation);
-        return HasAll([.. parts.SelectMany(it => it.Texts)], words);
+        var parts = await ReadParts(by, cancellation);
+        return ContainsAllWords([.. parts.SelectMany(it => it.Texts)], words);
     }
 
     /// <inheritdoc cref="IConsultationGrain.Parts"/>
-    public async Task<ImmutableArray<TextPart>> With(Caller by, string words, CancellationToken cancellation)
+    public async Task<ImmutableArray<TextPart>> FindPartsWithWords(Caller by, string words, CancellationToken cancellation)
     {
-        var parts = await Read(by, cancellation);
-        var found = parts.Where(it => HasAll(it.Texts, words)).Select(it => it.Part);
+        var parts = await ReadParts(by, cancellation);
+        var found = parts.Where(it => ContainsAllWords(it.Texts, words)).Select(it => it.Part);
         return [.. found.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
     }
 
-    private static bool HasAll(string[] searched, string words) =>
+    private static bool ContainsAllWords(string[] searched, string words) =>
         words
             .NormalizeLeniently()
             .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
             .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
-    private async Task<List<ReadPart>> Read(Caller by, CancellationToken cancellation)
+    private async Task<List<SearchablePart>> ReadParts(Caller by, CancellationToken cancellation)
     {
         var state = journal.DurableState.State;
-        List<ReadPart> read = [Description(state.Profile)];
-        if (!state.Response.Concerns(by))
+        List<SearchablePart> read = [DescriptionPart(state.Profile)];
+        if (!state.Response.IsVisibleTo(by))
         {
             return read;
         }
 
-        var inventory = await Inventory(cancellation);
-        var parts = inventory.PartsFor(by);
-        var bodies = await Bodies(parts.SelectMany(it => it), cancellation);
+        var inventory = await ReadInventory(cancellation);
+        var parts = inventory.SearchablePartsFor(by);
+        var bodies = await ReadBodies(parts.SelectMany(it => it), cancellation);
         foreach (var part in parts)
         {
-            string[] written = [.. part.Select(it => WordsOf(it, bodies))];
+            string[] written = [.. part.Select(it => SearchableTextOf(it, bodies))];
             var view = part.Key with
             {
                 Excerpt = ExcerptOf(part.Key, written, state.Response),
                 IsEmpty = written.All(string.IsNullOrWhiteSpace),
-                Erasure = inventory.ErasureOf(part.Key, part.Last(it => it.Title is null), by),
+                Erasure = inventory.RedactionFor(part.Key, part.Last(it => it.SectionTitle is null), by),
             };
             read.Add(new(view, written));
         }
@@ -76,13 +76,13 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     }
 
     /// <summary>Reads past the grain's cache, which can still have a receipt that a correction has erased.</summary>
-    private async Task<ImmutableDictionary<string, StoredText>> Bodies(
+    private async Task<ImmutableDictionary<string, StoredText>> ReadBodies(
         IEnumerable<RecordedText> all,
         CancellationToken cancellation
     )
     {
         var bodies = ImmutableDictionary<string, StoredText>.Empty;
-        var hashes = all.Where(it => it.Title is null).Select(it => it.Hash).Distinct();
+        var hashes = all.Where(it => it.SectionTitle is null).Select(it => it.Hash).Distinct();
         foreach (var some in hashes.Chunk(ReadAtOnce))
         {
             bodies = bodies.AddRange(await store.ReadTexts(journal.Stream, some, cancellation));
@@ -91,7 +91,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return bodies;
     }
 
-    private static ReadPart Description(ConsultationProfile profile) =>
+    private static SearchablePart DescriptionPart(ConsultationProfile profile) =>
         new(
             new TextPart(TextPartKind.Description),
             [
@@ -103,9 +103,9 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             ]
         );
 
-    private static string WordsOf(RecordedText text, ImmutableDictionary<string, StoredText> bodies)
+    private static string SearchableTextOf(RecordedText text, ImmutableDictionary<string, StoredText> bodies)
     {
-        var stored = text.Title ?? bodies.GetValueOrDefault(text.Hash)?.Body ?? "";
+        var stored = text.SectionTitle ?? bodies.GetValueOrDefault(text.Hash)?.Body ?? "";
         if (text.Role != TextRole.Contact || stored.Length == 0)
         {
             return stored;
@@ -124,11 +124,11 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
                 .Sections.FirstOrDefault(it => it.Number == part.Number)
                 ?.Title
                 ?? "",
-            TextPartKind.Comment or TextPartKind.Amendment => Beginning(string.Join(' ', written)),
+            TextPartKind.Comment or TextPartKind.Amendment => TruncateToExcerpt(string.Join(' ', written)),
             _ => "",
         };
 
-    private static string Beginning(string text)
+    private static string TruncateToExcerpt(string text)
     {
         StringInfo line = new(text.ReplaceLineEndings(" ").Trim());
         return line.LengthInTextElements <= ExcerptLength
@@ -136,5 +136,5 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
             : $"{line.SubstringByTextElements(0, ExcerptLength)}…";
     }
 
-    private sealed record ReadPart(TextPart Part, string[] Texts);
+    private sealed record SearchablePart(TextPart Part, string[] Texts);
 }

@@ -8,54 +8,54 @@ internal sealed record JointTextRules
 {
     private static readonly JointTextRules planned = new()
     {
-        HasStops = true,
-        OutlastsDeadline = false,
-        FinishesWhileAsking = false,
-        CorrectsWhileAsking = false,
+        HasAutomaticStops = true,
+        ContinuesAfterDeadline = false,
+        CanFinishWhileSigning = false,
+        CanCorrectWhileSigning = false,
         CorrectionLapsesEveryAnswer = false,
         ErasureLapsesAnswers = false,
-        PrintsNo = PrintedNo.WithQuorum,
-        PrintsAbstentionAsNo = false,
+        NamesNonSigners = NonSignerNaming.WithQuorum,
+        PrintsAbstentionAsDissent = false,
         SenderMustSign = false,
         SignersReplaceSender = false,
     };
 
     private static readonly JointTextRules finishedByLead = new()
     {
-        HasStops = false,
-        OutlastsDeadline = true,
-        FinishesWhileAsking = true,
-        CorrectsWhileAsking = true,
+        HasAutomaticStops = false,
+        ContinuesAfterDeadline = true,
+        CanFinishWhileSigning = true,
+        CanCorrectWhileSigning = true,
         CorrectionLapsesEveryAnswer = true,
         ErasureLapsesAnswers = true,
-        PrintsNo = PrintedNo.Always,
-        PrintsAbstentionAsNo = true,
+        NamesNonSigners = NonSignerNaming.Always,
+        PrintsAbstentionAsDissent = true,
         SenderMustSign = true,
         SignersReplaceSender = true,
     };
 
     /// <summary>True if the clock freezes the text, and ends the comments and the sign-off.</summary>
-    public required bool HasStops { get; init; }
+    public required bool HasAutomaticStops { get; init; }
 
     /// <summary>True if the work goes on after the deadline has closed the consultation.</summary>
-    public required bool OutlastsDeadline { get; init; }
+    public required bool ContinuesAfterDeadline { get; init; }
 
     /// <summary>True if the quorum rule applies whenever the lead finishes, so that no sign-off has to end.</summary>
-    public required bool FinishesWhileAsking { get; init; }
+    public required bool CanFinishWhileSigning { get; init; }
 
     /// <summary>True if the text is discussed and corrected while the parties answer, and needs no freezing.</summary>
-    public required bool CorrectsWhileAsking { get; init; }
+    public required bool CanCorrectWhileSigning { get; init; }
 
-    /// <summary>True if a no lapses with a correction too. A signature always does.</summary>
+    /// <summary>True if a refusal to sign lapses with a correction too. A signature always does.</summary>
     public required bool CorrectionLapsesEveryAnswer { get; init; }
 
     /// <summary>True if answers lapse when abandoned work resumes with an erased section.</summary>
     public required bool ErasureLapsesAnswers { get; init; }
 
-    public required PrintedNo PrintsNo { get; init; }
+    public required NonSignerNaming NamesNonSigners { get; init; }
 
-    /// <summary>True if an abstention is a no without words.</summary>
-    public required bool PrintsAbstentionAsNo { get; init; }
+    /// <summary>True if an abstention is printed as a dissent without a statement.</summary>
+    public required bool PrintsAbstentionAsDissent { get; init; }
 
     /// <summary>True if neither the letter nor its announcement goes out in the name of a lead that has not signed.</summary>
     public required bool SenderMustSign { get; init; }
@@ -74,15 +74,15 @@ internal sealed record JointTextRules
         // The deadline of an op-ed is only its authors' aim, and a newspaper prints only their names.
         return rules with
         {
-            HasStops = false,
-            PrintsNo = PrintedNo.Never,
+            HasAutomaticStops = false,
+            NamesNonSigners = NonSignerNaming.Never,
             SenderMustSign = true,
         };
     }
 }
 
 /// <summary>When the final text names the parties that answered without signing.</summary>
-internal enum PrintedNo
+internal enum NonSignerNaming
 {
     Never,
 

@@ -9,29 +9,29 @@ internal static class Planning
     private const int MostDays = 1000;
 
     /// <summary>The rule of a text without automatic steps.</summary>
-    public static PlanRule ByHand { get; } = new(0, 0, 0, []);
+    public static PlanRule ManualRule { get; } = new(0, 0, 0, []);
 
     /// <summary>A plan in which nothing is ever too late.</summary>
-    public static ConsultationPlan Unlimited { get; } =
+    public static ConsultationPlan UnlimitedPlan { get; } =
         new(DateTimeOffset.MaxValue, DateTimeOffset.MaxValue, DateTimeOffset.MaxValue);
 
     /// <summary>Keeps only the reminders, which then count from the deadline.</summary>
-    public static PlanRule WithoutStops(PlanRule rule) => ByHand with { ReminderDays = rule.ReminderDays };
+    public static PlanRule WithRemindersOnly(PlanRule rule) => ManualRule with { ReminderDays = rule.ReminderDays };
 
-    public static ConsultationPlan Of(DateTimeOffset deadline, PlanRule rule) =>
+    public static ConsultationPlan CalculatePlan(DateTimeOffset deadline, PlanRule rule) =>
         new(
-            Oslo.DaysBefore(deadline, rule.DraftFreezeDays),
-            Oslo.DaysBefore(deadline, rule.CommentStopDays),
-            Oslo.DaysBefore(deadline, rule.SignOffStopDays)
+            Oslo.SameLocalTimeDaysBefore(deadline, rule.DraftFreezeDays),
+            Oslo.SameLocalTimeDaysBefore(deadline, rule.CommentStopDays),
+            Oslo.SameLocalTimeDaysBefore(deadline, rule.SignOffStopDays)
         );
 
     /// <summary>
     /// The rule for work that begins now. If the usual time for writing is over or ends within a day, the steps share the days that are left: more than half of
     /// them for writing, the next for amendments, and the last but one for signing. Below two days, the lead takes each step by hand.
     /// </summary>
-    public static PlanRule Fitted(DateTimeOffset deadline, PlanRule rule, DateTimeOffset now)
+    public static PlanRule FitRuleToTimeLeft(DateTimeOffset deadline, PlanRule rule, DateTimeOffset now)
     {
-        if (now >= deadline || Of(deadline, rule).DraftFreeze > now.AddDays(1))
+        if (now >= deadline || CalculatePlan(deadline, rule).DraftFreeze > now.AddDays(1))
         {
             return rule;
         }
@@ -39,7 +39,7 @@ internal static class Planning
         var days = (int)(deadline - now).TotalDays;
         if (days < 2)
         {
-            return WithoutStops(rule);
+            return WithRemindersOnly(rule);
         }
 
         var signOff = Math.Min(
@@ -61,8 +61,8 @@ internal static class Planning
     }
 
     /// <summary>The times of the reminders to those without a verdict, earliest first.</summary>
-    public static ImmutableArray<DateTimeOffset> Reminders(DateTimeOffset deadline, PlanRule rule) =>
-        [.. rule.ReminderDays.Order().Reverse().Select(days => Oslo.DaysBefore(deadline, rule.SignOffStopDays + days))];
+    public static ImmutableArray<DateTimeOffset> ReminderTimes(DateTimeOffset deadline, PlanRule rule) =>
+        [.. rule.ReminderDays.Order().Reverse().Select(days => Oslo.SameLocalTimeDaysBefore(deadline, rule.SignOffStopDays + days))];
 
     /// <summary>True if the steps are in their order: draft freeze, comment stop, sign-off stop.</summary>
     public static bool IsInOrder(PlanRule rule) =>
@@ -72,5 +72,5 @@ internal static class Planning
         && rule.DraftFreezeDays <= MostDays;
 
     /// <summary>True if each reminder is at least a day before the sign-off stop.</summary>
-    public static bool CanRemind(PlanRule rule) => rule.ReminderDays.All(it => it is >= 1 and <= MostDays);
+    public static bool AreRemindersInTime(PlanRule rule) => rule.ReminderDays.All(it => it is >= 1 and <= MostDays);
 }

@@ -2,28 +2,28 @@ using NetworkBackend.Members;
 
 namespace NetworkBackend.Consultations;
 
-/// <summary>A stored text that an event refers to. Search, erasure and restores all take their texts from <see cref="In"/>.</summary>
+/// <summary>A stored text that an event refers to. Search, erasure and restores all take their texts from <see cref="AllIn"/>.</summary>
 /// <param name="Role">What the text is.</param>
 /// <param name="Hash">The hash under which it is stored.</param>
 internal sealed record RecordedText(TextRole Role, string Hash)
 {
     /// <summary>The number of its section, comment or amendment.</summary>
-    public int? Number { get; init; }
+    public int? PartNumber { get; init; }
 
     /// <summary>The version of its section.</summary>
-    public int? Version { get; init; }
+    public int? SectionVersion { get; init; }
 
     /// <summary>The author of a statement.</summary>
-    public OrganisationId? Party { get; init; }
+    public OrganisationId? StatementAuthor { get; init; }
 
     /// <summary>The words of a section's title, which are read with the event.</summary>
-    public string? Title { get; init; }
+    public string? SectionTitle { get; init; }
 
     /// <summary>The amendment that proposes this text.</summary>
-    public OpenAmendment? Proposal { get; init; }
+    public OpenAmendment? ProposingAmendment { get; init; }
 
     /// <summary>The part that a redaction names; null for a text that a correction erases instead.</summary>
-    public ResponsePart? Part =>
+    public ResponsePart? RedactablePart =>
         Role switch
         {
             TextRole.Section => ResponsePart.Section,
@@ -37,33 +37,33 @@ internal sealed record RecordedText(TextRole Role, string Hash)
 
     /// <param name="change">The event.</param>
     /// <param name="titleHash">The hash of the event's own texts; null to leave out the title of a section.</param>
-    public static IEnumerable<RecordedText> In(ConsultationEvent change, string? titleHash) =>
+    public static IEnumerable<RecordedText> AllIn(ConsultationEvent change, string? titleHash) =>
         change switch
         {
             SectionWritten written => OfSection(written.Section, titleHash),
-            Commented commented => [new(TextRole.Comment, commented.Stored) { Number = commented.Id }],
+            Commented commented => [new(TextRole.Comment, commented.Stored) { PartNumber = commented.Id }],
             AmendmentProposed { Amendment: var amendment } =>
             [
-                new(TextRole.Amendment, amendment.Stored) { Number = amendment.Id, Proposal = amendment },
+                new(TextRole.Amendment, amendment.Stored) { PartNumber = amendment.Id, ProposingAmendment = amendment },
             ],
-            AmendmentRejected rejected => [new(TextRole.Amendment, rejected.ReasonHash) { Number = rejected.Id }],
+            AmendmentRejected rejected => [new(TextRole.Amendment, rejected.ReasonHash) { PartNumber = rejected.Id }],
             VerdictGiven { Verdict: { TextHash: { } hash } verdict } =>
             [
-                new(TextRole.Statement, hash) { Party = verdict.Centre },
+                new(TextRole.Statement, hash) { StatementAuthor = verdict.Centre },
             ],
-            ResponseReopened reopened => Of(TextRole.Reason, reopened.ReasonHash),
-            ResponseAbandoned abandoned => Of(TextRole.Reason, abandoned.ReasonHash),
+            ResponseReopened reopened => OfHashes(TextRole.Reason, reopened.ReasonHash),
+            ResponseAbandoned abandoned => OfHashes(TextRole.Reason, abandoned.ReasonHash),
             ResponseSubmitted { Submission: var submission } =>
             [
                 new(TextRole.File, submission.Stored),
-                .. OfDispatch(submission.Facts),
+                .. OfSubmissionDetails(submission.Facts),
             ],
 
             // An unsent file is not listed as erased: any erasure discards it, and the same bytes can be made again.
-            ResponseFileFixed fileFixed => OfDispatch(fileFixed.File.Facts),
-            SubmissionChanged changed => OfDispatch(changed.Facts),
+            ResponseFileFixed fileFixed => OfSubmissionDetails(fileFixed.File.Facts),
+            SubmissionChanged changed => OfSubmissionDetails(changed.Facts),
             OutcomeRecorded recorded => recorded.Points.SelectMany(point =>
-                Of(TextRole.Receipt, point.Asked, point.Note)
+                OfHashes(TextRole.Receipt, point.Asked, point.Note)
             ),
             _ => [],
         };
@@ -72,16 +72,16 @@ internal sealed record RecordedText(TextRole Role, string Hash)
     {
         RecordedText body = new(TextRole.Section, section.Stored)
         {
-            Number = section.Number,
-            Version = section.Version,
+            PartNumber = section.Number,
+            SectionVersion = section.Version,
         };
-        return titleHash is null ? [body] : [body, body with { Hash = titleHash, Title = section.Title }];
+        return titleHash is null ? [body] : [body, body with { Hash = titleHash, SectionTitle = section.Title }];
     }
 
-    private static IEnumerable<RecordedText> OfDispatch(SendingFacts facts) =>
-        [.. Of(TextRole.Contact, facts.Sender), .. Of(TextRole.Receipt, facts.Channel, facts.Receipt, facts.Reference)];
+    private static IEnumerable<RecordedText> OfSubmissionDetails(SubmissionDetailHashes facts) =>
+        [.. OfHashes(TextRole.Contact, facts.Sender), .. OfHashes(TextRole.Receipt, facts.Channel, facts.Receipt, facts.Reference)];
 
-    private static IEnumerable<RecordedText> Of(TextRole role, params string?[] hashes) =>
+    private static IEnumerable<RecordedText> OfHashes(TextRole role, params string?[] hashes) =>
         hashes.OfType<string>().Select(hash => new RecordedText(role, hash));
 }
 

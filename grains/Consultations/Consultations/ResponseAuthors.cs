@@ -6,8 +6,8 @@ namespace NetworkBackend.Consultations;
 
 /// <summary>The organisations that have written a section, an amendment or a comment. Only the event log knows them.</summary>
 /// <param name="Organisations">The authors.</param>
-/// <param name="ReadAt">The stored response, as it was before they were read.</param>
-internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisations, JointResponse ReadAt)
+/// <param name="ResponseWhenRead">The stored response, as it was before they were read.</param>
+internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisations, JointResponse ResponseWhenRead)
 {
     public static async Task<ResponseAuthors> Read(
         IReadModel readModel,
@@ -31,8 +31,8 @@ internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisati
     }
 
     /// <summary>False if anything was written since they were read.</summary>
-    public bool AreCurrentFor(JointResponse response) => Contributions(response) == Contributions(ReadAt);
+    public bool AreCurrentFor(JointResponse response) => CountContributions(response) == CountContributions(ResponseWhenRead);
 
-    private static int Contributions(JointResponse response) =>
+    private static int CountContributions(JointResponse response) =>
         response.Comments + response.Amendments + response.Sections.Sum(it => it.Version);
 }

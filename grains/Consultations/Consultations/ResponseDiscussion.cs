@@ -7,27 +7,27 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Consultations;
 
 /// <summary>The result of merging an amendment with the current section.</summary>
-/// <param name="Version">The section's version with which it was merged.</param>
-/// <param name="Written">The resulting section; null if the text already contains the amendment, or on a conflict.</param>
-/// <param name="Text">The resulting text, to be stored.</param>
+/// <param name="MergedSectionVersion">The section's version with which it was merged.</param>
+/// <param name="MergedSection">The resulting section; null if the text already contains the amendment, or on a conflict.</param>
+/// <param name="MergedText">The resulting text, to be stored.</param>
 /// <param name="Collision">The conflicting edit; null if there is none.</param>
 /// <param name="Refusal">Why the resulting text is invalid; null if it is valid.</param>
 internal sealed record RebasedAmendment(
-    int Version,
-    Section? Written,
-    StoredText? Text,
+    int MergedSectionVersion,
+    Section? MergedSection,
+    StoredText? MergedText,
     AmendmentCollision? Collision,
     Refusal? Refusal
 )
 {
     /// <summary>Why the merged text cannot be accepted; null if it can.</summary>
     /// <param name="previewed">The section's version that the caller saw; null for any.</param>
-    public Refusal? Check(int section, int? previewed) =>
+    public Refusal? CheckCanAccept(int section, int? previewed) =>
         Refusal switch
         {
             { } invalid => invalid,
             _ when Collision is not null => ConsultationRefusals.AmendmentConflict,
-            _ when previewed is not null && previewed != Version => ConsultationRefusals.ChangedSinceRead($"{section}"),
+            _ when previewed is not null && previewed != MergedSectionVersion => ConsultationRefusals.ChangedSinceRead($"{section}"),
             _ => null,
         };
 }
@@ -36,41 +36,41 @@ internal sealed record RebasedAmendment(
 internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts texts) : IScoped
 {
     /// <summary>Validates an amendment against the version that it is based on, and returns its text to store.</summary>
-    public async Task<(StoredText? Stored, Refusal? Refusal)> Check(
+    public async Task<(StoredText? Stored, Refusal? Refusal)> ValidateAmendment(
         ConsultationId id,
         int section,
         ProposedAmendment amendment,
         CancellationToken cancellation
     )
     {
-        if (await SectionHistory.At(readModel, id, section, amendment.BasedOn, cancellation) is not { } basedOn)
+        if (await SectionHistory.ReadVersion(readModel, id, section, amendment.BasedOn, cancellation) is not { } basedOn)
         {
             return (null, ConsultationRefusals.NoSectionVersion);
         }
 
-        var body = await texts.Body(basedOn.Stored, cancellation);
-        return new Replacement(amendment.From, amendment.To, amendment.Text).Check(body) is { } refusal
+        var body = await texts.ReadText(basedOn.Stored, cancellation);
+        return new Replacement(amendment.From, amendment.To, amendment.Text).CheckAppliesTo(body) is { } refusal
             ? (null, refusal)
-            : (WrittenText.Salted(amendment.Text), null);
+            : (WrittenText.ToSalted(amendment.Text), null);
     }
 
     /// <summary>Merges an open amendment with all edits made since.</summary>
-    public async Task<RebasedAmendment> Carry(
+    public async Task<RebasedAmendment> RebaseAmendment(
         ConsultationId id,
         OpenAmendment amendment,
         Section latest,
         CancellationToken cancellation
     )
     {
-        RebasedAmendment unchanged = new(latest.Version, Written: null, Text: null, Collision: null, Refusal: null);
-        var current = await texts.Body(latest.Stored, cancellation);
-        var merged = await Merged(id, amendment, current, cancellation);
+        RebasedAmendment unchanged = new(latest.Version, MergedSection: null, MergedText: null, Collision: null, Refusal: null);
+        var current = await texts.ReadText(latest.Stored, cancellation);
+        var merged = await MergeAmendment(id, amendment, current, cancellation);
         if (merged is not { Conflict: null })
         {
             return unchanged with { Collision = CollisionOf(merged) };
         }
 
-        var (section, stored, refusal) = ResponseTexts.Section(latest.Number, new(latest.Title, merged.Text, null));
+        var (section, stored, refusal) = ResponseTexts.PrepareSection(latest.Number, new(latest.Title, merged.Text, null));
         if (stored?.Body == current)
         {
             return unchanged;
@@ -78,14 +78,14 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
 
         return unchanged with
         {
-            Written = section,
-            Text = stored,
+            MergedSection = section,
+            MergedText = stored,
             Refusal = refusal,
         };
     }
 
     /// <summary>An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.</summary>
-    public async Task<Replacement?> Renewal(
+    public async Task<Replacement?> RenewedReplacement(
         ConsultationId id,
         JointResponse response,
         AmendmentView amendment,
@@ -93,40 +93,40 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         CancellationToken cancellation
     )
     {
-        var text = await texts.Body(version.Stored, cancellation);
-        var merged = await MergedIfPending(id, response, amendment, text, cancellation);
-        return merged?.Conflict is null ? null : Amendment.Between(text, merged.Text);
+        var text = await texts.ReadText(version.Stored, cancellation);
+        var merged = await MergeIfPending(id, response, amendment, text, cancellation);
+        return merged?.Conflict is null ? null : Amendment.SpanningReplacement(text, merged.Text);
     }
 
-    public async Task<AmendmentView?> Find(ConsultationId id, int amendment, CancellationToken cancellation) =>
-        (await Amendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
+    public async Task<AmendmentView?> FindAmendment(ConsultationId id, int amendment, CancellationToken cancellation) =>
+        (await ListAmendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
 
     /// <summary>An amendment with its differences to the text, and the conflicting edit if it is open and has one.</summary>
-    public async Task<AmendmentShown?> Show(
+    public async Task<AmendmentShown?> ShowAmendment(
         ConsultationId id,
         JointResponse response,
         int amendment,
         CancellationToken cancellation
     )
     {
-        var found = await Find(id, amendment, cancellation);
+        var found = await FindAmendment(id, amendment, cancellation);
         if (
             found is null
-            || await SectionHistory.At(readModel, id, found.Section, found.Amendment.BasedOn, cancellation)
+            || await SectionHistory.ReadVersion(readModel, id, found.Section, found.Amendment.BasedOn, cancellation)
                 is not { } basedOn
         )
         {
             return null;
         }
 
-        var body = await texts.Body(basedOn.Stored, cancellation);
+        var body = await texts.ReadText(basedOn.Stored, cancellation);
         Replacement range = new(found.Amendment.From, found.Amendment.To, found.Amendment.Text);
 
         // Without the text that it replaces, which was redacted, nothing can be compared.
-        var runs = range.Check(body) is null ? Difference.Runs(body, Replacements.Apply(body, range)) : [];
-        var current = await texts.Body(response.Sections[found.Section - 1].Stored, cancellation);
-        var merged = await MergedIfPending(id, response, found, current, cancellation);
-        var result = merged is null ? [] : Difference.Runs(current, merged.Text);
+        var runs = range.CheckAppliesTo(body) is null ? Difference.RunsBetween(body, Replacements.Apply(body, range)) : [];
+        var current = await texts.ReadText(response.Sections[found.Section - 1].Stored, cancellation);
+        var merged = await MergeIfPending(id, response, found, current, cancellation);
+        var result = merged is null ? [] : Difference.RunsBetween(current, merged.Text);
         return new(found, runs, found.State == AmendmentState.Open ? CollisionOf(merged) : null)
         {
             IfRenewed = merged?.Conflict is null || merged.Text == current ? [] : result,
@@ -134,7 +134,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         };
     }
 
-    public async Task<ImmutableArray<AmendmentView>> Amendments(
+    public async Task<ImmutableArray<AmendmentView>> ListAmendments(
         ConsultationId id,
         AmendmentState? state,
         int after,
@@ -161,7 +161,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             cancellation
         );
         var hashes = rows.Select(it => it.Amendment.Stored).Union(rows.Select(it => it.Reason).OfType<string>());
-        var read = await texts.Bodies([.. hashes], cancellation);
+        var read = await texts.ReadTexts([.. hashes], cancellation);
         var amendments = ImmutableArray.CreateBuilder<AmendmentView>();
         foreach (var row in rows)
         {
@@ -186,7 +186,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         return amendments.ToImmutable();
     }
 
-    public async Task<ImmutableArray<CommentView>> Comments(
+    public async Task<ImmutableArray<CommentView>> ListComments(
         ConsultationId id,
         int section,
         int after,
@@ -210,7 +210,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
                 ),
             cancellation
         );
-        var read = await texts.Bodies([.. rows.Select(it => it.Stored).Distinct()], cancellation);
+        var read = await texts.ReadTexts([.. rows.Select(it => it.Stored).Distinct()], cancellation);
         return
         [
             .. rows.Select(row => new CommentView(
@@ -229,7 +229,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     /// The sections with comments or amendments that wait for an organisation's answer. New threads first wait for those who answer for the section. Everybody
     /// who wrote in a thread is notified again when somebody else replies. An amendment that collides also waits for its author.
     /// </summary>
-    public async Task<ImmutableArray<int>> Unanswered(
+    public async Task<ImmutableArray<int>> SectionsAwaitingAnswer(
         ConsultationId id,
         JointResponse response,
         OrganisationId organisation,
@@ -274,9 +274,9 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             where !first.IsSettled && thread.Last().By != organisation
             where
                 thread.Any(it => it.By == organisation)
-                || (thread.All(it => it.By == first.By) && response.AnswersFor(organisation, first.Section))
+                || (thread.All(it => it.By == first.By) && response.IsResponsibleForSection(organisation, first.Section))
             select first.Section;
-        var toDecide = suggested.Where(it => it.By != organisation && response.AnswersFor(organisation, it.Section));
+        var toDecide = suggested.Where(it => it.By != organisation && response.IsResponsibleForSection(organisation, it.Section));
         var own = response.OpenAmendments.IntersectBy(
             suggested.Where(it => it.By == organisation).Select(it => it.Id),
             it => it.Id
@@ -286,7 +286,7 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     }
 
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>
-    public async Task<int?> SectionOf(ConsultationId id, int comment, CancellationToken cancellation)
+    public async Task<int?> SectionOfComment(ConsultationId id, int comment, CancellationToken cancellation)
     {
         var sections = await readModel.Query(
             $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}",
@@ -335,10 +335,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         HashSet<int> sections = [];
         foreach (var amendment in amendments.Where(it => it.BasedOn < response.Sections[it.Section - 1].Version))
         {
-            var current = await texts.Body(response.Sections[amendment.Section - 1].Stored, cancellation);
+            var current = await texts.ReadText(response.Sections[amendment.Section - 1].Stored, cancellation);
             if (
                 !sections.Contains(amendment.Section)
-                && await Merged(id, amendment, current, cancellation) is { Conflict: not null }
+                && await MergeAmendment(id, amendment, current, cancellation) is { Conflict: not null }
             )
             {
                 sections.Add(amendment.Section);
@@ -353,16 +353,16 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         {
             null => new("", "", 0, 0), // the text that it replaces was redacted
             { Conflict: { } conflict } => new(
-                conflict.Wanted,
-                conflict.Now,
+                conflict.ExpectedText,
+                conflict.CurrentText,
                 conflict.From,
-                conflict.From + conflict.Now.Length
+                conflict.From + conflict.CurrentText.Length
             ),
             _ => null,
         };
 
     /// <summary>Null also for an amendment that was accepted, erased or proposed again.</summary>
-    private async Task<MergedAmendment?> MergedIfPending(
+    private async Task<MergedAmendment?> MergeIfPending(
         ConsultationId id,
         JointResponse response,
         AmendmentView amendment,
@@ -380,29 +380,29 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             row => JournalJson.Read<OpenAmendment>(row.Text("amendment")),
             cancellation
         );
-        return response.Redacted.Contains(rows[0].Stored) ? null : await Merged(id, rows[0], current, cancellation);
+        return response.Redacted.Contains(rows[0].Stored) ? null : await MergeAmendment(id, rows[0], current, cancellation);
     }
 
     /// <summary>Null if the version that the amendment is based on was erased.</summary>
-    private async Task<MergedAmendment?> Merged(
+    private async Task<MergedAmendment?> MergeAmendment(
         ConsultationId id,
         OpenAmendment amendment,
         string current,
         CancellationToken cancellation
     )
     {
-        var version = await SectionHistory.At(readModel, id, amendment.Section, amendment.BasedOn, cancellation)
+        var version = await SectionHistory.ReadVersion(readModel, id, amendment.Section, amendment.BasedOn, cancellation)
             ?? throw new InvalidDataException(
                 $"Version {amendment.BasedOn} of section {amendment.Section} of {id} is missing."
             );
-        var basedOn = await texts.Body(version.Stored, cancellation);
+        var basedOn = await texts.ReadText(version.Stored, cancellation);
         if (basedOn.Length == 0 && version.Bytes > 0)
         {
             return null;
         }
 
-        Replacement range = new(amendment.From, amendment.To, await texts.Body(amendment.Stored, cancellation));
+        Replacement range = new(amendment.From, amendment.To, await texts.ReadText(amendment.Stored, cancellation));
         var proposed = Replacements.Apply(basedOn, range);
-        return Amendment.MergeInto(basedOn, NormalisedText.Of(proposed).Text?.Text ?? proposed, current);
+        return Amendment.MergeThreeWay(basedOn, NormalisedText.Normalise(proposed).Text?.Text ?? proposed, current);
     }
 }

@@ -26,10 +26,10 @@ namespace NetworkBackend.Consultations;
 /// </remarks>
 internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) : IScoped
 {
-    private readonly Dictionary<ResponseFormat, Made> _made = [];
+    private readonly Dictionary<ResponseFormat, CachedFile> _made = [];
 
     /// <summary>The current response, for participants. Uses the organisations' current names, or for a submission those of its time.</summary>
-    public async Task<ResponseFile> Current(
+    public async Task<ResponseFile> RenderCurrent(
         Consultation consultation,
         ResponseFormat format,
         CancellationToken cancellation
@@ -38,9 +38,9 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         var response = consultation.Response;
         if (response.FinalFile is not { } submission)
         {
-            var names = await Names(response, cancellation);
-            var currentSender = await Sender(response, null, cancellation);
-            return await Make(
+            var names = await ReadOrganisationNames(response, cancellation);
+            var currentSender = await ReadSender(response, null, cancellation);
+            return await RenderFile(
                 consultation,
                 format,
                 new(false, consultation.Deadline),
@@ -50,25 +50,25 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             );
         }
 
-        if (submission.Format == format && await Submitted(consultation, cancellation) is { } file)
+        if (submission.Format == format && await ReadSubmitted(consultation, cancellation) is { } file)
         {
             return file;
         }
 
-        var sender = await Sender(submission, cancellation);
+        var sender = await ReadSender(submission, cancellation);
         var finishedAt = submission.FixedAt ?? submission.At;
-        return await Make(consultation, format, new(true, finishedAt), submission.Names, sender, cancellation);
+        return await RenderFile(consultation, format, new(true, finishedAt), submission.Names, sender, cancellation);
     }
 
     /// <summary>The submitted or fixed file, byte for byte; null if it was redacted.</summary>
-    public async Task<ResponseFile?> Submitted(Consultation consultation, CancellationToken cancellation)
+    public async Task<ResponseFile?> ReadSubmitted(Consultation consultation, CancellationToken cancellation)
     {
         if (consultation.Response.FinalFile is not { } submission)
         {
             return null;
         }
 
-        var body = await texts.Body(submission.Stored, cancellation);
+        var body = await texts.ReadText(submission.Stored, cancellation);
         if (body.Length == 0)
         {
             return null;
@@ -79,34 +79,34 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     }
 
     /// <summary>The file as it would be submitted at the given time.</summary>
-    public async Task<(ResponseFile File, ImmutableArray<NamedCentre> Names, StoredText Sender)> Final(
+    public async Task<(ResponseFile File, ImmutableArray<NamedCentre> Names, StoredText Sender)> RenderFinal(
         Consultation consultation,
         NewSubmission submission,
         DateTimeOffset at,
         CancellationToken cancellation
     )
     {
-        var names = await Names(consultation.Response, cancellation);
-        var sender = await Sender(consultation.Response, submission.Contact, cancellation);
+        var names = await ReadOrganisationNames(consultation.Response, cancellation);
+        var sender = await ReadSender(consultation.Response, submission.Contact, cancellation);
         return (
-            await Make(consultation, submission.Format, new(true, at), names, sender, cancellation),
+            await RenderFile(consultation, submission.Format, new(true, at), names, sender, cancellation),
             names,
-            WrittenText.Salted(JournalJson.Write(sender))
+            WrittenText.ToSalted(JournalJson.Write(sender))
         );
     }
 
     /// <summary>Encodes a file for storage. The salt keeps it apart from an erased file with the same bytes.</summary>
-    public static StoredText ToStore(ResponseFile file) =>
-        WrittenText.Salted(Convert.ToBase64String(file.Content.AsSpan()));
+    public static StoredText EncodeForStorage(ResponseFile file) =>
+        WrittenText.ToSalted(Convert.ToBase64String(file.Content.AsSpan()));
 
     private static string TitleOf(Consultation consultation) =>
         consultation.Profile.Kind switch
         {
             JointTextKind.OpEd => consultation.Profile.Title,
-            JointTextKind.OralHearing => new Wording(consultation.Response.Language).NotesFor(
+            JointTextKind.OralHearing => new Wording(consultation.Response.Language).HearingNotesTitle(
                 consultation.Profile.Title
             ),
-            _ => new Wording(consultation.Response.Language).ResponseTo(consultation.Profile.Title),
+            _ => new Wording(consultation.Response.Language).ResponseTitle(consultation.Profile.Title),
         };
 
     private static DocumentModel DocumentOf(
@@ -126,13 +126,13 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         };
 
     /// <summary>The contact details in a submission; none if they were erased, or are from an earlier release.</summary>
-    private async Task<ResponseSender> Sender(Submission submission, CancellationToken cancellation) =>
-        submission.Facts.Sender is { } stored && await texts.Body(stored, cancellation) is { Length: > 0 } body
+    private async Task<ResponseSender> ReadSender(Submission submission, CancellationToken cancellation) =>
+        submission.Facts.Sender is { } stored && await texts.ReadText(stored, cancellation) is { Length: > 0 } body
             ? JournalJson.Read<ResponseSender>(body)
             : ResponseSender.Unknown;
 
     /// <summary>The contact person, and what the lead's profile says. A lead that must not be named has no address.</summary>
-    private async Task<ResponseSender> Sender(
+    private async Task<ResponseSender> ReadSender(
         JointResponse response,
         ResponseContact? contact,
         CancellationToken cancellation
@@ -145,7 +145,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(centre?.Address ?? "", contact?.Name ?? "", telephone, email);
     }
 
-    private async Task<ImmutableArray<NamedCentre>> Names(JointResponse response, CancellationToken cancellation)
+    private async Task<ImmutableArray<NamedCentre>> ReadOrganisationNames(JointResponse response, CancellationToken cancellation)
     {
         OrganisationId[] centres =
         [
@@ -156,7 +156,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     }
 
     /// <summary>Renders the file once for concurrent requests, and caches it while memory allows. A long response takes seconds.</summary>
-    private Task<ResponseFile> Make(
+    private Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
         ResponseDay day,
@@ -166,17 +166,17 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     )
     {
         var cached = _made.GetValueOrDefault(format);
-        if (cached?.UsableFile is { } known && cached.IsMadeFrom(consultation, day, names, sender))
+        if (cached?.UsableFile is { } known && cached.IsRenderedFrom(consultation, day, names, sender))
         {
             return known.WaitAsync(cancellation);
         }
 
-        var file = Make(consultation, format, day, names, sender);
+        var file = RenderFile(consultation, format, day, names, sender);
         _made[format] = new(consultation, day, names, sender, new(file));
         return file.WaitAsync(cancellation);
     }
 
-    private async Task<ResponseFile> Make(
+    private async Task<ResponseFile> RenderFile(
         Consultation consultation,
         ResponseFormat format,
         ResponseDay day,
@@ -185,12 +185,12 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     )
     {
         var jointResponse = consultation.Response;
-        var shown = jointResponse.ShowsVerdicts ? jointResponse.Named.ToArray() : [];
+        var shown = jointResponse.ShowsVerdictsToAllParties ? jointResponse.Named.ToArray() : [];
 
         // Empty sections are not in the letter, and the others are numbered in its order.
-        var parts = jointResponse.Parts.Where(section => section.Bytes > 0).ToArray();
+        var parts = jointResponse.CurrentSections.Where(section => section.Bytes > 0).ToArray();
         var places = parts.Index().ToDictionary(one => one.Item.Number, one => one.Index + 1);
-        var bodies = await texts.Bodies(
+        var bodies = await texts.ReadTexts(
             [
                 .. parts
                     .Select(section => section.Stored)
@@ -205,7 +205,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             TitleOf(consultation),
             consultation.Profile.Issuer,
             consultation.Profile.Reference ?? "",
-            LeadOf(jointResponse, name),
+            PrintedLeadName(jointResponse, name),
             day,
             [
                 .. parts.Select(section => new ResponseSection(
@@ -217,14 +217,14 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             [
                 .. shown.Select(verdict => new OrganisationVerdict(
                     name[verdict.Centre],
-                    Word(verdict.Verdict, jointResponse.Rules),
+                    ToExportValue(verdict.Verdict, jointResponse.Rules),
                     verdict.At,
                     [.. verdict.Except.Where(places.ContainsKey).Select(number => places[number])],
                     verdict.TextHash is { } words ? bodies[words] : ""
                 )
                 {
-                    IsReservation = verdict.IsReservation,
-                    IsForEarlierDraft = !jointResponse.LapsedOn(verdict).IsEmpty,
+                    IsReservation = verdict.HasReservation,
+                    IsForEarlierDraft = !jointResponse.LapsedSectionsOf(verdict).IsEmpty,
                 }),
             ]
         )
@@ -234,7 +234,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         };
 
         // On the thread pool, because a long response takes a while and the grain serves others meanwhile.
-        var content = await Task.Run(() => ExportFile.Of(DocumentOf(consultation, response, name), Word(format)));
+        var content = await Task.Run(() => ExportFile.Render(DocumentOf(consultation, response, name), ToExportValue(format)));
         return new(
             format,
             ImmutableCollectionsMarshal.AsImmutableArray(content),
@@ -246,10 +246,10 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
     }
 
     /// <summary>A response submitted for its signatories only names nobody else, not even the lead.</summary>
-    private static string LeadOf(JointResponse response, Dictionary<OrganisationId, string> names) =>
+    private static string PrintedLeadName(JointResponse response, Dictionary<OrganisationId, string> names) =>
         response.IsLeadSender ? names[response.Lead] : "";
 
-    private static ExportFormat Word(ResponseFormat format) =>
+    private static ExportFormat ToExportValue(ResponseFormat format) =>
         format switch
         {
             ResponseFormat.Markdown => ExportFormat.Markdown,
@@ -257,22 +257,22 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             _ => ExportFormat.Docx,
         };
 
-    private static ResponseVerdict Word(Verdict verdict, JointTextRules rules) =>
+    private static ResponseVerdict ToExportValue(Verdict verdict, JointTextRules rules) =>
         verdict switch
         {
             Verdict.Sign => ResponseVerdict.Sign,
             Verdict.SignExcept => ResponseVerdict.SignExcept,
             Verdict.Dissent => ResponseVerdict.Dissent,
-            Verdict.Abstain when rules.PrintsAbstentionAsNo => ResponseVerdict.Decline,
+            Verdict.Abstain when rules.PrintsAbstentionAsDissent => ResponseVerdict.Decline,
             Verdict.Abstain => ResponseVerdict.Abstain,
             _ => ResponseVerdict.NoComment,
         };
 
     /// <summary>A rendered file, cached until the garbage collector needs its memory.</summary>
-    private sealed record Made(
-        Consultation Of,
+    private sealed record CachedFile(
+        Consultation RenderedFrom,
         ResponseDay Day,
-        ImmutableArray<NamedCentre> Names,
+        ImmutableArray<NamedCentre> OrganisationNames,
         ResponseSender Sender,
         WeakReference<Task<ResponseFile>> File
     )
@@ -280,11 +280,11 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         /// <summary>Null if the file was collected, or could not be rendered.</summary>
         public Task<ResponseFile>? UsableFile => File.TryGetTarget(out var file) && !file.IsFaulted ? file : null;
 
-        public bool IsMadeFrom(
+        public bool IsRenderedFrom(
             Consultation consultation,
             ResponseDay day,
             ImmutableArray<NamedCentre> names,
             ResponseSender sender
-        ) => ReferenceEquals(Of, consultation) && Day == day && Names.SequenceEqual(names) && Sender == sender;
+        ) => ReferenceEquals(RenderedFrom, consultation) && Day == day && OrganisationNames.SequenceEqual(names) && Sender == sender;
     }
 }

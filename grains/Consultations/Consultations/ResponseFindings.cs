@@ -34,31 +34,31 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     public const int MaxPerText = 500;
 
     /// <summary>Returns the section with its findings. Runs on the thread pool, because a long text takes a while.</summary>
-    public Task<Section> In(ConsultationId id, Section section, string text) =>
-        Task.Run(() => section with { Findings = Known(Of(id, section.Number, section.Title, text)) });
+    public Task<Section> ScanForSaving(ConsultationId id, Section section, string text) =>
+        Task.Run(() => section with { Findings = ToKnownFindings(Scan(id, section.Number, section.Title, text)) });
 
     /// <summary>The findings in the text of a centre's verdict.</summary>
-    public Task<ImmutableArray<KnownFinding>> In(ConsultationId id, OrganisationId centre, string words) =>
-        Task.Run(() => Known(Of(id, centre, words)));
+    public Task<ImmutableArray<KnownFinding>> ScanForSaving(ConsultationId id, OrganisationId centre, string words) =>
+        Task.Run(() => ToKnownFindings(Scan(id, centre, words)));
 
     /// <summary>The findings in a section. Positions count from the start of its title, which is followed by an empty line.</summary>
-    public ImmutableArray<Finding> Of(ConsultationId id, int number, string title, string text) =>
-        Run($"{title}\n\n{text}", $"{id}/section/{number}");
+    public ImmutableArray<Finding> Scan(ConsultationId id, int number, string title, string text) =>
+        ScanWithPlaceKey($"{title}\n\n{text}", $"{id}/section/{number}");
 
     /// <summary>The findings in the text of a centre's verdict, with their excerpts.</summary>
-    public ImmutableArray<Finding> Of(ConsultationId id, OrganisationId centre, string words) =>
-        Run(words, $"{id}/words/{centre}");
+    public ImmutableArray<Finding> Scan(ConsultationId id, OrganisationId centre, string words) =>
+        ScanWithPlaceKey(words, $"{id}/words/{centre}");
 
     /// <summary>The findings in a section that is not saved yet.</summary>
-    public Task<ImmutableArray<Finding>> Preview(ConsultationId id, Section section, string text) =>
-        Task.Run(() => Of(id, section.Number, section.Title, text));
+    public Task<ImmutableArray<Finding>> ScanUnsavedText(ConsultationId id, Section section, string text) =>
+        Task.Run(() => Scan(id, section.Number, section.Title, text));
 
     /// <summary>The findings in a statement that is not saved yet.</summary>
-    public Task<ImmutableArray<Finding>> Preview(ConsultationId id, OrganisationId centre, string words) =>
-        Task.Run(() => Of(id, centre, words));
+    public Task<ImmutableArray<Finding>> ScanUnsavedText(ConsultationId id, OrganisationId centre, string words) =>
+        Task.Run(() => Scan(id, centre, words));
 
     /// <summary>The position of a finding in its title or text. A statement has no title.</summary>
-    public static FoundPart PartOf(Finding finding, string? title)
+    public static FoundPart PositionOf(Finding finding, string? title)
     {
         if (title is not null && finding.From < title.Length)
         {
@@ -78,9 +78,9 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     public static FindingId IdOf(Finding finding) => new($"fnd-{finding.Id}");
 
     /// <summary>Derives a separate key for each place, so that the same number in another place has another id.</summary>
-    private ImmutableArray<Finding> Run(string text, string place) =>
-        PersonalDataCheck.Run(text, HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes(place)));
+    private ImmutableArray<Finding> ScanWithPlaceKey(string text, string place) =>
+        PersonalDataCheck.Scan(text, HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes(place)));
 
-    private static ImmutableArray<KnownFinding> Known(ImmutableArray<Finding> findings) =>
+    private static ImmutableArray<KnownFinding> ToKnownFindings(ImmutableArray<Finding> findings) =>
         [.. findings.Select(it => new KnownFinding(IdOf(it), it.Kind))];
 }

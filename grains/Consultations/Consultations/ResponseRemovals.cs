@@ -16,7 +16,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
     private const string PartyTakenOff = "party-taken-off";
     private const string LeadHandedOver = "lead-handed-over";
 
-    public IEnumerable<Removal> In(Transition<Consultation, ConsultationEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Consultation, ConsultationEvent> change)
     {
         var before = change.Before.Response;
         var after = change.After.Response;
@@ -30,7 +30,7 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             .. change
                 .Events.OfType<LeadChanged>()
                 .SelectMany(it =>
-                    Removal.Between([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])
+                    Removal.DifferenceBetween([new(LeadHandedOver, before.Lead.Value)], [new(LeadHandedOver, it.Lead.Value)])
                 ),
             .. change
                 .Events.OfType<PartyLeft>()
@@ -44,35 +44,35 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             .. change
                 .Events.Where(it => it is ResponseRedacted { Part: ResponsePart.Title })
                 .Select(_ => new Removal(TitleErased)),
-            .. RemovedNetworks.Steps(change.Before.RemovedFrom, change.After.RemovedFrom),
-            .. Removal.OfList(SignatureWithdrawn, Signatures(before), Signatures(after)),
+            .. RemovedNetworks.NewRemovals(change.Before.RemovedFrom, change.After.RemovedFrom),
+            .. Removal.ForListChange(SignatureWithdrawn, SignatureKeys(before), SignatureKeys(after)),
         ];
     }
 
-    public Decision<ConsultationEvent> Repeat(Consultation state, Removal removal, RemovalContext context)
+    public Decision<ConsultationEvent> RepeatRemoval(Consultation state, Removal removal, RemovalContext context)
     {
         var response = state.Response;
         return removal.Kind switch
         {
             // The parties were told the first time.
-            Abandoned when response.IsUnderWay => new ResponseAbandoned(RemovalContext.Reason.Hash),
-            LeadHandedOver => response.HandOverAgain(new(removal.Subject)),
-            TitleErased => state.EraseTitle([], RemovalContext.Reason.Body),
-            PartyGone or PartyTakenOff => Leave(state, new(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),
-            SignatureWithdrawn when Signatures(response).Contains(removal.Subject) => response.LapseSignature(
-                new(removal.Parts[0]),
-                int.Parse(removal.Parts[1], CultureInfo.InvariantCulture)
+            Abandoned when response.IsUnderWay => new ResponseAbandoned(RemovalContext.PlaceholderReason.Hash),
+            LeadHandedOver => response.RepeatHandOver(new(removal.Subject)),
+            TitleErased => state.EraseTitle([], RemovalContext.PlaceholderReason.Body),
+            PartyGone or PartyTakenOff => RepeatLeave(state, new(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),
+            SignatureWithdrawn when SignatureKeys(response).Contains(removal.Subject) => response.LapseSignature(
+                new(removal.SubjectParts[0]),
+                int.Parse(removal.SubjectParts[1], CultureInfo.InvariantCulture)
             ),
-            RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
+            RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.Subject)) =>
                 new ConsultationNetworkRemoved(new(removal.Subject), ReasonHash: null),
             _ => Decision.AlreadySo,
         };
     }
 
     /// <summary>The party that registered the text would otherwise keep its access as the owner.</summary>
-    private static Decision<ConsultationEvent> Leave(Consultation state, OrganisationId party, bool isTakenOff) =>
+    private static Decision<ConsultationEvent> RepeatLeave(Consultation state, OrganisationId party, bool isTakenOff) =>
         state
-            .Response.LeaveAgain(party, isTakenOff)
+            .Response.RepeatLeave(party, isTakenOff)
             .Then(events =>
                 party == state.Owner && !events.IsEmpty
                     ? new ConsultationTaken(state.With(events).Response.Lead)
@@ -80,10 +80,10 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
             );
 
     /// <summary>A new reservation takes back the signature that was given without it.</summary>
-    private static IEnumerable<string> Signatures(JointResponse response) =>
+    private static IEnumerable<string> SignatureKeys(JointResponse response) =>
         from verdict in response.Verdicts
         where verdict.IsSignature
         from section in verdict.Read.Select(it => it.Number).Except(verdict.Except)
-        let reservation = verdict.IsReservation ? $",{verdict.TextHash}" : ""
+        let reservation = verdict.HasReservation ? $",{verdict.TextHash}" : ""
         select $"{verdict.Centre},{section}{reservation}";
 }

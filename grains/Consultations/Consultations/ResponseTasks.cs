@@ -10,28 +10,28 @@ internal static class ResponseTasks
     /// <param name="text">The joint text.</param>
     /// <param name="party">One of its parties.</param>
     /// <param name="isAsked">True if comments or amendments wait for the party's answer.</param>
-    public static ImmutableArray<ResponseStep> Of(
+    public static ImmutableArray<ResponseStep> ForParty(
         Consultation text,
         OrganisationId party,
         bool isAsked,
         DateTimeOffset now
     )
     {
-        var steps = text.Response.StepsFor(party, text.Milestones, text.ReadyBy, isAsked).ToImmutableArray();
-        var endings = steps.Where(IsEnding);
+        var steps = text.Response.PendingStepsFor(party, text.DisplayedMilestones, text.ResponseReadyBy, isAsked).ToImmutableArray();
+        var endings = steps.Where(IsEndNotice);
         if (text.Response.State == ResponseState.Abandoned)
         {
             return [.. endings];
         }
 
-        return [.. Work(text, party, steps.RemoveAll(IsEnding), now), .. endings];
+        return [.. WorkTasks(text, party, steps.RemoveAll(IsEndNotice), now), .. endings];
     }
 
     /// <summary>True for the notice that a text, an amendment or a thread is over, which no deadline ends.</summary>
-    public static bool IsEnding(ResponseStep step) =>
+    public static bool IsEndNotice(ResponseStep step) =>
         step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp or WaitingTypes.Decided;
 
-    private static ImmutableArray<ResponseStep> Work(
+    private static ImmutableArray<ResponseStep> WorkTasks(
         Consultation text,
         OrganisationId party,
         ImmutableArray<ResponseStep> steps,
@@ -42,12 +42,12 @@ internal static class ResponseTasks
         if (text.Response.FixedFile is not null && party == text.Response.Lead)
         {
             var news = steps.Where(it => it.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled);
-            return [ForThisRound(new(WaitingTypes.Sending, text.ReadyBy), text, party, now), .. news];
+            return [AdjustToCurrentRound(new(WaitingTypes.Sending, text.ResponseReadyBy), text, party, now), .. news];
         }
 
         if (text.State == ConsultationState.Closed)
         {
-            return [.. AfterDeadline(text, party, steps).Select(it => ForThisRound(it, text, party, now))];
+            return [.. TasksAfterDeadline(text, party, steps).Select(it => AdjustToCurrentRound(it, text, party, now))];
         }
 
         if (text.Profile.IsCancelled)
@@ -55,22 +55,22 @@ internal static class ResponseTasks
             return steps.RemoveAll(it => it.Type != WaitingTypes.HearingCancelled);
         }
 
-        if (steps.IsEmpty && WhileIdle(text, party, now) is { } step)
+        if (steps.IsEmpty && TaskWhileIdle(text, party, now) is { } step)
         {
             steps = [step];
         }
 
-        return [.. steps.Select(it => ForThisRound(it, text, party, now))];
+        return [.. steps.Select(it => AdjustToCurrentRound(it, text, party, now))];
     }
 
-    private static ImmutableArray<ResponseStep> AfterDeadline(
+    private static ImmutableArray<ResponseStep> TasksAfterDeadline(
         Consultation text,
         OrganisationId party,
         ImmutableArray<ResponseStep> steps
     )
     {
         var response = text.Response;
-        if (!response.Rules.OutlastsDeadline || text.Profile.IsCancelled)
+        if (!response.Rules.ContinuesAfterDeadline || text.Profile.IsCancelled)
         {
             return [];
         }
@@ -78,41 +78,41 @@ internal static class ResponseTasks
         if (party != response.Lead)
         {
             // A party is asked after the deadline if it is added then, or if a correction sets its answer aside.
-            var isAskedLate = response.Unanswered.Except(response.MissedDeadline).Contains(party);
-            var request = response.TakesVerdicts ? WaitingTypes.Signature : WaitingTypes.Joined;
+            var isAskedLate = response.PartiesWithPendingVerdict.Except(response.MissedDeadline).Contains(party);
+            var request = response.AcceptsVerdicts ? WaitingTypes.Signature : WaitingTypes.Joined;
             return isAskedLate ? steps.RemoveAll(it => it.Type != request) : [];
         }
 
         if (response.IsUnderWay)
         {
-            return [new(WaitingTypes.Finishing, text.ReadyBy) { Change = response.Reminders + 1 }];
+            return [new(WaitingTypes.Finishing, text.ResponseReadyBy) { Change = response.Reminders + 1 }];
         }
 
         return steps.RemoveAll(it => it.Type != WaitingTypes.Sending);
     }
 
     /// <summary>Keeps the text on the first page of a party that has no other task for it.</summary>
-    private static ResponseStep? WhileIdle(Consultation text, OrganisationId party, DateTimeOffset now)
+    private static ResponseStep? TaskWhileIdle(Consultation text, OrganisationId party, DateTimeOffset now)
     {
         var response = text.Response;
         var isDraft = response is { State: ResponseState.Drafting or ResponseState.Frozen, HasText: true };
         if (party != response.Lead)
         {
             var isShared = isDraft && !response.WaitsForReview;
-            var isWanted = isShared && now <= text.Plan.CommentStop && response.Unanswered.Contains(party);
-            return isWanted ? new(WaitingTypes.Reading, text.Milestones.CommentStop, By: response.Lead) : null;
+            var isWanted = isShared && now <= text.EnforcedTimeLimits.CommentStop && response.PartiesWithPendingVerdict.Contains(party);
+            return isWanted ? new(WaitingTypes.Reading, text.DisplayedMilestones.CommentStop, By: response.Lead) : null;
         }
 
         return response switch
         {
-            { IsAsking: true } => new(WaitingTypes.Finishing, text.ReadyBy) { Change = response.Reminders },
-            { Rules.CorrectsWhileAsking: true } when isDraft => new(WaitingTypes.Signing, text.ReadyBy),
+            { IsSigningWhileEditable: true } => new(WaitingTypes.Finishing, text.ResponseReadyBy) { Change = response.Reminders },
+            { Rules.CanCorrectWhileSigning: true } when isDraft => new(WaitingTypes.Signing, text.ResponseReadyBy),
             _ => null,
         };
     }
 
-    /// <summary>A reminder or a correction makes the question a new task, which e-mail then tells of.</summary>
-    private static ResponseStep ForThisRound(
+    /// <summary>A reminder or a correction makes the question a new task, which causes a new e-mail.</summary>
+    private static ResponseStep AdjustToCurrentRound(
         ResponseStep step,
         Consultation text,
         OrganisationId party,
@@ -120,7 +120,7 @@ internal static class ResponseTasks
     )
     {
         var response = text.Response;
-        if (step.Type == WaitingTypes.Signature && response.Rules.CorrectsWhileAsking)
+        if (step.Type == WaitingTypes.Signature && response.Rules.CanCorrectWhileSigning)
         {
             step = step with { Change = response.Reminders + response.AnswerCounts.GetValueOrDefault(party.Value) };
         }

@@ -13,7 +13,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     private readonly TextCache _texts = new(store);
 
     /// <summary>Creates a section from the given or quoted text, and the text to store.</summary>
-    public static (Section? Section, StoredText? Text, Refusal? Refusal) Section(
+    public static (Section? Section, StoredText? Text, Refusal? Refusal) PrepareSection(
         int number,
         SectionText written,
         QuotedPart? source = null
@@ -25,19 +25,19 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             return (null, null, ConsultationRefusals.NoText);
         }
 
-        var (text, refusal) = NormalisedText.Of(words);
+        var (text, refusal) = NormalisedText.Normalise(words);
         if (text is null)
         {
             return (null, null, refusal);
         }
 
-        var (title, refusedTitle) = NormalisedText.Of(written.Title);
+        var (title, refusedTitle) = NormalisedText.Normalise(written.Title);
         if (title is null)
         {
             return (null, null, refusedTitle);
         }
 
-        var stored = WrittenText.Salted(text.Text);
+        var stored = WrittenText.ToSalted(text.Text);
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         var line = title.Text.Trim();
         return (
@@ -54,23 +54,23 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     private static string HashOf(string title, string text) => Digest.Of($"{title}\n\n{text}");
 
     /// <summary>Normalises another text, such as a comment, and returns the text to store; nothing for null.</summary>
-    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) Words(string? written)
+    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareText(string? written)
     {
-        var (text, refusal) = written is null ? (null, null) : NormalisedText.Of(written);
-        return (text?.Text, text is null ? [] : [WrittenText.Salted(text.Text)], refusal);
+        var (text, refusal) = written is null ? (null, null) : NormalisedText.Normalise(written);
+        return (text?.Text, text is null ? [] : [WrittenText.ToSalted(text.Text)], refusal);
     }
 
     /// <summary>The same for a text that is compared with the recorded one by its hash.</summary>
-    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) ComparedWords(string? written)
+    public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareComparableText(string? written)
     {
-        var (text, stored, refusal) = Words(written);
-        return (text, [.. stored.Select(it => WrittenText.Of("", it.Body))], refusal);
+        var (text, stored, refusal) = PrepareText(written);
+        return (text, [.. stored.Select(it => WrittenText.ToStored("", it.Body))], refusal);
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
     /// <param name="change">The details of a submission.</param>
     /// <param name="isSalted">True for those of a fixed file, which must share no text with a discarded one.</param>
-    public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) Lines(
+    public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) PrepareSubmissionDetails(
         SubmissionChange change,
         bool isSalted = false
     )
@@ -88,16 +88,16 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]
         );
 
-        StoredText ToStore(string line) => isSalted ? WrittenText.Salted(line) : WrittenText.Of("", line);
+        StoredText ToStore(string line) => isSalted ? WrittenText.ToSalted(line) : WrittenText.ToStored("", line);
     }
 
     /// <summary>The same for the outcome of a response.</summary>
-    public static (ImmutableArray<StoredPoint> Points, ImmutableArray<StoredText> Stored, Refusal? Refusal) Points(
+    public static (ImmutableArray<StoredOutcomePoint> Points, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareOutcomePoints(
         ImmutableArray<OutcomePoint> points
     )
     {
         var words = points
-            .Select(it => (it.Outcome, Asked: ComparedWords(it.Asked), Note: ComparedWords(it.Note)))
+            .Select(it => (it.Outcome, Asked: PrepareComparableText(it.Asked), Note: PrepareComparableText(it.Note)))
             .ToArray();
         var refusal = points.Any(it => string.IsNullOrWhiteSpace(it.Asked))
             ? ConsultationRefusals.NothingAsked
@@ -107,7 +107,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             return ([], [], refusal);
         }
 
-        var hashed = words.Select(point => new StoredPoint(
+        var hashed = words.Select(point => new StoredOutcomePoint(
             point.Asked.Stored[0].Hash,
             point.Outcome,
             point.Note.Stored.FirstOrDefault()?.Hash
@@ -116,21 +116,21 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         return ([.. hashed], [.. stored], null);
     }
 
-    /// <inheritdoc cref="TextCache.Keep"/>
-    public void Keep(ImmutableArray<StoredText> texts) => _texts.Keep(texts);
+    /// <inheritdoc cref="TextCache.AddToCache"/>
+    public void AddToCache(ImmutableArray<StoredText> texts) => _texts.AddToCache(texts);
 
     /// <summary>A text; empty if it was redacted.</summary>
-    public async Task<string> Body(string stored, CancellationToken cancellation) =>
-        (await Bodies([stored], cancellation))[stored];
+    public async Task<string> ReadText(string stored, CancellationToken cancellation) =>
+        (await ReadTexts([stored], cancellation))[stored];
 
     /// <summary>Several texts; redacted ones are empty.</summary>
-    public async Task<ImmutableDictionary<string, string>> Bodies(
+    public async Task<ImmutableDictionary<string, string>> ReadTexts(
         ImmutableArray<string> stored,
         CancellationToken cancellation
     )
     {
         // Gateways render pages again before the command that redacts has returned.
-        _texts.Forget(journal.DurableState.State.Response.Redacted);
+        _texts.MarkErased(journal.DurableState.State.Response.Redacted);
         var texts = await _texts.Read(journal.Stream, stored, cancellation);
         return stored.ToImmutableDictionary(it => it, it => texts.GetValueOrDefault(it)?.Body ?? "");
     }

@@ -13,7 +13,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     /// <summary>Shown instead of the version to callers whom the response does not concern.</summary>
     private const int HiddenVersion = 0;
 
-    public ConsultationView View(
+    public ConsultationView BuildView(
         ConsultationId id,
         Versioned<Consultation> current,
         Caller by,
@@ -24,25 +24,25 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         return new(
             Id: id,
             Revision: consultation.Revision,
-            Version: consultation.Response.Concerns(by) ? current.Version : HiddenVersion,
+            Version: consultation.Response.IsVisibleTo(by) ? current.Version : HiddenVersion,
             State: consultation.State,
             Owner: consultation.Owner,
             Profile: consultation.Profile,
             Deadline: consultation.Deadline,
             Rule: consultation.Rule,
-            Plan: consultation.Milestones,
-            Response: consultation.Response.Concerns(by) || consultation.Response.State == ResponseState.Submitted
+            Plan: consultation.DisplayedMilestones,
+            Response: consultation.Response.IsVisibleTo(by) || consultation.Response.State == ResponseState.Submitted
                 ? consultation.Response.State
                 : null,
-            Forecast: consultation.Response.Concerns(by) ? Forecast(consultation) : null
+            Forecast: consultation.Response.IsVisibleTo(by) ? BuildForecast(consultation) : null
         )
         {
             Declined = by.IsOperator || by.Organisation is not null ? consultation.Declined : [],
-            Actions = new AllowedActions(consultation, by, clock.GetUtcNow()).OnConsultation(coordinates),
+            Actions = new AllowedActions(consultation, by, clock.GetUtcNow()).ForConsultation(coordinates),
         };
     }
 
-    public async Task<ResponseView> View(
+    public async Task<ResponseView> BuildView(
         ConsultationId id,
         Versioned<Consultation> current,
         Caller by,
@@ -50,12 +50,12 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     )
     {
         var response = current.State.Response;
-        var isOpen = current.State.NotOpenTo(by, clock.GetUtcNow()) is null;
+        var isOpen = current.State.CheckOpenForWork(by, clock.GetUtcNow()) is null;
         AllowedActions allowed = new(current.State, by, clock.GetUtcNow());
         var verdicts = ImmutableArray.CreateBuilder<VerdictView>();
         foreach (var centre in response.Centres)
         {
-            verdicts.Add(await VerdictOf(response, centre, by, cancellation));
+            verdicts.Add(await BuildVerdictView(response, centre, by, cancellation));
         }
 
         return new(
@@ -67,39 +67,39 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Language: response.Language,
             Quorum: response.Quorum,
             HidesVerdicts: response.HidesVerdicts,
-            Sections: [.. response.Parts.Select(section => section.Summary)],
+            Sections: [.. response.CurrentSections.Select(section => section.Summary)],
             Verdicts: verdicts.ToImmutable(),
-            OpenFindings: response.Shown(by).Count(finding => !response.Confirmed.Contains(finding.Finding.Id)),
-            ForSignersOnly: response.ForSignersOnly,
-            Reason: response.ReasonHash is { } reason ? await texts.Body(reason, cancellation) : null
+            OpenFindings: response.FindingsShownTo(by).Count(finding => !response.Confirmed.Contains(finding.Finding.Id)),
+            ForSignersOnly: response.IsForSignersOnly,
+            Reason: response.ReasonHash is { } reason ? await texts.ReadText(reason, cancellation) : null
         )
         {
-            Deleted = [.. response.Deleted.Select(section => section.Summary)],
+            Deleted = [.. response.DeletedSections.Select(section => section.Summary)],
             Kind = response.Kind,
             Speakers = response.Speakers,
-            Characters = current.State.IsOpEd ? await Characters(response, cancellation) : null,
-            CanEndSigning = response.ShowsVerdicts && response.CanEndSigning,
+            Characters = current.State.IsOpEd ? await CountCharacters(response, cancellation) : null,
+            CanEndSigning = response.ShowsVerdictsToAllParties && response.CanEndSigning,
             IsSignOffOver = response.SignOff != SignOffOutcome.None,
             LeadFinishes = response.LeadFinishes,
-            PrintsAbstentionAsNo = response.Rules.PrintsAbstentionAsNo,
-            HasStops = response.Rules.HasStops,
-            OutlastsDeadline = response.Rules.OutlastsDeadline,
-            CorrectsWhileAsking = response.Rules.CorrectsWhileAsking,
-            IsAsking = response.IsAsking,
+            PrintsAbstentionAsNo = response.Rules.PrintsAbstentionAsDissent,
+            HasStops = response.Rules.HasAutomaticStops,
+            OutlastsDeadline = response.Rules.ContinuesAfterDeadline,
+            CorrectsWhileAsking = response.Rules.CanCorrectWhileSigning,
+            IsAsking = response.IsSigningWhileEditable,
             IsStoppedByClock = response.IsStoppedByClock,
-            IfFinished = response.CanBeFinished && response.ShowsVerdicts ? Preview(response) : null,
-            TakesComments = isOpen && response.IsDiscussed && clock.GetUtcNow() <= current.State.Plan.CommentStop,
-            TakesVerdicts = isOpen && response.TakesVerdicts,
+            IfFinished = response.CanBeFinished && response.ShowsVerdictsToAllParties ? BuildFinishPreview(response) : null,
+            TakesComments = isOpen && response.IsOpenForDiscussion && clock.GetUtcNow() <= current.State.EnforcedTimeLimits.CommentStop,
+            TakesVerdicts = isOpen && response.AcceptsVerdicts,
             FixedFile = response.FixedFile?.Hash,
-            Actions = allowed.OnResponse(),
-            WritableSections = [.. allowed.WritableSections()],
-            CallerLeads = allowed.Leads,
-            OwnSections = [.. allowed.OwnSections()],
+            Actions = allowed.ForResponse(),
+            WritableSections = [.. allowed.WritableSectionNumbers()],
+            CallerLeads = allowed.IsLead,
+            OwnSections = [.. allowed.SectionNumbersAsContributor()],
         };
     }
 
     /// <summary>The submission. Its receipt is shown to participants only.</summary>
-    public async Task<SubmissionView> View(
+    public async Task<SubmissionView> BuildView(
         ConsultationId id,
         Consultation consultation,
         Caller by,
@@ -107,9 +107,9 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     )
     {
         var submission = consultation.Response.FinalFile!;
-        var isFull = consultation.Response.Concerns(by);
+        var isFull = consultation.Response.IsVisibleTo(by);
         var facts = submission.Facts;
-        var words = await texts.Bodies([.. submission.Texts()], cancellation);
+        var words = await texts.ReadTexts([.. submission.ChangeableTextHashes()], cancellation);
         var statements = await PrintedStatements(consultation, cancellation);
         var names = submission.Names.ToDictionary(one => one.Id, one => one.Name);
         return new(
@@ -123,7 +123,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Receipt: isFull && facts.Receipt is { } receipt ? words[receipt] : null,
             Reference: facts.Reference is { } reference ? words[reference] : null,
             PublishedUrl: facts.PublishedUrl,
-            Sections: [.. consultation.Response.Parts.Select(section => section.Summary)],
+            Sections: [.. consultation.Response.CurrentSections.Select(section => section.Summary)],
             Signatories: [.. consultation.Response.Named.Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
             Outcome:
@@ -141,7 +141,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             IsTitleErased = consultation.IsTitleErased,
             IsFileErased = consultation.Response.Redacted.Contains(submission.Stored),
             LeadFinishes = consultation.Response.LeadFinishes,
-            PrintsAbstentionAsNo = consultation.Response.Rules.PrintsAbstentionAsNo,
+            PrintsAbstentionAsNo = consultation.Response.Rules.PrintsAbstentionAsDissent,
             IsUnsent = facts.IsUnsent,
             IsFixedFile = consultation.Response.Submission is null,
             SentAt = facts.SentAt ?? submission.At,
@@ -150,12 +150,12 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
         Signatory SignatoryOf(CentreVerdict given) =>
             new(given.Centre, names[given.Centre], given.Verdict, given.At, given.Except)
             {
-                IsForEarlierDraft = !consultation.Response.LapsedOn(given).IsEmpty,
+                IsForEarlierDraft = !consultation.Response.LapsedSectionsOf(given).IsEmpty,
                 Statement = statements.GetValueOrDefault(given.Centre),
             };
     }
 
-    private async ValueTask<VerdictView> VerdictOf(
+    private async ValueTask<VerdictView> BuildVerdictView(
         JointResponse response,
         OrganisationId centre,
         Caller by,
@@ -169,7 +169,7 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             return new(centre, Verdict.None, hasAnswered, given?.At, Except: [], Text: null, LapsedSections: []);
         }
 
-        var statement = given.TextHash is { } hash ? await texts.Body(hash, cancellation) : null;
+        var statement = given.TextHash is { } hash ? await texts.ReadText(hash, cancellation) : null;
         return new(
             centre,
             given.Verdict,
@@ -177,14 +177,14 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             given.At,
             given.Except,
             statement,
-            response.LapsedOn(given)
+            response.LapsedSectionsOf(given)
         )
         {
             IsForEarlierHeadline = given.IsForEarlierHeadline,
         };
     }
 
-    private static FinishPreview Preview(JointResponse response) =>
+    private static FinishPreview BuildFinishPreview(JointResponse response) =>
         new(
             Signers: [.. response.Named.Where(it => it.IsSignature).Select(it => it.Centre)],
             LeftOut: [.. response.Centres.Except(response.Named.Select(it => it.Centre))],
@@ -201,30 +201,30 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     {
         var printed = consultation
             .Response.Named.Where(it => it.TextHash is not null)
-            .Where(it => it.IsReservation || !consultation.IsOpEd)
+            .Where(it => it.HasReservation || !consultation.IsOpEd)
             .ToDictionary(it => it.Centre, it => it.TextHash!);
-        var bodies = await texts.Bodies([.. printed.Values.Distinct()], cancellation);
+        var bodies = await texts.ReadTexts([.. printed.Values.Distinct()], cancellation);
         return printed.Where(it => bodies[it.Value].Length > 0).ToDictionary(it => it.Key, it => bodies[it.Value]);
     }
 
-    private async Task<int> Characters(JointResponse response, CancellationToken cancellation)
+    private async Task<int> CountCharacters(JointResponse response, CancellationToken cancellation)
     {
-        var parts = response.Parts.RemoveAll(it => it.Bytes == 0);
-        var bodies = await texts.Bodies([.. parts.Select(it => it.Stored).Distinct()], cancellation);
-        return OpEdDocumentModel.Characters([
+        var parts = response.CurrentSections.RemoveAll(it => it.Bytes == 0);
+        var bodies = await texts.ReadTexts([.. parts.Select(it => it.Stored).Distinct()], cancellation);
+        return OpEdDocumentModel.CountCharacters([
             .. parts.Select(it => new ResponseSection(it.Number, it.Title, bodies[it.Stored])),
         ]);
     }
 
-    private Forecast Forecast(Consultation consultation)
+    private Forecast BuildForecast(Consultation consultation)
     {
         var response = consultation.Response;
         return new(
-            response.ShowsVerdicts ? response.Signatures.Count() : null,
+            response.ShowsVerdictsToAllParties ? response.ValidSignatures.Count() : null,
             response.Quorum.AtLeast,
-            response.ShowsVerdicts ? response.Centres.Length - response.Unanswered.Count() : response.Verdicts.Length,
+            response.ShowsVerdictsToAllParties ? response.Centres.Length - response.PartiesWithPendingVerdict.Count() : response.Verdicts.Length,
             response.Centres.Length,
-            Oslo.DaysBetween(clock.GetUtcNow(), consultation.Milestones.SignOffStop)
+            Oslo.DaysBetween(clock.GetUtcNow(), consultation.DisplayedMilestones.SignOffStop)
         );
     }
 }

@@ -65,7 +65,7 @@ internal sealed record CentreVerdict(
 {
     /// <summary>True if the caller set the time, for an import of a past verdict.</summary>
     [JsonIgnore]
-    public bool IsDated { get; init; }
+    public bool IsBackdated { get; init; }
 
     /// <summary>The passages of the statement that a person must review before publication.</summary>
     public ImmutableArray<KnownFinding> Findings { get; init; } = [];
@@ -77,12 +77,12 @@ internal sealed record CentreVerdict(
     [JsonIgnore]
     public bool IsSignature => Verdict is Verdict.Sign or Verdict.SignExcept;
 
-    /// <summary>True for a signature on the whole text, with a reservation in words.</summary>
+    /// <summary>True for a signature on the whole text, with a written reservation.</summary>
     [JsonIgnore]
-    public bool IsReservation => Verdict == Verdict.SignExcept && Except.IsEmpty;
+    public bool HasReservation => Verdict == Verdict.SignExcept && Except.IsEmpty;
 
     /// <summary>The sections that it covers, and that have changed since.</summary>
-    public ImmutableArray<int> LapsedOn(ImmutableArray<Section> sections) =>
+    public ImmutableArray<int> LapsedSections(ImmutableArray<Section> sections) =>
         [
             .. sections
                 .Where(section =>

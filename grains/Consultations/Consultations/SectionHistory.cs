@@ -18,19 +18,19 @@ internal static class SectionHistory
     private static readonly string one = $"{events} AND s.version = @p2";
 
     /// <summary>A section in a given version; null if there is none.</summary>
-    public static async Task<Section?> At(
+    public static async Task<Section?> ReadVersion(
         IReadModel readModel,
         ConsultationId id,
         int number,
         int version,
         CancellationToken cancellation
     ) =>
-        (await readModel.Query(new Statement(one, [id.Value, (long)number, (long)version]), Written, cancellation))
+        (await readModel.Query(new Statement(one, [id.Value, (long)number, (long)version]), ReadSectionWritten, cancellation))
             .SingleOrDefault()
             ?.Section;
 
     /// <summary>The versions after a given one, with their authors.</summary>
-    public static Task<ImmutableArray<SectionVersion>> Versions(
+    public static Task<ImmutableArray<SectionVersion>> ListVersions(
         IReadModel readModel,
         ConsultationId id,
         int number,
@@ -58,18 +58,18 @@ internal static class SectionHistory
         );
 
     /// <summary>The three-way comparison of a refused edit, the current text and their common base.</summary>
-    public static ImmutableArray<DifferencePart> Compared(string basedOn, string mine, string theirs) =>
-        PartsOf(Merge.Of(basedOn, mine, theirs));
+    public static ImmutableArray<DifferencePart> CompareThreeWay(string basedOn, string mine, string theirs) =>
+        DifferencePartsOf(ThreeWayComparison.Of(basedOn, mine, theirs));
 
-    public static ImmutableArray<DifferencePart> PartsOf(Merge merge) =>
+    public static ImmutableArray<DifferencePart> DifferencePartsOf(ThreeWayComparison merge) =>
         [
             .. merge.Parts.Select(part => new DifferencePart(
                 part.Kind switch
                 {
-                    PartKind.Unchanged => DifferenceKind.Unchanged,
-                    PartKind.OnlyMine => DifferenceKind.Yours,
-                    PartKind.OnlyTheirs => DifferenceKind.Theirs,
-                    PartKind.BothTheSame => DifferenceKind.Same,
+                    MergePartKind.Unchanged => DifferenceKind.Unchanged,
+                    MergePartKind.OnlyMine => DifferenceKind.Yours,
+                    MergePartKind.OnlyTheirs => DifferenceKind.Theirs,
+                    MergePartKind.BothTheSame => DifferenceKind.Same,
                     _ => DifferenceKind.Conflict,
                 },
                 part.Base,
@@ -78,7 +78,7 @@ internal static class SectionHistory
             )),
         ];
 
-    private static SectionWritten Written(IRow row) =>
+    private static SectionWritten ReadSectionWritten(IRow row) =>
         (SectionWritten)
             EventJson<ConsultationEvent>.Read(
                 row.Text("type"),

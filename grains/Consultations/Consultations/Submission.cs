@@ -19,21 +19,21 @@ internal sealed record Submission(
     string Stored,
     DateTimeOffset At,
     ImmutableArray<NamedCentre> Names,
-    SendingFacts Facts
+    SubmissionDetailHashes Facts
 )
 {
     /// <summary>The outcome of each request in the response; empty until it is recorded.</summary>
-    public ImmutableArray<StoredPoint> Outcome { get; init; } = [];
+    public ImmutableArray<StoredOutcomePoint> Outcome { get; init; } = [];
 
     /// <summary>The date in the letter, if its file was fixed before the submission.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? FixedAt { get; init; }
 
     /// <summary>The hashes of the file and of all that was stored with it.</summary>
-    public IEnumerable<string> FileAndTexts() => Texts().Concat([Stored, Facts.Sender]).OfType<string>();
+    public IEnumerable<string> FileAndTextHashes() => ChangeableTextHashes().Concat([Stored, Facts.Sender]).OfType<string>();
 
     /// <summary>The hashes of the texts that can change after the submission.</summary>
-    public IEnumerable<string> Texts() =>
+    public IEnumerable<string> ChangeableTextHashes() =>
         Outcome
             .SelectMany(it => new[] { it.Asked, it.Note })
             .Concat([Facts.Channel, Facts.Receipt, Facts.Reference])
@@ -50,7 +50,7 @@ internal sealed record NamedCentre(OrganisationId Id, string Name);
 /// <param name="Reference">The issuer's reference for the response.</param>
 /// <param name="PublishedUrl">The URL of the publication.</param>
 /// <param name="Sender">The contact details in the letter; null in submissions of earlier releases.</param>
-internal sealed record SendingFacts(
+internal sealed record SubmissionDetailHashes(
     string Channel,
     string? Receipt,
     string? Reference,
@@ -67,7 +67,7 @@ internal sealed record SendingFacts(
     public DateTimeOffset? SentAt { get; init; }
 
     /// <summary>Applies a change, whose texts are given as hashes too.</summary>
-    public SendingFacts With(SubmissionChange stored) =>
+    public SubmissionDetailHashes With(SubmissionChange stored) =>
         new(
             stored.Channel ?? Channel,
             stored.Receipt ?? Receipt,
@@ -87,4 +87,4 @@ internal sealed record SendingFacts(
 }
 
 /// <summary>A request made in the response, and its outcome. Texts are given as hashes.</summary>
-internal sealed record StoredPoint(string Asked, OutcomeOfPoint Outcome, string? Note);
+internal sealed record StoredOutcomePoint(string Asked, OutcomeOfPoint Outcome, string? Note);

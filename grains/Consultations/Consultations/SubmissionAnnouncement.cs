@@ -11,16 +11,16 @@ internal static class SubmissionAnnouncement
     /// <summary>The id of the consultation's only announcement.</summary>
     public static UpdateId IdFor(ConsultationId id) => new($"upd-{Digest.Of($"announcement of {id}", 20)}");
 
-    public static UpdateText Of(Consultation consultation, Submission submission)
+    public static UpdateText Compose(Consultation consultation, Submission submission)
     {
-        var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Of(it.Name));
+        var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Escape(it.Name));
         var signatures = consultation.Response.Named.Where(it => it.IsSignature).ToArray();
         Wording wording = new(consultation.Response.Language);
-        var signed = wording.Enumerate([
-            .. signatures.Select(it => it.IsReservation ? wording.Reserving(names[it.Centre]) : names[it.Centre]),
+        var signed = wording.JoinNames([
+            .. signatures.Select(it => it.HasReservation ? wording.NameWithReservation(names[it.Centre]) : names[it.Centre]),
         ]);
-        var issuer = MarkdownEscapes.Of(consultation.Profile.Issuer);
-        var title = MarkdownEscapes.Of(consultation.Profile.Title);
+        var issuer = MarkdownEscapes.Escape(consultation.Profile.Issuer);
+        var title = MarkdownEscapes.Escape(consultation.Profile.Title);
         Phrases say = new(consultation.Response.Language);
         var (label, sentence) = consultation.Profile.Kind switch
         {
@@ -59,7 +59,7 @@ internal static class SubmissionAnnouncement
         };
         return new(
             consultation.Response.Language,
-            WrittenText.Title($"{label}: {consultation.Profile.Title}"),
+            WrittenText.TruncateTitle($"{label}: {consultation.Profile.Title}"),
             $"{sentence}\n"
         );
     }

@@ -23,7 +23,7 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
     /// <summary>The message for a change; null if the announcement stays as it is.</summary>
-    public static string? MessageFor(Consultation before, Consultation after)
+    public static string? OutboxMessageForChange(Consultation before, Consultation after)
     {
         if (after.Response.Submission is not { } submission)
         {
@@ -48,28 +48,28 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAndWaitBriefly(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) => _dispatcher.DispatchAndWaitBriefly(journal, DeliveryCallbackFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
     public Task<bool> DispatchAll(
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal,
         CancellationToken cancellation
-    ) => _dispatcher.DispatchAll(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+    ) => _dispatcher.DispatchAll(journal, DeliveryCallbackFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
-    private Func<long, string, Task> DeliveryFor(
+    private Func<long, string, Task> DeliveryCallbackFor(
         ConsultationId id,
         IJournal<Consultation, ConsultationEvent> journal
     ) =>
         (version, message) =>
-            Deliver(id, journal.DurableState.State, version, JournalJson.Read<AnnounceSubmission>(message));
+            SyncAnnouncement(id, journal.DurableState.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
     private static SourceLabels LabelsOf(Consultation text) =>
         new(text.Profile.Topics, Tags: [], text.Profile.Network is { } network ? [network] : []);
 
-    private async Task Deliver(ConsultationId id, Consultation text, long version, AnnounceSubmission message)
+    private async Task SyncAnnouncement(ConsultationId id, Consultation text, long version, AnnounceSubmission message)
     {
-        Announcement wanted = new(text.Response.Lead, SubmissionAnnouncement.Of(text, text.Response.Submission!))
+        Announcement wanted = new(text.Response.Lead, SubmissionAnnouncement.Compose(text, text.Response.Submission!))
         {
             Labels = LabelsOf(text),
             Dropped = message.Dropped ?? SourceLabels.None,
@@ -78,15 +78,15 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
         };
         if (message.Hash is not null)
         {
-            wanted = await WithSigners(wanted, text);
+            wanted = await AddSignersAsCoPublishers(wanted, text);
         }
 
-        var command = AnnouncementLog.CommandOf(id.Value, $"{version}");
+        var command = AnnouncementLog.CommandForSource(id.Value, $"{version}");
         await grains.Update(SubmissionAnnouncement.IdFor(id)).Follow(command, wanted, CancellationToken.None);
     }
 
     /// <summary>A signature includes consent to the announcement: the signers co-publish it in their feeds.</summary>
-    private async Task<Announcement> WithSigners(Announcement wanted, Consultation text)
+    private async Task<Announcement> AddSignersAsCoPublishers(Announcement wanted, Consultation text)
     {
         var lead = text.Response.Lead;
         var signers = text.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre).ToImmutableArray();

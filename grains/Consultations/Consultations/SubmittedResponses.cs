@@ -14,25 +14,25 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
     private const long AtOnce = 128;
 
     /// <summary>The responses after a cursor, latest first, as far as the caller reads. Their centres are those that signed.</summary>
-    public async IAsyncEnumerable<SubmittedResponse> Of(
+    public async IAsyncEnumerable<SubmittedResponse> ListSelected(
         Selection selection,
         ResponseCursor? before,
         [EnumeratorCancellation] CancellationToken cancellation
     )
     {
-        var criteria = await selector.Criteria(selection with { Networks = [], Topics = [], Kinds = [] }, cancellation);
+        var criteria = await selector.CriteriaFor(selection with { Networks = [], Topics = [], Kinds = [] }, cancellation);
         var withWords = selection.Words is { } words
-            ? await new WordFilter(search, ThingKind.Consultation, words).All(cancellation)
+            ? await new WordFilter(search, ThingKind.Consultation, words).AllMatchingIds(cancellation)
             : null;
         ImmutableArray<SubmittedResponse> page;
         do
         {
-            page = await readModel.Query(Query(selection, before), View, cancellation);
+            page = await readModel.Query(BuildQuery(selection, before), ReadResponse, cancellation);
             foreach (var response in page)
             {
                 before = new(response.Submitted, response.Consultation);
                 var isSigned = criteria.All(criterion =>
-                    response.Centres.Any(it => criterion.Values.Contains(it.Value))
+                    response.Centres.Any(it => criterion.LabelValues.Contains(it.Value))
                 );
                 if (isSigned && withWords?.Contains(response.Consultation.Value) != false)
                 {
@@ -42,7 +42,7 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
         } while (page.Length == AtOnce);
     }
 
-    private static Statement Query(Selection selection, ResponseCursor? before)
+    private static Statement BuildQuery(Selection selection, ResponseCursor? before)
     {
         Conditions where = new(("s.at >=", selection.From), ("s.at <", selection.To));
         where.AddIfGiven("(s.at, s.consultation) <", before?.Submitted, before?.Id.Value);
@@ -57,7 +57,7 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
         );
     }
 
-    private static SubmittedResponse View(IRow row)
+    private static SubmittedResponse ReadResponse(IRow row)
     {
         var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
         return new(

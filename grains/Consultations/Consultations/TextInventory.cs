@@ -12,18 +12,18 @@ namespace NetworkBackend.Consultations;
 internal sealed class TextInventory(JointResponse response, ImmutableArray<RecordedText> texts)
 {
     /// <summary>The texts that a party's staff may search, by part. The file only repeats other parts.</summary>
-    public ILookup<TextPart, RecordedText> PartsFor(Caller by) =>
+    public ILookup<TextPart, RecordedText> SearchablePartsFor(Caller by) =>
         texts.Where(it => it.Role != TextRole.File && MaySearch(by, it)).ToLookup(PartOf);
 
     /// <summary>The request that erases a part; null if it would be refused.</summary>
-    public ResponseRedaction? ErasureOf(TextPart part, RecordedText text, Caller by)
+    public ResponseRedaction? RedactionFor(TextPart part, RecordedText text, Caller by)
     {
-        if (text.Part is not { } named)
+        if (text.RedactablePart is not { } named)
         {
             return null;
         }
 
-        var version = part.Kind == TextPartKind.Section ? text.Version : null;
+        var version = part.Kind == TextPartKind.Section ? text.SectionVersion : null;
         ResponseRedaction redaction = new(named, part.Number, version, part.Party, Reason: "")
         {
             KeepsLastStatement = part.Kind == TextPartKind.EarlierStatements,
@@ -32,37 +32,37 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     }
 
     /// <summary>The hashes of the texts that a redaction names and of their copies, including erased ones.</summary>
-    public ImmutableArray<string> HashesFor(ResponseRedaction redaction)
+    public ImmutableArray<string> HashesErasedBy(ResponseRedaction redaction)
     {
-        var named = texts.Where(it => IsNamed(it, redaction));
-        var files = texts.Where(it => it.Role == TextRole.File && IsInFile(redaction));
+        var named = texts.Where(it => IsNamedByRedaction(it, redaction));
+        var files = texts.Where(it => it.Role == TextRole.File && AffectsSubmittedFile(redaction));
         return [.. named.Concat(files).Select(it => it.Hash).Union(AmendmentsErasedWith(redaction))];
     }
 
-    private bool IsNamed(RecordedText text, ResponseRedaction redaction)
+    private bool IsNamedByRedaction(RecordedText text, ResponseRedaction redaction)
     {
-        if (text.Part != redaction.Part)
+        if (text.RedactablePart != redaction.Part)
         {
             return false;
         }
 
         return text.Role switch
         {
-            TextRole.Section => text.Number == redaction.Number && IsNamedVersion(text, redaction),
-            TextRole.Comment or TextRole.Amendment => text.Number == redaction.Number,
-            TextRole.Statement => text.Party == redaction.Centre && !IsKeptStatement(text, redaction),
+            TextRole.Section => text.PartNumber == redaction.Number && IsNamedVersion(text, redaction),
+            TextRole.Comment or TextRole.Amendment => text.PartNumber == redaction.Number,
+            TextRole.Statement => text.StatementAuthor == redaction.Centre && !IsKeptStatement(text, redaction),
             TextRole.Contact => text.Hash == response.FinalFile?.Facts.Sender,
             _ => true,
         };
     }
 
     private bool IsNamedVersion(RecordedText text, ResponseRedaction redaction) =>
-        redaction.Version is { } version ? text.Version == version : !IsLastVersion(text.Number, text.Version);
+        redaction.Version is { } version ? text.SectionVersion == version : !IsLastVersion(text.PartNumber, text.SectionVersion);
 
     private bool IsKeptStatement(RecordedText text, ResponseRedaction redaction) =>
-        LastVerdictWith(text) is { } verdict && (redaction.KeepsLastStatement || response.StillCounts(verdict));
+        LastVerdictWith(text) is { } verdict && (redaction.KeepsLastStatement || response.IsVerdictInForce(verdict));
 
-    private bool IsInFile(ResponseRedaction redaction) =>
+    private bool AffectsSubmittedFile(ResponseRedaction redaction) =>
         redaction.Part switch
         {
             ResponsePart.Title => true,
@@ -71,7 +71,7 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
             _ => false,
         };
 
-    /// <summary>An amendment repeats the words of its section.</summary>
+    /// <summary>An amendment repeats the text of its section.</summary>
     private IEnumerable<string> AmendmentsErasedWith(ResponseRedaction redaction)
     {
         if (redaction.Part != ResponsePart.Section)
@@ -80,12 +80,12 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
         }
 
         var proposals = texts
-            .Select(it => it.Proposal)
+            .Select(it => it.ProposingAmendment)
             .OfType<OpenAmendment>()
             .Where(it => it.Section == redaction.Number);
-        var erased = proposals.Where(it => GoesWithSection(it, redaction)).Select(it => (int?)it.Id).ToHashSet();
+        var erased = proposals.Where(it => IsErasedWithSection(it, redaction)).Select(it => (int?)it.Id).ToHashSet();
         var hashes = texts
-            .Where(it => it.Role == TextRole.Amendment && erased.Contains(it.Number))
+            .Where(it => it.Role == TextRole.Amendment && erased.Contains(it.PartNumber))
             .Select(it => it.Hash);
 
         // Early releases stored equal texts once, so an amendment can be the very text of a section that stays.
@@ -93,7 +93,7 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     }
 
     /// <summary>The last version takes every amendment. The earlier ones leave those that the lead must still decide.</summary>
-    private bool GoesWithSection(OpenAmendment amendment, ResponseRedaction redaction)
+    private bool IsErasedWithSection(OpenAmendment amendment, ResponseRedaction redaction)
     {
         if (redaction.Version is not null)
         {
@@ -107,21 +107,21 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     /// <summary>No page shows a replaced statement, so only its author and the lead, which can erase it, find it.</summary>
     private bool MaySearch(Caller by, RecordedText text)
     {
-        if (text.Role != TextRole.Statement || text.Party == by.Organisation)
+        if (text.Role != TextRole.Statement || text.StatementAuthor == by.Organisation)
         {
             return true;
         }
 
         var isReplaced = LastVerdictWith(text) is null;
-        return response.ShowsVerdicts && (!isReplaced || response.CannotRedact(by) is null);
+        return response.ShowsVerdictsToAllParties && (!isReplaced || response.CheckCanRedact(by) is null);
     }
 
-    private TextPart PartOf(RecordedText text) => new(KindOf(text), text.Number, text.Party);
+    private TextPart PartOf(RecordedText text) => new(KindOf(text), text.PartNumber, text.StatementAuthor);
 
     private TextPartKind KindOf(RecordedText text) =>
         text.Role switch
         {
-            TextRole.Section when IsLastVersion(text.Number, text.Version) => TextPartKind.Section,
+            TextRole.Section when IsLastVersion(text.PartNumber, text.SectionVersion) => TextPartKind.Section,
             TextRole.Section => TextPartKind.EarlierVersions,
             TextRole.Statement when LastVerdictWith(text) is null => TextPartKind.EarlierStatements,
             TextRole.Statement => TextPartKind.Statement,
@@ -137,5 +137,5 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
         response.Sections.Any(it => it.Number == section && it.Version == version);
 
     private CentreVerdict? LastVerdictWith(RecordedText statement) =>
-        response.Verdicts.FirstOrDefault(it => it.Centre == statement.Party && it.TextHash == statement.Hash);
+        response.Verdicts.FirstOrDefault(it => it.Centre == statement.StatementAuthor && it.TextHash == statement.Hash);
 }

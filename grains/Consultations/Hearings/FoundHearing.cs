@@ -20,13 +20,13 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
     /// The URLs to read now. Stortinget lists the hearings of the current session, which ends on 30 September. The next one has deadlines from its first days
     /// on, so it is read during September, too.
     /// </summary>
-    public IEnumerable<Uri> ToRead(DateTimeOffset now)
+    public IEnumerable<Uri> AddressesToRead(DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
         return today.Month != September
             ? Addresses
             : Addresses.SelectMany(it =>
-                IsOfCurrentSession(it) ? [it, InSession(it, $"{today.Year}-{today.Year + 1}")] : new[] { it }
+                IsOfCurrentSession(it) ? [it, WithSessionParameter(it, $"{today.Year}-{today.Year + 1}")] : new[] { it }
             );
     }
 
@@ -34,28 +34,28 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
         list.AbsolutePath.EndsWith("/eksport/horinger", StringComparison.OrdinalIgnoreCase)
         && !list.Query.Contains("sesjonid=", StringComparison.OrdinalIgnoreCase);
 
-    private static Uri InSession(Uri list, string session) =>
+    private static Uri WithSessionParameter(Uri list, string session) =>
         new UriBuilder(list) { Query = $"{list.Query.TrimStart('?')}&sesjonid={session}".TrimStart('&') }.Uri;
 }
 
 /// <summary>A public hearing as its issuer lists it.</summary>
 /// <param name="Address">The URL of its page without tracking parameters, which identifies it.</param>
 /// <param name="Issuer">The name of the issuer.</param>
-/// <param name="Reference">The issuer's case number; null if unknown.</param>
+/// <param name="CaseNumber">The issuer's case number; null if unknown.</param>
 /// <param name="Deadline">The deadline; null if only the hearing's page has it.</param>
 internal sealed record FoundHearing(
     Uri Address,
     string Title,
     string Issuer,
-    string? Reference,
+    string? CaseNumber,
     DateTimeOffset? Deadline
 )
 {
     /// <summary>Everything that the list says about its subject: all titles, the summary and the committee.</summary>
-    public string Subject { get; init; } = Title;
+    public string SubjectText { get; init; } = Title;
 
     /// <summary>The URL in the list, which releases before 0.4.0 stored with its tracking parameters.</summary>
-    public Uri Listed { get; init; } = Address;
+    public Uri ListedAddress { get; init; } = Address;
 
     /// <summary>True if the list does not name the issuer. The hearing's page often does.</summary>
     public bool IsIssuerUnknown { get; init; }
@@ -83,15 +83,15 @@ internal static partial class HearingReader
     public const string Stortinget = "https://www.stortinget.no/no/Hva-skjer-pa-Stortinget/Horing/horing/?h=";
 
     /// <summary>The hearings in the JSON of Stortinget's open data, or in a feed. Null for anything else, such as a robot check.</summary>
-    public static ImmutableArray<FoundHearing>? TryList(FetchResult.Content content, DateTimeOffset now)
+    public static ImmutableArray<FoundHearing>? TryParseList(FetchResult.Content content, DateTimeOffset now)
     {
-        var text = FeedText.Of(content.Body.Span, content.ContentType, new()).TrimStart('\uFEFF').TrimStart();
+        var text = FeedText.Decode(content.Body.Span, content.ContentType, new()).TrimStart('\uFEFF').TrimStart();
         if (text.StartsWith('{'))
         {
-            return OfStortinget(text);
+            return ParseStortingetJson(text);
         }
 
-        var feed = FeedReader.Read(content.Body, content.ContentType, content.At, now);
+        var feed = FeedReader.Read(content.Body, content.ContentType, content.FinalAddress, now);
         if (feed.Format is SourceFormat.None or SourceFormat.Page)
         {
             return null;
@@ -100,19 +100,19 @@ internal static partial class HearingReader
         return
         [
             .. from item in feed.Items
-            let address = Links.Clean(item.Address)
+            let address = Links.RemoveTracking(item.Url)
             where item.Title is { Length: > 0 } && address is not null
-            let author = item.Authors.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
+            let author = item.AuthorNames.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
             select new FoundHearing(
                 new(address),
                 item.Title!,
-                author ?? UnknownIssuer(content.At),
-                Reference: null,
+                author ?? FallbackIssuer(content.FinalAddress),
+                CaseNumber: null,
                 Deadline: null
             )
             {
-                Subject = $"{item.Title} {Tag().Replace(item.Summary ?? "", " ")}",
-                Listed = new(item.Address!),
+                SubjectText = $"{item.Title} {HtmlTagPattern().Replace(item.SummaryHtml ?? "", " ")}",
+                ListedAddress = new(item.Url!),
                 IsIssuerUnknown = author is null,
             },
         ];
@@ -123,8 +123,8 @@ internal static partial class HearingReader
     /// </summary>
     public static string? IssuerOf(string html)
     {
-        var named = Authority()
-            .Matches(Blanks().Replace(Tag().Replace(html, " "), " "))
+        var named = AuthorityPattern()
+            .Matches(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " "))
             .CountBy(it => it.Value)
             .OrderByDescending(it => it.Value)
             .ToArray();
@@ -136,7 +136,7 @@ internal static partial class HearingReader
         };
     }
 
-    private static string UnknownIssuer(Uri list) =>
+    private static string FallbackIssuer(Uri list) =>
         list.IdnHost.EndsWith("regjeringen.no", StringComparison.Ordinal)
             ? "Regjeringen"
             : "Avsenderen står i høringen";
@@ -144,29 +144,29 @@ internal static partial class HearingReader
     /// <summary>The deadline on a hearing's page, as 23:59 local time on that day; null if the page has none.</summary>
     public static DateTime? DeadlineOf(string html)
     {
-        var words = Blanks().Replace(Tag().Replace(html, " "), " ");
-        if (Deadline().Match(words) is not { Success: true } found)
+        var words = WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " ");
+        if (DeadlinePattern().Match(words) is not { Success: true } found)
         {
             return null;
         }
 
         var month = found.Groups["month"] is { Success: true, Value: var name }
-            ? Months.IndexOf(name.ToLowerInvariant()) + 1
+            ? NorwegianMonthNames.IndexOf(name.ToLowerInvariant()) + 1
             : int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
-        return Day(found.Groups["day"].Value, month, found.Groups["year"].Value);
+        return ParseEndOfDay(found.Groups["day"].Value, month, found.Groups["year"].Value);
     }
 
     /// <summary>The case number on a hearing's page; null if there is none.</summary>
-    public static string? ReferenceOf(string html) =>
-        Reference().Match(Blanks().Replace(Tag().Replace(html, " "), " ")) is { Success: true } found
+    public static string? CaseNumberOf(string html) =>
+        ReferencePattern().Match(WhitespacePattern().Replace(HtmlTagPattern().Replace(html, " "), " ")) is { Success: true } found
             ? found.Groups[1].Value
             : null;
 
     // csharpier-ignore
-    private static ImmutableArray<string> Months { get; } = [
+    private static ImmutableArray<string> NorwegianMonthNames { get; } = [
         "januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];
 
-    private static DateTime? Day(string day, int month, string year)
+    private static DateTime? ParseEndOfDay(string day, int month, string year)
     {
         var isDate = DateTime.TryParseExact(
             $"{day}.{month}.{year}",
@@ -178,7 +178,7 @@ internal static partial class HearingReader
         return isDate ? at.AddHours(23).AddMinutes(59) : null;
     }
 
-    private static ImmutableArray<FoundHearing>? OfStortinget(string json)
+    private static ImmutableArray<FoundHearing>? ParseStortingetJson(string json)
     {
         try
         {
@@ -192,7 +192,7 @@ internal static partial class HearingReader
             }
 
             var hearings = list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object);
-            return [.. hearings.Select(OfStortinget).OfType<FoundHearing>()];
+            return [.. hearings.Select(ParseStortingetJson).OfType<FoundHearing>()];
         }
         catch (JsonException)
         {
@@ -200,7 +200,7 @@ internal static partial class HearingReader
         }
     }
 
-    private static FoundHearing? OfStortinget(JsonElement hearing)
+    private static FoundHearing? ParseStortingetJson(JsonElement hearing)
     {
         var cases =
             hearing.TryGetProperty("horing_sak_info_liste", out var list) && list.ValueKind == JsonValueKind.Array
@@ -208,20 +208,20 @@ internal static partial class HearingReader
                 : [];
         string[] titles =
         [
-            .. cases.SelectMany(it => new[] { Text(it, "sak_korttittel"), Text(it, "sak_tittel") }).OfType<string>(),
+            .. cases.SelectMany(it => new[] { ReadString(it, "sak_korttittel"), ReadString(it, "sak_tittel") }).OfType<string>(),
         ];
         var committee =
             hearing.TryGetProperty("komite", out var listed) && listed.ValueKind == JsonValueKind.Object
-                ? Text(listed, "navn")
+                ? ReadString(listed, "navn")
                 : null;
         var isWritten = hearing.TryGetProperty("skriftlig", out var written) && written.ValueKind == JsonValueKind.True;
-        var toTakePart = isWritten ? null : Time(Text(hearing, "anmodningsfrist_dato_tid"));
-        var forNotes = Time(Text(hearing, "innspillsfrist"));
+        var toTakePart = isWritten ? null : ParseDotNetDate(ReadString(hearing, "anmodningsfrist_dato_tid"));
+        var forNotes = ParseDotNetDate(ReadString(hearing, "innspillsfrist"));
         var deadline = toTakePart ?? forNotes;
-        var status = Text(hearing, "horing_status");
+        var status = ReadString(hearing, "horing_status");
         var isCancelled = string.Equals(status, "Avlyst", StringComparison.OrdinalIgnoreCase);
         var isComing = deadline is not null && status != "Avholdt";
-        if (Text(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled))
+        if (ReadString(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled))
         {
             return null;
         }
@@ -230,28 +230,28 @@ internal static partial class HearingReader
             new Uri($"{Stortinget}{Uri.EscapeDataString(id)}"),
             title,
             committee is null ? "Stortinget" : $"Stortinget, {committee}",
-            cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null),
+            cases.Select(it => ReadString(it, "sak_henvisning")).FirstOrDefault(it => it is not null),
             deadline
         )
         {
-            Subject = string.Join(' ', [.. titles, committee]),
+            SubjectText = string.Join(' ', [.. titles, committee]),
             IsOral = toTakePart is not null,
             NotesDeadline = toTakePart is null ? null : forNotes,
-            HeldAt = toTakePart is null ? null : FirstSitting(hearing),
+            HeldAt = toTakePart is null ? null : FirstSittingTime(hearing),
             IsCancelled = isCancelled,
             HasOwnId = true,
         };
     }
 
-    private static DateTimeOffset? FirstSitting(JsonElement hearing)
+    private static DateTimeOffset? FirstSittingTime(JsonElement hearing)
     {
         var hasSittings =
             hearing.TryGetProperty("horingstidspunkt_liste", out var list) && list.ValueKind == JsonValueKind.Array;
         var sittings = hasSittings ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object) : [];
-        return sittings.Min(it => Time(Text(it, "tidspunkt"))) ?? Time(Text(hearing, "start_dato"));
+        return sittings.Min(it => ParseDotNetDate(ReadString(it, "tidspunkt"))) ?? ParseDotNetDate(ReadString(hearing, "start_dato"));
     }
 
-    private static string? Text(JsonElement element, string name)
+    private static string? ReadString(JsonElement element, string name)
     {
         if (!element.TryGetProperty(name, out var value))
         {
@@ -268,10 +268,10 @@ internal static partial class HearingReader
     }
 
     /// <summary>Parses a date in .NET's old JSON format, <c>/Date(1760565600000+0200)/</c>. The year 1 means that there is none.</summary>
-    private static DateTimeOffset? Time(string? text)
+    private static DateTimeOffset? ParseDotNetDate(string? text)
     {
         const long StartOf2100 = 4_102_444_800_000;
-        if (text is null || DotNetDate().Match(text) is not { Success: true } found)
+        if (text is null || DotNetDatePattern().Match(text) is not { Success: true } found)
         {
             return null;
         }
@@ -282,29 +282,29 @@ internal static partial class HearingReader
     }
 
     [GeneratedRegex(@"^/Date\((\d{1,13})(?:[+-]\d{4})?\)/$")]
-    private static partial Regex DotNetDate();
+    private static partial Regex DotNetDatePattern();
 
     [GeneratedRegex(
         @"\b[A-ZÆØÅ][a-zæøå]{2,30}(?:-(?:, [a-zæøå]{2,30}-)? og [a-zæøå]{2,30})?(?:departementet|direktoratet)\b",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Authority();
+    private static partial Regex AuthorityPattern();
 
     [GeneratedRegex("<[^>]{0,2000}>")]
-    private static partial Regex Tag();
+    private static partial Regex HtmlTagPattern();
 
     [GeneratedRegex(@"(?:\s|&nbsp;)+")]
-    private static partial Regex Blanks();
+    private static partial Regex WhitespacePattern();
 
     [GeneratedRegex(
         @"h(?:ø|Ø|&oslash;|øy|ØY)rings?frist(?:en)?\s?(?::|er|(?=\d))\s?(?:mandag|tirsdag|onsdag|torsdag|fredag|lørdag|søndag)?\s?(?<day>\d{1,2})\.\s?(?:(?<month>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\s|(?<number>\d{1,2})\.\s?)(?<year>20\d\d)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Deadline();
+    private static partial Regex DeadlinePattern();
 
     [GeneratedRegex(
         @"(?:Vår ref|Saksnummer|Saksnr|Referanse)\.?\s?:?\s?(\d{2,4}/\d{1,6}(?:-\d{1,4})?)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Reference();
+    private static partial Regex ReferencePattern();
 }

@@ -19,14 +19,14 @@ internal sealed record HearingDates(
         };
 
     /// <summary>The dates that the issuer has moved. Corrections that staff made to the others are kept.</summary>
-    public ConsultationChange ChangeSince(HearingDates before, DateTimeOffset now) =>
+    public ConsultationChange ChangeForMovedDates(HearingDates before, DateTimeOffset now) =>
         ConsultationChange.None with
         {
-            Deadline = Deadline > now ? Moved(Deadline, before.Deadline) : null,
-            HeldAt = HeldAt > now ? Moved(HeldAt, before.HeldAt) : null,
-            NotesDue = Moved(NotesDue, before.NotesDue),
+            Deadline = Deadline > now ? MomentIfMoved(Deadline, before.Deadline) : null,
+            HeldAt = HeldAt > now ? MomentIfMoved(HeldAt, before.HeldAt) : null,
+            NotesDue = MomentIfMoved(NotesDue, before.NotesDue),
         };
 
-    private static Moment? Moved(DateTimeOffset? date, DateTimeOffset? before) =>
+    private static Moment? MomentIfMoved(DateTimeOffset? date, DateTimeOffset? before) =>
         date is null || date == before ? null : new(date, null);
 }

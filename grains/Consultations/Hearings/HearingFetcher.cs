@@ -21,9 +21,9 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         [.. _earlier.Values.Concat(_ofThisPass.Values).OrderBy(it => it.Address, StringComparer.Ordinal)];
 
     /// <summary>Empty if the list cannot be read.</summary>
-    public async Task<ImmutableArray<FoundHearing>> List(Uri address, CancellationToken cancellation)
+    public async Task<ImmutableArray<FoundHearing>> FetchList(Uri address, CancellationToken cancellation)
     {
-        var content = await Fetch(
+        var content = await FetchAndTrackFailure(
             address,
             "application/rss+xml, application/json, application/xml;q=0.9",
             cancellation
@@ -33,19 +33,19 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
             return [];
         }
 
-        if (HearingReader.TryList(content, clock.GetUtcNow()) is { } hearings)
+        if (HearingReader.TryParseList(content, clock.GetUtcNow()) is { } hearings)
         {
             return hearings;
         }
 
-        Report(address, FlawCodes.NotAFeed);
+        ReportFailure(address, FlawCodes.NotAFeed);
         return [];
     }
 
     /// <summary>Null if the page cannot be read.</summary>
-    public async Task<string?> Page(Uri address, CancellationToken cancellation)
+    public async Task<string?> FetchPage(Uri address, CancellationToken cancellation)
     {
-        var content = await Fetch(address, "text/html", cancellation);
+        var content = await FetchAndTrackFailure(address, "text/html", cancellation);
         if (content is null)
         {
             return null;
@@ -54,9 +54,9 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         // A robot check can have a successful status. Taken for a hearing without a deadline, it would never be read again.
         var page = Encoding.UTF8.GetString(content.Body.Span);
         var isHtml = content.ContentType?.Contains("html", StringComparison.OrdinalIgnoreCase) == true;
-        if (isHtml && !HearingOrDeadline().IsMatch(page))
+        if (isHtml && !HearingOrDeadlinePattern().IsMatch(page))
         {
-            Report(address, FetchFailure.Challenged.Code);
+            ReportFailure(address, FetchFailure.ChallengeRequired.Code);
             return null;
         }
 
@@ -64,13 +64,13 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
     }
 
     /// <summary>Forgets the pages that this pass no longer needed. Their warning would never end.</summary>
-    public void CompletePass()
+    public void ForgetFailuresOfEarlierPass()
     {
         _earlier = _ofThisPass;
         _ofThisPass = [];
     }
 
-    private async Task<FetchResult.Content?> Fetch(Uri address, string accept, CancellationToken cancellation)
+    private async Task<FetchResult.Content?> FetchAndTrackFailure(Uri address, string accept, CancellationToken cancellation)
     {
         var result = await fetcher.Fetch(new(address, ETag: null, LastModified: null, accept), cancellation);
         _earlier.Remove(address);
@@ -81,11 +81,11 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         }
 
         var failure = result is FetchResult.Failed failed ? failed.Failure : FetchFailure.NotFound;
-        Report(address, failure.Code);
+        ReportFailure(address, failure.Code);
         return null;
     }
 
-    private void Report(Uri address, string code)
+    private void ReportFailure(Uri address, string code)
     {
         var withoutPassword = address.GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
         _ofThisPass[address] = new(withoutPassword, code);
@@ -96,7 +96,7 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         "h(?:ø|&oslash;|&#248;|&#xf8;)y?ring|frist",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex HearingOrDeadline();
+    private static partial Regex HearingOrDeadlinePattern();
 
     [LoggerMessage(
         LogLevel.Warning,

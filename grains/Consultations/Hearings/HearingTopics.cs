@@ -11,8 +11,8 @@ internal static partial class HearingTopics
     /// True if the text, in Bokmål or Nynorsk, mentions one of the topics, or the part of the state budget that the centres' grants are in.
     /// </summary>
     /// <param name="subject">What the list says about the hearing.</param>
-    public static bool Concern(string subject) =>
-        Words().IsMatch(subject) || (Budget().IsMatch(subject) && HealthCommittee().IsMatch(subject));
+    public static bool IsRelevant(string subject) =>
+        TopicWordsPattern().IsMatch(subject) || (BudgetPattern().IsMatch(subject) && HealthCommitteePattern().IsMatch(subject));
 
     [GeneratedRegex(
         """
@@ -23,11 +23,11 @@ internal static partial class HearingTopics
             """,
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Words();
+    private static partial Regex TopicWordsPattern();
 
     [GeneratedRegex("budsjett", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Budget();
+    private static partial Regex BudgetPattern();
 
     [GeneratedRegex("helse-? og omsorgskomit", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex HealthCommittee();
+    private static partial Regex HealthCommitteePattern();
 }

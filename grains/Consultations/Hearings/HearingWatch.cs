@@ -63,16 +63,16 @@ internal sealed partial class HearingWatch(
 
         try
         {
-            if (await Coordinator(cancellation) is { } owner)
+            if (await FindNationalCoordinator(cancellation) is { } owner)
             {
                 read = Clock.GetTimestamp();
-                foreach (var address in lists.ToRead(Clock.GetUtcNow()))
+                foreach (var address in lists.AddressesToRead(Clock.GetUtcNow()))
                 {
-                    await Apart(() => Read(address, owner, cancellation));
+                    await RunIsolated(() => ReadList(address, owner, cancellation));
                 }
 
-                await RecheckPages(cancellation);
-                fetcher.CompletePass();
+                await RecheckDeadlinesOnPages(cancellation);
+                fetcher.ForgetFailuresOfEarlierPass();
             }
         }
         catch (Exception e) when (e is not OutOfMemoryException)
@@ -82,7 +82,7 @@ internal sealed partial class HearingWatch(
     }
 
     /// <summary>What fails for one list or hearing does not stop the others. The next pass tries again.</summary>
-    private async Task Apart(Func<Task> step)
+    private async Task RunIsolated(Func<Task> step)
     {
         try
         {
@@ -94,39 +94,39 @@ internal sealed partial class HearingWatch(
         }
     }
 
-    private async Task Read(Uri address, OrganisationId owner, CancellationToken cancellation)
+    private async Task ReadList(Uri address, OrganisationId owner, CancellationToken cancellation)
     {
-        foreach (var hearing in await fetcher.List(address, cancellation))
+        foreach (var hearing in await fetcher.FetchList(address, cancellation))
         {
-            await Apart(() => Compare(hearing, owner, cancellation));
+            await RunIsolated(() => DiscoverOrUpdate(hearing, owner, cancellation));
         }
     }
 
-    private async Task Compare(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
+    private async Task DiscoverOrUpdate(FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
     {
         var seen = await seenHearings.Find(hearing, cancellation);
         if (hearing.HasOwnId)
         {
-            seen ??= await Discover(hearing, owner, cancellation);
-            await FollowList(hearing, seen, cancellation);
+            seen ??= await LinkOrRegisterConsultation(hearing, owner, cancellation);
+            await ApplyListedChanges(hearing, seen, cancellation);
         }
-        else if (seen is null && HearingTopics.Concern(hearing.Subject))
+        else if (seen is null && HearingTopics.IsRelevant(hearing.SubjectText))
         {
             await DiscoverByPage(hearing, owner, cancellation);
         }
     }
 
     /// <summary>Without a consultation nothing is stored, because a centre can still register one.</summary>
-    private async Task<SeenHearing?> Discover(
+    private async Task<SeenHearing?> LinkOrRegisterConsultation(
         FoundHearing hearing,
         OrganisationId owner,
         CancellationToken cancellation
     )
     {
-        var id = await seenHearings.RegisteredFor(hearing, cancellation);
-        if (id is null && !hearing.IsCancelled && HearingTopics.Concern(hearing.Subject))
+        var id = await seenHearings.FindRegisteredConsultation(hearing, cancellation);
+        if (id is null && !hearing.IsCancelled && HearingTopics.IsRelevant(hearing.SubjectText))
         {
-            id = await Register(hearing, owner, cancellation);
+            id = await RegisterConsultation(hearing, owner, cancellation);
         }
 
         if (id is null)
@@ -143,7 +143,7 @@ internal sealed partial class HearingWatch(
     /// <summary>A feed has only the title. A page without a future deadline is not read again.</summary>
     private async Task DiscoverByPage(FoundHearing listed, OrganisationId owner, CancellationToken cancellation)
     {
-        if (await fetcher.Page(listed.Address, cancellation) is not { } page)
+        if (await fetcher.FetchPage(listed.Address, cancellation) is not { } page)
         {
             return;
         }
@@ -151,16 +151,16 @@ internal sealed partial class HearingWatch(
         var hearing = listed with
         {
             Issuer = listed.IsIssuerUnknown ? HearingReader.IssuerOf(page) ?? listed.Issuer : listed.Issuer,
-            Reference = HearingReader.ReferenceOf(page),
-            Deadline = DeadlineOn(page),
+            CaseNumber = HearingReader.CaseNumberOf(page),
+            Deadline = DeadlineOnPage(page),
         };
-        var id = await seenHearings.RegisteredFor(hearing, cancellation);
-        id ??= await Register(hearing, owner, cancellation);
+        var id = await seenHearings.FindRegisteredConsultation(hearing, cancellation);
+        id ??= await RegisterConsultation(hearing, owner, cancellation);
         await seenHearings.Save(new(hearing.Address.AbsoluteUri, id, new(hearing.Deadline)), cancellation);
     }
 
     /// <summary>Returns null if the hearing is over, or cannot be a consultation.</summary>
-    private async Task<ConsultationId?> Register(
+    private async Task<ConsultationId?> RegisterConsultation(
         FoundHearing hearing,
         OrganisationId owner,
         CancellationToken cancellation
@@ -169,21 +169,21 @@ internal sealed partial class HearingWatch(
         // After the last day to ask for a seat at an oral hearing, centres can still send a note.
         var canTakePart = hearing.IsOral && hearing.Deadline > Clock.Now();
         var kind = canTakePart ? JointTextKind.OralHearing : JointTextKind.Response;
-        var dates = HearingDates.Of(hearing, kind).ChangeSince(new(), Clock.Now());
+        var dates = HearingDates.Of(hearing, kind).ChangeForMovedDates(new(), Clock.Now());
         if (dates.Deadline is null)
         {
             return null;
         }
 
         ConsultationDocument page = new("Høringen", hearing.Address.AbsoluteUri);
-        ConsultationProfile profile = new(hearing.Title, hearing.Issuer, hearing.Reference, [page], []) { Kind = kind };
+        ConsultationProfile profile = new(hearing.Title, hearing.Issuer, hearing.CaseNumber, [page], []) { Kind = kind };
         profile = ConsultationProfileFields.All.Aggregate(profile, (it, field) => field.Map(it, field.Truncate));
         NewConsultation found = new(owner, profile, dates.Deadline, PlanRule.Usual)
         {
             HeldAt = hearing.HeldAt >= hearing.Deadline ? dates.HeldAt : null,
             NotesDue = dates.NotesDue,
         };
-        var id = IdOf(hearing.Address);
+        var id = DeriveConsultationId(hearing.Address);
         Command command = new(Caller.System, $"hearing:{id}", "");
         var discovered = await GrainFactory.Consultation(id).Discover(command, found, cancellation);
         return discovered.Refusal?.Kind switch
@@ -194,7 +194,7 @@ internal sealed partial class HearingWatch(
         };
     }
 
-    private async Task FollowList(FoundHearing hearing, SeenHearing? seen, CancellationToken cancellation)
+    private async Task ApplyListedChanges(FoundHearing hearing, SeenHearing? seen, CancellationToken cancellation)
     {
         if (seen is null || await ConsultationOf(seen, cancellation) is not { } view)
         {
@@ -204,7 +204,7 @@ internal sealed partial class HearingWatch(
         // The dates come first, so that the work resumes with them.
         if (!hearing.IsCancelled)
         {
-            await Move(seen, view, HearingDates.Of(hearing, view.Profile.Kind), cancellation);
+            await ApplyMovedDates(seen, view, HearingDates.Of(hearing, view.Profile.Kind), cancellation);
         }
 
         if (view.Profile.IsCancelled != hearing.IsCancelled)
@@ -215,33 +215,33 @@ internal sealed partial class HearingWatch(
     }
 
     /// <summary>Checks the pages of hearings with a future deadline once a day, and in each pass while they cannot be read.</summary>
-    private async Task RecheckPages(CancellationToken cancellation)
+    private async Task RecheckDeadlinesOnPages(CancellationToken cancellation)
     {
-        foreach (var seen in await seenHearings.ToRecheck(cancellation))
+        foreach (var seen in await seenHearings.ListDueForRecheck(cancellation))
         {
-            if (await fetcher.Page(new(seen.Address), cancellation) is not { } page)
+            if (await fetcher.FetchPage(new(seen.Address), cancellation) is not { } page)
             {
                 continue;
             }
 
             await seenHearings.Save(seen, cancellation);
-            var deadline = DeadlineOn(page);
+            var deadline = DeadlineOnPage(page);
             if (deadline is not null && await ConsultationOf(seen, cancellation) is { } view)
             {
-                await Move(seen, view, new(deadline), cancellation);
+                await ApplyMovedDates(seen, view, new(deadline), cancellation);
             }
         }
     }
 
     /// <summary>The dates are stored last, so that a change that failed is tried again.</summary>
-    private async Task Move(SeenHearing seen, ConsultationView view, HearingDates dates, CancellationToken cancellation)
+    private async Task ApplyMovedDates(SeenHearing seen, ConsultationView view, HearingDates dates, CancellationToken cancellation)
     {
         if (dates == seen.Dates)
         {
             return;
         }
 
-        var change = dates.ChangeSince(seen.Dates, Clock.Now());
+        var change = dates.ChangeForMovedDates(seen.Dates, Clock.Now());
         Command command = new(Caller.System, $"hearing:{view.Id}:dates:{view.Revision}:{Clock.Now():O}", "");
         var moved = await GrainFactory.Consultation(view.Id).Change(command, null, change, cancellation);
         if (moved.Succeeded)
@@ -260,13 +260,13 @@ internal sealed partial class HearingWatch(
         return (await GrainFactory.Consultation(id).Get(Caller.System, cancellation)).Value;
     }
 
-    private static DateTimeOffset? DeadlineOn(string page) =>
-        HearingReader.DeadlineOf(page) is { } local ? Oslo.InstantAt(local) : null;
+    private static DateTimeOffset? DeadlineOnPage(string page) =>
+        HearingReader.DeadlineOf(page) is { } local ? Oslo.InstantOfLocalTime(local) : null;
 
     /// <summary>The first centre that coordinates the national network; null if there is none.</summary>
-    private async Task<OrganisationId?> Coordinator(CancellationToken cancellation)
+    private async Task<OrganisationId?> FindNationalCoordinator(CancellationToken cancellation)
     {
-        if (await GrainFactory.National(cancellation) is not [var national, ..])
+        if (await GrainFactory.OpenNationalNetworks(cancellation) is not [var national, ..])
         {
             return null;
         }
@@ -282,7 +282,7 @@ internal sealed partial class HearingWatch(
     }
 
     /// <summary>Derives the id from the URL, so that a hearing is registered only once, also after a crash.</summary>
-    private static ConsultationId IdOf(Uri address) => new($"con-{Digest.Of(address.AbsoluteUri, 24)}");
+    private static ConsultationId DeriveConsultationId(Uri address) => new($"con-{Digest.Of(address.AbsoluteUri, 24)}");
 
     [LoggerMessage(
         Level = LogLevel.Warning,

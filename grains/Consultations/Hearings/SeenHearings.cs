@@ -23,13 +23,13 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
     public async Task<SeenHearing?> Find(FoundHearing hearing, CancellationToken cancellation)
     {
         var address = hearing.Address.AbsoluteUri;
-        var listed = hearing.Listed.AbsoluteUri;
+        var listed = hearing.ListedAddress.AbsoluteUri;
         var rows = await readModel.Query(
             $"""
             SELECT address, consultation, deadline, held_at, notes_due FROM hearing_seen
             WHERE address IN ({address}, {listed})
             """,
-            View,
+            ReadSeenHearing,
             cancellation
         );
         if (rows is [var only] && only.Address != address)
@@ -43,7 +43,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
     }
 
     /// <summary>The coming hearings whose pages were not read today. Stortinget has its dates in the list.</summary>
-    public Task<ImmutableArray<SeenHearing>> ToRecheck(CancellationToken cancellation) =>
+    public Task<ImmutableArray<SeenHearing>> ListDueForRecheck(CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT s.address AS address, s.consultation AS consultation, s.deadline AS deadline, s.held_at AS held_at,
@@ -53,12 +53,12 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
               AND s.address NOT LIKE {HearingReader.Stortinget + "%"}
             ORDER BY s.looked LIMIT {CheckedAtOnce}
             """,
-            View,
+            ReadSeenHearing,
             cancellation
         );
 
     /// <summary>The consultation that somebody has registered for a new hearing; null if there is none.</summary>
-    public async Task<ConsultationId?> RegisteredFor(FoundHearing hearing, CancellationToken cancellation)
+    public async Task<ConsultationId?> FindRegisteredConsultation(FoundHearing hearing, CancellationToken cancellation)
     {
         var now = clock.Now();
         var registered = await readModel.Query(
@@ -73,12 +73,12 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             row => new RegisteredHearing(
                 new(row.Text("id")),
                 JournalJson.Read<ConsultationProfile>(row.Text("profile")),
-                IsOver: row.Time("ready_by") < now,
-                IsFollowed: row.Long("followed") > 0
+                HasTimePassed: row.Time("ready_by") < now,
+                FollowsListedHearing: row.Long("followed") > 0
             ),
             cancellation
         );
-        return RegisteredHearing.Find(hearing, registered)?.Id;
+        return RegisteredHearing.FindMatch(hearing, registered)?.Id;
     }
 
     public Task Save(SeenHearing hearing, CancellationToken cancellation)
@@ -95,7 +95,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
         return store.Write([save], clock.Now(), cancellation);
     }
 
-    private static SeenHearing View(IRow row) =>
+    private static SeenHearing ReadSeenHearing(IRow row) =>
         new(
             row.Text("address"),
             row.IdOrNull<ConsultationId>("consultation"),

@@ -20,7 +20,7 @@ internal sealed class AttentionGrain(
     TimeProvider clock
 ) : Grain, IAttention
 {
-    private static string Never => MailFrequencyNames.Of(MailPace.Never);
+    private static string NeverFrequencyName => MailFrequencyNames.NameOf(MailPace.Never);
 
     public async Task<ImmutableArray<string>> See(
         Caller by,
@@ -40,19 +40,19 @@ internal sealed class AttentionGrain(
             cancellation
         );
         var seen = rows.SingleOrDefault() ?? "";
-        var current = NameColumn.Write(things);
+        var current = NameColumn.Join(things);
         if (current != seen)
         {
             var remember = Statement.Of(
                 $"""
-                INSERT INTO attention (person, organisation, seen, pace, language, told) VALUES ({person.Value}, {organisation.Value}, {current}, {Never}, {""}, {""})
+                INSERT INTO attention (person, organisation, seen, pace, language, told) VALUES ({person.Value}, {organisation.Value}, {current}, {NeverFrequencyName}, {""}, {""})
                 ON CONFLICT (person, organisation) DO UPDATE SET seen = excluded.seen
                 """
             );
             await store.Write([remember], clock.Now(), cancellation);
         }
 
-        return [.. things.Except(NameColumn.Read(seen))];
+        return [.. things.Except(NameColumn.Split(seen))];
     }
 
     public async Task<string?> Language(Caller by, CancellationToken cancellation)
@@ -83,7 +83,7 @@ internal sealed class AttentionGrain(
         var create = Statement.Of(
             $"""
             INSERT INTO attention (person, organisation, seen, pace, language, told)
-            VALUES ({person.Value}, {organisation.Value}, {""}, {Never}, {language}, {""})
+            VALUES ({person.Value}, {organisation.Value}, {""}, {NeverFrequencyName}, {language}, {""})
             ON CONFLICT (person, organisation) DO NOTHING
             """
         );
@@ -93,7 +93,7 @@ internal sealed class AttentionGrain(
 
     public async Task<MailChoice> Mail(Caller by, OrganisationId organisation, CancellationToken cancellation)
     {
-        MailChoice none = new(MailPace.Never, null, "", post.IsOpen);
+        MailChoice none = new(MailPace.Never, null, "", post.IsConfigured);
         if (by.Person is not { } person)
         {
             return none;
@@ -107,13 +107,13 @@ internal sealed class AttentionGrain(
             row =>
                 none with
                 {
-                    Pace = MailFrequencyNames.Read(row.Text("pace")),
+                    Pace = MailFrequencyNames.Parse(row.Text("pace")),
                     Address = row.TextOrNull("address"),
                     Language = row.Text("language"),
                 },
             cancellation
         );
-        var trouble = await mails.Troubles([TaskMailer.RecipientOf(organisation, person)], cancellation);
+        var trouble = await mails.TroublesByRecipient([TaskMailer.RecipientKeyOf(organisation, person)], cancellation);
         return chosen is [var choice] ? choice with { Trouble = trouble.Values.FirstOrDefault() } : none;
     }
 
@@ -135,8 +135,8 @@ internal sealed class AttentionGrain(
         }
 
         var waiting = await GrainFactory.WaitingQueries.List(by, organisation, null, TaskMailer.MaxTasks, cancellation);
-        var pace = MailFrequencyNames.Of(choice.Pace);
-        var told = NameColumn.Write(waiting.Succeeded ? waiting.Value.Select(it => it.Name) : []);
+        var pace = MailFrequencyNames.NameOf(choice.Pace);
+        var told = NameColumn.Join(waiting.Succeeded ? waiting.Value.Select(it => it.Name) : []);
         var remember = Statement.Of(
             $"""
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)
@@ -148,7 +148,7 @@ internal sealed class AttentionGrain(
         {
             IsErasure = true,
         };
-        var forget = MailQueue.Forget(TaskMailer.RecipientOf(organisation, person), TaskMailer.Type);
+        var forget = MailQueue.DeleteStatement(TaskMailer.RecipientKeyOf(organisation, person), TaskMailer.Type);
         await store.Write([remember, forget], clock.Now(), cancellation);
         return await Mail(by, organisation, cancellation);
     }
@@ -158,20 +158,20 @@ internal sealed class AttentionGrain(
         CancellationToken cancellation
     )
     {
-        var troubles = await mails.Troubles([.. among.Select(it => it.Value)], cancellation);
+        var troubles = await mails.TroublesByRecipient([.. among.Select(it => it.Value)], cancellation);
         return [.. troubles.Select(it => new UndeliveredMail(new(it.Key), it.Value))];
     }
 
     public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>
-        mails.Unheard(organiser, cancellation);
+        mails.ActivitiesWithUndeliveredMail(organiser, cancellation);
 
     public async Task<ImmutableArray<OrganisationId>> WithoutMail(
         ImmutableArray<OrganisationId> among,
         CancellationToken cancellation
-    ) => post.IsOpen ? [.. among.Except(await mailboxes.Reachable(cancellation))] : among;
+    ) => post.IsConfigured ? [.. among.Except(await mailboxes.ReachableOrganisations(cancellation))] : among;
 
     /// <summary>Erases what is stored for somebody whose role in the organisation ends.</summary>
-    public static Statement Forget(PersonId person, OrganisationId organisation) =>
+    public static Statement ErasePersonStatement(PersonId person, OrganisationId organisation) =>
         Statement.Of(
             $"DELETE FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}"
         ) with

@@ -4,24 +4,24 @@ using NetworkBackend.Waiting;
 namespace NetworkBackend.Attention;
 
 /// <summary>The public address of a centre whose staff get no notifications.</summary>
-/// <param name="Told">The open requests that were mailed to it, as a <see cref="NameColumn"/>.</param>
-internal sealed record CentreMailbox(OrganisationId Centre, string Address, string Language, string Told)
+/// <param name="MailedRequests">The open requests that were mailed to it, as a <see cref="NameColumn"/>.</param>
+internal sealed record CentreMailbox(OrganisationId Centre, string EmailAddress, string Language, string MailedRequests)
 {
     /// <summary>Its name in the queue.</summary>
-    public string Recipient => $"{Centre}/public";
+    public string QueueRecipient => $"{Centre}/public";
 
-    public WaitingTask[] NewAmong(IEnumerable<WaitingTask> tasks) =>
-        [.. tasks.Where(TaskOrder.IsRequest).ExceptBy(NameColumn.Read(Told), NameOf)];
+    public WaitingTask[] UnmailedRequestsAmong(IEnumerable<WaitingTask> tasks) =>
+        [.. tasks.Where(TaskOrder.IsRequest).ExceptBy(NameColumn.Split(MailedRequests), RequestKeyOf)];
 
     /// <summary>Answered requests are forgotten, so that they are mailed again if they return.</summary>
-    public CentreMailbox ToldOf(IEnumerable<WaitingTask> tasks)
+    public CentreMailbox WithRequestsMailed(IEnumerable<WaitingTask> tasks)
     {
-        var names = tasks.Where(TaskOrder.IsRequest).Select(NameOf);
-        return this with { Told = NameColumn.Write(names) };
+        var names = tasks.Where(TaskOrder.IsRequest).Select(RequestKeyOf);
+        return this with { MailedRequests = NameColumn.Join(names) };
     }
 
     /// <summary>A reminder is the same request. A correction that sets the centre's answer aside is a new one.</summary>
-    private static string NameOf(WaitingTask request)
+    private static string RequestKeyOf(WaitingTask request)
     {
         var name = (request with { Change = null }).Name;
         return request.IsAskedAgain ? $"{name} again" : name;

@@ -8,16 +8,16 @@ namespace NetworkBackend.Attention;
 /// <summary>Reads which organisations get requests by e-mail, and which centres get them at their public address.</summary>
 internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : ISingleton
 {
-    public static Statement Save(CentreMailbox mailbox) =>
+    public static Statement SaveStatement(CentreMailbox mailbox) =>
         Statement.Of(
             $"""
-            INSERT INTO centre_mail (centre, told) VALUES ({mailbox.Centre.Value}, {mailbox.Told})
+            INSERT INTO centre_mail (centre, told) VALUES ({mailbox.Centre.Value}, {mailbox.MailedRequests})
             ON CONFLICT (centre) DO UPDATE SET told = excluded.told
             """
         );
 
     /// <summary>The public addresses of the centres that have staff, but nobody who gets notifications.</summary>
-    public async Task<ImmutableArray<CentreMailbox>> InUse(CancellationToken cancellation)
+    public async Task<ImmutableArray<CentreMailbox>> ListInUse(CancellationToken cancellation)
     {
         // Of the languages that the staff have chosen, MAX prefers Norwegian to English.
         var staffed = await readModel.Query(
@@ -27,36 +27,36 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
               LEFT JOIN (SELECT organisation, MAX(language) AS language FROM attention GROUP BY organisation) l ON l.organisation = c.id
             WHERE c.closing IS NULL AND EXISTS (SELECT 1 FROM authority_row r WHERE r.organisation = c.id)
             """,
-            View,
+            ReadMailbox,
             cancellation
         );
-        var notified = await Notified(cancellation);
-        return [.. staffed.Where(it => EmailAddress.IsPossible(it.Address)).ExceptBy(notified, it => it.Centre)];
+        var notified = await OrganisationsWithNotifiedStaff(cancellation);
+        return [.. staffed.Where(it => EmailAddress.IsPossible(it.EmailAddress)).ExceptBy(notified, it => it.Centre)];
     }
 
     /// <summary>The organisations that get notifications, or have a public address in use that accepts mail.</summary>
-    public async Task<ImmutableArray<OrganisationId>> Reachable(CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> ReachableOrganisations(CancellationToken cancellation)
     {
-        var mailboxes = await InUse(cancellation);
-        var troubles = await mails.Troubles([.. mailboxes.Select(it => it.Recipient)], cancellation);
-        var working = mailboxes.Where(it => !troubles.ContainsKey(it.Recipient));
-        return [.. await Notified(cancellation), .. working.Select(it => it.Centre)];
+        var mailboxes = await ListInUse(cancellation);
+        var troubles = await mails.TroublesByRecipient([.. mailboxes.Select(it => it.QueueRecipient)], cancellation);
+        var working = mailboxes.Where(it => !troubles.ContainsKey(it.QueueRecipient));
+        return [.. await OrganisationsWithNotifiedStaff(cancellation), .. working.Select(it => it.Centre)];
     }
 
     /// <summary>A person whose last notification was given up does not count.</summary>
-    private Task<ImmutableArray<OrganisationId>> Notified(CancellationToken cancellation) =>
+    private Task<ImmutableArray<OrganisationId>> OrganisationsWithNotifiedStaff(CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT DISTINCT a.organisation AS organisation
             FROM attention a JOIN authority_row r ON r.organisation = a.organisation AND r.person = a.person
-            WHERE a.pace <> {MailFrequencyNames.Of(MailPace.Never)}
+            WHERE a.pace <> {MailFrequencyNames.NameOf(MailPace.Never)}
               AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = a.organisation || '/' || a.person AND m.next IS NULL)
             """,
             row => new OrganisationId(row.Text("organisation")),
             cancellation
         );
 
-    private static CentreMailbox View(IRow row)
+    private static CentreMailbox ReadMailbox(IRow row)
     {
         var profile = JournalJson.Read<CentreProfile>(row.Text("profile"));
         var address = EmailAddress.Clean(profile.Contact?.Email ?? "");

@@ -17,13 +17,13 @@ internal sealed partial class CentreMailer(
     /// <summary>The type in the queue.</summary>
     public const string Type = "centre.requests";
 
-    public async Task Queue(CancellationToken cancellation)
+    public async Task QueueMails(CancellationToken cancellation)
     {
-        foreach (var mailbox in await mailboxes.InUse(cancellation))
+        foreach (var mailbox in await mailboxes.ListInUse(cancellation))
         {
             try
             {
-                await Queue(mailbox, cancellation);
+                await QueueMails(mailbox, cancellation);
             }
             catch (Exception e) when (e is not OutOfMemoryException)
             {
@@ -33,43 +33,43 @@ internal sealed partial class CentreMailer(
     }
 
     /// <summary>Writes the message about the requests that are new now.</summary>
-    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation)
+    public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        var inUse = await mailboxes.InUse(cancellation);
-        if (inUse.FirstOrDefault(it => it.Recipient == mail.Recipient) is not { } mailbox)
+        var inUse = await mailboxes.ListInUse(cancellation);
+        if (inUse.FirstOrDefault(it => it.QueueRecipient == mail.RecipientKey) is not { } mailbox)
         {
             return WrittenMail.Unneeded;
         }
 
-        var waiting = await tasks.Waiting(mailbox.Centre, cancellation);
-        var news = mailbox.NewAmong(waiting);
+        var waiting = await tasks.ListWaitingTasks(mailbox.Centre, cancellation);
+        var news = mailbox.UnmailedRequestsAmong(waiting);
         if (news is [])
         {
             return WrittenMail.Unneeded;
         }
 
-        TaskMailRecipient recipient = new(mailbox.Centre, mailbox.Address, mailbox.Language, IsPublic: true);
-        var message = await tasks.Compose(mail, recipient, news, cancellation);
-        return new(message, [CentreMailboxes.Save(mailbox.ToldOf(waiting))]);
+        TaskMailRecipient recipient = new(mailbox.Centre, mailbox.EmailAddress, mailbox.Language, IsPublicAddress: true);
+        var message = await tasks.ComposeTaskMail(mail, recipient, news, cancellation);
+        return new(message, [CentreMailboxes.SaveStatement(mailbox.WithRequestsMailed(waiting))]);
     }
 
-    private async Task Queue(CentreMailbox mailbox, CancellationToken cancellation)
+    private async Task QueueMails(CentreMailbox mailbox, CancellationToken cancellation)
     {
         // Queuing it again would start its attempts anew.
-        if (await mails.HasNews(mailbox.Recipient, Type, cancellation))
+        if (await mails.HasPendingMail(mailbox.QueueRecipient, Type, cancellation))
         {
             return;
         }
 
-        var waiting = await tasks.Waiting(mailbox.Centre, cancellation);
-        var upToDate = mailbox.ToldOf(waiting);
-        if (mailbox.NewAmong(waiting) is not [])
+        var waiting = await tasks.ListWaitingTasks(mailbox.Centre, cancellation);
+        var upToDate = mailbox.WithRequestsMailed(waiting);
+        if (mailbox.UnmailedRequestsAmong(waiting) is not [])
         {
-            await store.Write([MailQueue.Add(mailbox.Recipient, Type, clock.Now())], clock.Now(), cancellation);
+            await store.Write([MailQueue.Add(mailbox.QueueRecipient, Type, clock.Now())], clock.Now(), cancellation);
         }
         else if (upToDate != mailbox)
         {
-            await store.Write([CentreMailboxes.Save(upToDate)], clock.Now(), cancellation);
+            await store.Write([CentreMailboxes.SaveStatement(upToDate)], clock.Now(), cancellation);
         }
     }
 

@@ -4,10 +4,10 @@ namespace NetworkBackend.Attention;
 internal interface IMailSender
 {
     /// <summary>False if no mail server is configured.</summary>
-    bool IsOpen { get; }
+    bool IsConfigured { get; }
 
     /// <summary>The public URL of this installation, without a trailing slash.</summary>
-    string Site { get; }
+    string SiteUrl { get; }
 
     /// <summary>Prepares a connection. The mail server is called for the first message.</summary>
     IMailConnection Connect();
@@ -27,8 +27,8 @@ internal interface IMailConnection : IAsyncDisposable
 
 /// <summary>An e-mail.</summary>
 /// <param name="Id">Says which message this is: the same in each attempt to send it, so that mailboxes can drop copies.</param>
-/// <param name="Address">The recipient's address.</param>
-internal sealed record MailMessage(string Id, string Address, string Subject, string Text)
+/// <param name="RecipientAddress">The recipient's address.</param>
+internal sealed record MailMessage(string Id, string RecipientAddress, string Subject, string Text)
 {
     /// <summary>Returns the type's name only, so that logs never contain personal data.</summary>
     public override string ToString() => nameof(MailMessage);
@@ -54,15 +54,15 @@ internal sealed class MailException(MailFault fault, string message, Exception? 
     public MailFault Fault => fault;
 
     /// <summary>True if connecting or signing in failed, so that a probe can tell when the failure is over.</summary>
-    public bool IsOfConnection { get; init; }
+    public bool IsConnectionFailure { get; init; }
 }
 
 /// <summary>Used if no mail server is configured.</summary>
 internal sealed class DisabledMailSender : IMailSender
 {
-    public bool IsOpen => false;
+    public bool IsConfigured => false;
 
-    public string Site => "";
+    public string SiteUrl => "";
 
     public IMailConnection Connect() => throw new InvalidOperationException("there is no mail server");
 }

@@ -8,27 +8,27 @@ namespace NetworkBackend.Attention;
 /// <summary>Dates in e-mails, in Norwegian local time. English names the month, because its readers disagree on what 3/4 is.</summary>
 internal static class MailDates
 {
-    public static string Day(DateTimeOffset at, Phrases say) => Day(Oslo.DayOf(at), say);
+    public static string FormatDay(DateTimeOffset at, Phrases say) => FormatDay(Oslo.DayOf(at), say);
 
-    public static string Day(DateOnly day, Phrases say) =>
+    public static string FormatDay(DateOnly day, Phrases say) =>
         day.ToString(say["d.M.yyyy", "d MMMM yyyy"], CultureInfo.InvariantCulture);
 
-    public static string Time(DateTimeOffset at, Phrases say) =>
-        $"{Day(at, say)} {Oslo.TimeOf(at).ToString(say["'kl.' H.mm", "'at' HH:mm"], CultureInfo.InvariantCulture)}";
+    public static string FormatTime(DateTimeOffset at, Phrases say) =>
+        $"{FormatDay(at, say)} {Oslo.TimeOf(at).ToString(say["'kl.' H.mm", "'at' HH:mm"], CultureInfo.InvariantCulture)}";
 
-    public static string Deadline(DateTimeOffset at, Phrases say)
+    public static string FormatDeadline(DateTimeOffset at, Phrases say)
     {
-        var (day, hour) = WrittenDeadline.Of(Oslo.Local(at).DateTime);
-        return hour is null ? Day(day, say) : Time(at, say);
+        var (day, hour) = WrittenDeadline.Of(Oslo.ToLocalTime(at).DateTime);
+        return hour is null ? FormatDay(day, say) : FormatTime(at, say);
     }
 
-    public static string Span(DateTimeOffset starts, DateTimeOffset ends, Phrases say)
+    public static string FormatSpan(DateTimeOffset starts, DateTimeOffset ends, Phrases say)
     {
         if (Oslo.DayOf(starts) != Oslo.DayOf(ends))
         {
-            return $"{Time(starts, say)} – {Time(ends, say)}";
+            return $"{FormatTime(starts, say)} – {FormatTime(ends, say)}";
         }
 
-        return $"{Time(starts, say)}–{Oslo.TimeOf(ends).ToString(say["H.mm", "HH:mm"], CultureInfo.InvariantCulture)}";
+        return $"{FormatTime(starts, say)}–{Oslo.TimeOf(ends).ToString(say["H.mm", "HH:mm"], CultureInfo.InvariantCulture)}";
     }
 }

@@ -41,20 +41,20 @@ internal sealed partial class MailDelivery(
     private volatile bool _isEnding;
 
     /// <summary>Why the mail server refuses messages; null if it accepted the last one. The probe knows of failed connections.</summary>
-    public MailServerTrouble? Trouble { get; private set; }
+    public MailServerTrouble? ServerTrouble { get; private set; }
 
     /// <summary>A pause that ends too far ahead was set by a wrong clock.</summary>
     private bool IsPaused => _resumes > clock.GetUtcNow() && _resumes < clock.GetUtcNow() + ClockWatch.Tolerance;
 
     /// <summary>Starts to send. The task completes when nothing more is due. That can take long, and this can be called again meanwhile.</summary>
-    public Task Run()
+    public Task StartSending()
     {
         _isEnding = false;
         for (var i = 0; i < Connections; i++)
         {
             if (_senders[i].IsCompleted)
             {
-                _senders[i] = SendAll();
+                _senders[i] = SendDueMails();
             }
         }
 
@@ -62,14 +62,14 @@ internal sealed partial class MailDelivery(
     }
 
     /// <summary>Takes no further messages. The task completes when the mail server has answered for those that it has.</summary>
-    public Task Finish()
+    public Task FinishSending()
     {
         _isEnding = true;
         return Task.WhenAll(_senders);
     }
 
     /// <summary>Never throws, because the next run tries again.</summary>
-    private async Task SendAll()
+    private async Task SendDueMails()
     {
         try
         {
@@ -87,16 +87,16 @@ internal sealed partial class MailDelivery(
     {
         await using var connection = post.Connect();
         var sent = false;
-        while (!_isEnding && !IsPaused && await Take() is { } mail)
+        while (!_isEnding && !IsPaused && await TakeNextMail() is { } mail)
         {
             sent = true;
             try
             {
-                await Send(mail, connection);
+                await WriteAndSendMail(mail, connection);
             }
             finally
             {
-                _taken.TryRemove(mail.Recipient, out _);
+                _taken.TryRemove(mail.RecipientKey, out _);
             }
         }
 
@@ -104,11 +104,11 @@ internal sealed partial class MailDelivery(
     }
 
     /// <summary>The next message, for one sender alone.</summary>
-    private async Task<QueuedMail?> Take()
+    private async Task<QueuedMail?> TakeNextMail()
     {
-        while (await queue.Next([.. _taken.Keys], CancellationToken.None) is { } next)
+        while (await queue.NextDue([.. _taken.Keys], CancellationToken.None) is { } next)
         {
-            if (_taken.TryAdd(next.Recipient, true))
+            if (_taken.TryAdd(next.RecipientKey, true))
             {
                 return next;
             }
@@ -117,19 +117,19 @@ internal sealed partial class MailDelivery(
         return null;
     }
 
-    private async Task Send(QueuedMail mail, IMailConnection connection)
+    private async Task WriteAndSendMail(QueuedMail mail, IMailConnection connection)
     {
-        var key = (mail.Recipient, mail.Type, mail.At);
+        var key = (mail.RecipientKey, mail.Type, mail.CausedAt);
         if (!_arrived.TryGetValue(key, out var written))
         {
-            if (!await queue.Begin(mail, CancellationToken.None))
+            if (!await queue.TryBeginAttempt(mail, CancellationToken.None))
             {
                 return;
             }
 
-            if (await Write(mail) is not { } composed)
+            if (await TryWriteMail(mail) is not { } composed)
             {
-                await NotAccepted(mail, WrittenMail.Unneeded, new(MailFault.Message, "it could not be written"));
+                await OnSendFailed(mail, WrittenMail.Unneeded, new(MailFault.Message, "it could not be written"));
                 return;
             }
 
@@ -138,7 +138,7 @@ internal sealed partial class MailDelivery(
                 // A wrong clock makes each activity seem over. The message then stays for its next attempt.
                 if (!clockWatch.IsDoubted)
                 {
-                    await queue.Drop(mail, composed.WhenSettled, CancellationToken.None);
+                    await queue.Drop(mail, composed.StatementsWhenSettled, CancellationToken.None);
                 }
 
                 return;
@@ -150,15 +150,15 @@ internal sealed partial class MailDelivery(
             }
             catch (MailException e)
             {
-                await NotAccepted(mail, composed, e);
+                await OnSendFailed(mail, composed, e);
                 return;
             }
 
             FailurePoint.TriggerIfSelected("before-mail-recorded");
             _failures = 0;
             _refusals = 0;
-            Trouble = null;
-            probe.NoteSuccess();
+            ServerTrouble = null;
+            probe.RecordSuccess();
             _failedSinceLastArrival.Clear();
             written = composed;
             _arrived[key] = written;
@@ -169,16 +169,16 @@ internal sealed partial class MailDelivery(
             await report(CancellationToken.None);
         }
 
-        await queue.Arrived(mail, [.. written.WhenSettled, .. written.WhenArrived], CancellationToken.None);
+        await queue.MarkArrived(mail, [.. written.StatementsWhenSettled, .. written.StatementsWhenArrived], CancellationToken.None);
         _arrived.TryRemove(key, out _);
     }
 
     /// <summary>Returns null if it could not be written. It then waits like one that was refused, so that it holds up no others.</summary>
-    private async Task<WrittenMail?> Write(QueuedMail mail)
+    private async Task<WrittenMail?> TryWriteMail(QueuedMail mail)
     {
         try
         {
-            return await writers.Write(mail, CancellationToken.None);
+            return await writers.WriteMail(mail, CancellationToken.None);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -187,31 +187,31 @@ internal sealed partial class MailDelivery(
         }
     }
 
-    private async Task NotAccepted(QueuedMail mail, WrittenMail written, MailException e)
+    private async Task OnSendFailed(QueuedMail mail, WrittenMail written, MailException e)
     {
         var now = clock.Now();
         switch (e.Fault)
         {
             case MailFault.Server:
-                await queue.TakeBack(mail, CancellationToken.None);
+                await queue.UndoAttempt(mail, CancellationToken.None);
                 if (!IsPaused)
                 {
-                    _resumes = now + MailSchedule.AfterFailures(++_failures);
-                    NoteTrouble(e, now);
+                    _resumes = now + MailRetrySchedule.PauseAfterServerFailures(++_failures);
+                    RecordServerTrouble(e, now);
                     ServerFailed(e.Message, _resumes);
                 }
 
                 return;
-            case MailFault.Message when MailSchedule.AfterAttempts(mail.Attempts + 1) is { } wait:
-                await queue.TryLater(mail, now + wait, CancellationToken.None);
+            case MailFault.Message when MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) is { } wait:
+                await queue.ScheduleRetry(mail, now + wait, CancellationToken.None);
                 NotSent(e.Message, now + wait);
                 if (
                     mail.Attempts == 0
-                    && _failedSinceLastArrival.TryAdd(mail.Recipient, true)
+                    && _failedSinceLastArrival.TryAdd(mail.RecipientKey, true)
                     && _failedSinceLastArrival.Count >= ManyRecipients
                 )
                 {
-                    NoteTrouble(e, now);
+                    RecordServerTrouble(e, now);
                 }
 
                 if (++_refusals >= TooMany)
@@ -222,21 +222,21 @@ internal sealed partial class MailDelivery(
 
                 return;
             default:
-                await queue.GiveUp(mail, written.WhenSettled, CancellationToken.None);
+                await queue.MarkUndeliverable(mail, written.StatementsWhenSettled, CancellationToken.None);
                 GivenUp(e.Message);
                 return;
         }
     }
 
-    private void NoteTrouble(MailException failure, DateTimeOffset now)
+    private void RecordServerTrouble(MailException failure, DateTimeOffset now)
     {
-        if (failure.IsOfConnection)
+        if (failure.IsConnectionFailure)
         {
-            probe.NoteFailure(failure.Message);
+            probe.RecordFailure(failure.Message);
         }
         else
         {
-            Trouble = new(Trouble?.Since ?? now, failure.Message);
+            ServerTrouble = new(ServerTrouble?.Since ?? now, failure.Message);
         }
     }
 

@@ -3,7 +3,7 @@ namespace NetworkBackend.Attention;
 /// <summary>The names of mail frequencies in the database.</summary>
 internal static class MailFrequencyNames
 {
-    public static string Of(MailPace pace) =>
+    public static string NameOf(MailPace pace) =>
         pace switch
         {
             MailPace.Daily => "daily",
@@ -11,7 +11,7 @@ internal static class MailFrequencyNames
             _ => "never",
         };
 
-    public static MailPace Read(string name) =>
+    public static MailPace Parse(string name) =>
         name switch
         {
             "daily" => MailPace.Daily,

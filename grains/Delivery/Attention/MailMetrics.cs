@@ -16,22 +16,22 @@ internal sealed class MailMetrics : IDisposable, ISingleton
         _clock = clock;
         _meter.CreateObservableGauge(
             "network.mail.age",
-            () => Age.TotalSeconds,
+            () => OldestMailAge.TotalSeconds,
             "s",
             "Age of the oldest e-mail that is still to be sent; 0 for none."
         );
     }
 
-    public TimeSpan Age { get; private set; }
+    public TimeSpan OldestMailAge { get; private set; }
 
-    public async Task Measure(CancellationToken cancellation)
+    public async Task MeasureQueueAge(CancellationToken cancellation)
     {
-        var oldest = await _queue.Oldest(cancellation);
-        Age = (_clock.Now() - oldest) ?? TimeSpan.Zero;
+        var oldest = await _queue.OldestQueuedAt(cancellation);
+        OldestMailAge = (_clock.Now() - oldest) ?? TimeSpan.Zero;
     }
 
     /// <summary>Called when another silo may take over.</summary>
-    public void Reset() => Age = TimeSpan.Zero;
+    public void Reset() => OldestMailAge = TimeSpan.Zero;
 
     public void Dispose() => _meter.Dispose();
 }

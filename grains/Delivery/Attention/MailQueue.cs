@@ -6,12 +6,12 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Attention;
 
 /// <summary>An e-mail that has not arrived yet.</summary>
-/// <param name="Recipient">A registration, a sign-in address, a centre's public address, or an organisation and one of its people.</param>
+/// <param name="RecipientKey">A registration, a sign-in address, a centre's public address, or an organisation and one of its people.</param>
 /// <param name="Type">What it is about.</param>
-/// <param name="At">When the reason for it occurred. A later reason replaces the message.</param>
+/// <param name="CausedAt">When the reason for it occurred. A later reason replaces the message.</param>
 /// <param name="Attempts">The number of attempts so far.</param>
-/// <param name="Next">When it is due.</param>
-internal sealed record QueuedMail(string Recipient, string Type, DateTimeOffset At, int Attempts, DateTimeOffset Next);
+/// <param name="DueAt">When it is due.</param>
+internal sealed record QueuedMail(string RecipientKey, string Type, DateTimeOffset CausedAt, int Attempts, DateTimeOffset DueAt);
 
 /// <summary>
 /// The e-mails that have not arrived yet. Each has its own attempts, so that one that is not accepted never delays the others. A message is removed after the
@@ -42,14 +42,14 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         );
 
     /// <summary>Removes a recipient's message of one type, and those that were given up.</summary>
-    public static Statement Forget(string recipient, string type) =>
+    public static Statement DeleteStatement(string recipient, string type) =>
         Statement.Of($"DELETE FROM mail WHERE recipient = {recipient} AND (type = {type} OR next IS NULL)");
 
     /// <summary>True if a message was refused before, or has waited for the mail server.</summary>
-    public bool IsDelayed(QueuedMail mail) => mail.Attempts > 0 || mail.At < clock.Now() - late;
+    public bool IsDelayed(QueuedMail mail) => mail.Attempts > 0 || mail.CausedAt < clock.Now() - late;
 
     /// <summary>Removes the messages to people who were erased.</summary>
-    public async Task Clean(CancellationToken cancellation)
+    public async Task DeleteMailsToErasedPeople(CancellationToken cancellation)
     {
         var erased = await readModel.Query(
             $"""
@@ -69,7 +69,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
 
     /// <summary>The next message that is due; null if there is none. New ones come first, so that they never wait for those that fail.</summary>
     /// <param name="except">The recipients to whom something is being sent: they get their messages in order.</param>
-    public async Task<QueuedMail?> Next(IReadOnlyCollection<string> except, CancellationToken cancellation)
+    public async Task<QueuedMail?> NextDue(IReadOnlyCollection<string> except, CancellationToken cancellation)
     {
         var due = await readModel.Query(
             $"""
@@ -85,20 +85,20 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
             ),
             cancellation
         );
-        return due.FirstOrDefault(it => !except.Contains(it.Recipient));
+        return due.FirstOrDefault(it => !except.Contains(it.RecipientKey));
     }
 
     /// <summary>Records an attempt before it is made. Returns false if another process makes it.</summary>
-    public Task<bool> Begin(QueuedMail mail, CancellationToken cancellation)
+    public Task<bool> TryBeginAttempt(QueuedMail mail, CancellationToken cancellation)
     {
         long attempts = mail.Attempts;
-        var next = clock.Now() + (MailSchedule.AfterAttempts(mail.Attempts + 1) ?? MailSchedule.Longest);
+        var next = clock.Now() + (MailRetrySchedule.DelayAfterAttempts(mail.Attempts + 1) ?? MailRetrySchedule.LongestDelay);
         return store.TryWrite(
             [
                 Statement.Of(
                     $"""
                     UPDATE mail SET attempts = {mail.Attempts + 1L}, next = {next}
-                    WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At} AND attempts = {attempts}
+                    WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt} AND attempts = {attempts}
                     """,
                     Taken
                 ),
@@ -109,14 +109,14 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     }
 
     /// <summary>Takes back an attempt that failed for a reason that has nothing to do with the message.</summary>
-    public Task TakeBack(QueuedMail mail, CancellationToken cancellation)
+    public Task UndoAttempt(QueuedMail mail, CancellationToken cancellation)
     {
         long attempts = mail.Attempts;
         return store.Write(
             [
                 Statement.Of(
                     $"""
-                    UPDATE mail SET attempts = {attempts}, next = {mail.Next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}
+                    UPDATE mail SET attempts = {attempts}, next = {mail.DueAt} WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt}
                     """
                 ),
             ],
@@ -126,23 +126,23 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     }
 
     /// <summary>Schedules the next attempt.</summary>
-    public Task TryLater(QueuedMail mail, DateTimeOffset next, CancellationToken cancellation) =>
+    public Task ScheduleRetry(QueuedMail mail, DateTimeOffset next, CancellationToken cancellation) =>
         store.Write(
             [
                 Statement.Of(
-                    $"UPDATE mail SET next = {next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}"
+                    $"UPDATE mail SET next = {next} WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt}"
                 ),
             ],
             clock.Now(),
             cancellation
         );
 
-    /// <summary>Keeps a message that did not arrive, so that people can be told of it.</summary>
-    public Task GiveUp(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
+    /// <summary>Keeps a message that did not arrive, so that people can be notified of the failure.</summary>
+    public Task MarkUndeliverable(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
         store.Write(
             [
                 Statement.Of(
-                    $"UPDATE mail SET next = NULL WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}"
+                    $"UPDATE mail SET next = NULL WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt}"
                 ),
                 .. besides,
             ],
@@ -151,11 +151,11 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         );
 
     /// <summary>Removes a message that has arrived. It says how things are now, so that earlier ones that were given up do not matter any more.</summary>
-    public Task Arrived(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
+    public Task MarkArrived(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
         store.Write(
             [
-                Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND next IS NULL"),
-                Without(mail),
+                Statement.Of($"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND next IS NULL"),
+                DeleteMailStatement(mail),
                 .. besides,
             ],
             clock.Now(),
@@ -164,16 +164,16 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
 
     /// <summary>Removes a message that nobody needs any more.</summary>
     public Task Drop(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
-        store.Write([Without(mail), .. besides], clock.Now(), cancellation);
+        store.Write([DeleteMailStatement(mail), .. besides], clock.Now(), cancellation);
 
     /// <summary>Which of the recipients may not have an e-mail. Without a mail server, nobody expects any.</summary>
-    public async Task<ImmutableDictionary<string, MailTrouble>> Troubles(
+    public async Task<ImmutableDictionary<string, MailTrouble>> TroublesByRecipient(
         IReadOnlyCollection<string> recipients,
         CancellationToken cancellation
     )
     {
         var troubles = ImmutableDictionary<string, MailTrouble>.Empty;
-        foreach (var some in post.IsOpen ? recipients.Chunk(AtOnce) : [])
+        foreach (var some in post.IsConfigured ? recipients.Chunk(AtOnce) : [])
         {
             var mails = await readModel.Query(
                 Statements.WithInList("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
@@ -201,13 +201,10 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         }
     }
 
-    /// <summary>
-    /// The coming activities of an organiser of which somebody may not have heard the latest.
-    /// A change never waits, because the date that people know may be much sooner than the new one.
-    /// </summary>
-    public async Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation)
+    /// <summary>The coming activities of an organiser for which somebody may not have received the latest e-mail. A change never waits, because the date that people know may be much sooner than the new one.</summary>
+    public async Task<ImmutableArray<ActivityId>> ActivitiesWithUndeliveredMail(OrganisationId organiser, CancellationToken cancellation)
     {
-        if (!post.IsOpen)
+        if (!post.IsConfigured)
         {
             return [];
         }
@@ -229,7 +226,7 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     }
 
     /// <summary>When the oldest message that is still tried was queued; null if there is none.</summary>
-    public async Task<DateTimeOffset?> Oldest(CancellationToken cancellation)
+    public async Task<DateTimeOffset?> OldestQueuedAt(CancellationToken cancellation)
     {
         var oldest = await readModel.Query(
             $"SELECT MIN(at) AS at FROM mail WHERE next IS NOT NULL",
@@ -239,8 +236,8 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         return oldest.Single();
     }
 
-    /// <summary>True if the recipient will hear of a change anyway.</summary>
-    public async Task<bool> HasNews(string recipient, string type, CancellationToken cancellation)
+    /// <summary>True if a message of this type is queued already, so that the recipient will be notified of a change anyway.</summary>
+    public async Task<bool> HasPendingMail(string recipient, string type, CancellationToken cancellation)
     {
         var queued = await readModel.Query(
             $"SELECT type FROM mail WHERE recipient = {recipient} AND type = {type} AND next IS NOT NULL",
@@ -250,6 +247,6 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
         return !queued.IsEmpty;
     }
 
-    private static Statement Without(QueuedMail mail) =>
-        Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}");
+    private static Statement DeleteMailStatement(QueuedMail mail) =>
+        Statement.Of($"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND type = {mail.Type} AND at = {mail.CausedAt}");
 }

@@ -18,7 +18,7 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
     public bool HasConnected { get; private set; }
 
     /// <summary>Why the last connection failed; null if it succeeded, or there was none.</summary>
-    public MailServerTrouble? Trouble { get; private set; }
+    public MailServerTrouble? ConnectionTrouble { get; private set; }
 
     /// <summary>Starts an attempt in the background, if one is due.</summary>
     public void RunIfDue()
@@ -28,38 +28,38 @@ internal sealed partial class MailServerProbe(IMailSender post, TimeProvider clo
         var isDue = wait <= TimeSpan.Zero || wait > ClockWatch.Tolerance;
         if (isDue && !HasConnected && _attempt.IsCompleted)
         {
-            _attempt = Attempt();
+            _attempt = TryConnect();
         }
     }
 
-    public void NoteSuccess()
+    public void RecordSuccess()
     {
         HasConnected = true;
-        Trouble = null;
+        ConnectionTrouble = null;
         _failures = 0;
     }
 
-    public void NoteFailure(string reason)
+    public void RecordFailure(string reason)
     {
         var now = clock.Now();
         HasConnected = false;
-        Trouble = new(Trouble?.Since ?? now, reason);
+        ConnectionTrouble = new(ConnectionTrouble?.Since ?? now, reason);
         _failures++;
-        _nextAttempt = now + MailSchedule.AfterFailures(_failures);
+        _nextAttempt = now + MailRetrySchedule.PauseAfterServerFailures(_failures);
     }
 
-    private async Task Attempt()
+    private async Task TryConnect()
     {
         using CancellationTokenSource limit = new(timeout, clock);
         await using var connection = post.Connect();
         try
         {
             await connection.Probe(limit.Token);
-            NoteSuccess();
+            RecordSuccess();
         }
         catch (MailException e)
         {
-            NoteFailure(e.Message);
+            RecordFailure(e.Message);
             NotConnected(e.Message, _nextAttempt);
         }
     }

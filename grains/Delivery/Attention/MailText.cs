@@ -6,12 +6,12 @@ using NetworkBackend.Waiting;
 namespace NetworkBackend.Attention;
 
 /// <summary>Who gets an e-mail about an organisation's tasks.</summary>
-/// <param name="IsPublic">True for a centre's public address. It gets no titles, because people without a role may read it.</param>
+/// <param name="IsPublicAddress">True for a centre's public address. It gets no titles, because people without a role may read it.</param>
 internal sealed record TaskMailRecipient(
     OrganisationId Organisation,
     string Address,
     string Language,
-    bool IsPublic = false
+    bool IsPublicAddress = false
 );
 
 /// <summary>Creates the e-mail about an organisation's new tasks, with a link to each.</summary>
@@ -29,7 +29,7 @@ internal sealed class MailText(
     private readonly Phrases _say = new(to.Language);
     private readonly TaskPhrases _phrases = new(to.Language);
 
-    private string Desk => $"{site}/desk/{to.Organisation}";
+    private string DeskUrl => $"{site}/desk/{to.Organisation}";
 
     /// <param name="tasks">At least one task, earliest deadline first.</param>
     public (string Subject, string Text) Compose(IEnumerable<WaitingTask> tasks)
@@ -38,8 +38,8 @@ internal sealed class MailText(
         var name = NameOf(to.Organisation);
         var greeting = _say[$"Til {name}", $"To {name}"];
         var entries = sorted.Select(it => string.Join('\n', LinesOf(it)));
-        var footer = $"{Footer()}\n{Desk}/meg#varsler\n";
-        var subject = SubjectOf(sorted[0]) + Others(sorted.Length - 1);
+        var footer = $"{Footer()}\n{DeskUrl}/meg#varsler\n";
+        var subject = SubjectOf(sorted[0]) + MoreTasksSuffix(sorted.Length - 1);
         return (subject, string.Join("\n\n", [greeting, .. entries, footer]));
     }
 
@@ -56,7 +56,7 @@ internal sealed class MailText(
         return $"{heading} – {_say["fra", "frå", "from"]} {NameOf(first)}{suffix}";
     }
 
-    private string Others(int count) =>
+    private string MoreTasksSuffix(int count) =>
         count switch
         {
             0 => "",
@@ -69,17 +69,17 @@ internal sealed class MailText(
         yield return _phrases.Heading(task);
 
         var title = OnOneLine(task.TitleIn(to.Language));
-        if (!to.IsPublic && title.Length > 0)
+        if (!to.IsPublicAddress && title.Length > 0)
         {
             yield return _say[$"«{title}»", $"‘{title}’"];
         }
 
         if (senders(task) is { IsEmpty: false } organisations)
         {
-            yield return Sender(task, string.Join(", ", organisations.Select(NameOf)));
+            yield return SenderLine(task, string.Join(", ", organisations.Select(NameOf)));
         }
 
-        if (When(task) is { } when)
+        if (DeadlineLine(task) is { } when)
         {
             yield return when;
         }
@@ -87,23 +87,23 @@ internal sealed class MailText(
         yield return LinkLabel(task);
 
         // Only the list of tasks says what has changed in an activity.
-        yield return task.Type == WaitingTypes.Reshaped ? Desk : site + task.AddressFor(to.Organisation);
+        yield return task.Type == WaitingTypes.Reshaped ? DeskUrl : site + task.AddressFor(to.Organisation);
     }
 
-    private string Sender(WaitingTask task, string name) =>
+    private string SenderLine(WaitingTask task, string name) =>
         task.Type == WaitingTypes.Signature && task.Deadline > now
             ? _phrases.LeadAsks(name)
             : _say[$"Fra {name}", $"Frå {name}", $"From {name}"];
 
-    private string? When(WaitingTask task) =>
+    private string? DeadlineLine(WaitingTask task) =>
         task.Deadline switch
         {
             null => null,
             { } time when task.Type == WaitingTypes.HearingMoved =>
-                $"{_phrases.HearingIsAt} {MailDates.Time(time, _say)}",
+                $"{_phrases.HearingIsAt} {MailDates.FormatTime(time, _say)}",
             _ when TaskOrder.IsNotice(task) => null,
             _ when task.IsDueAtOnce(now) => $"{_say["Frist", "Due"]}: {_phrases.DueAtOnce}",
-            { } deadline => $"{_say["Frist", "Due"]}: {MailDates.Deadline(deadline, _say)}",
+            { } deadline => $"{_say["Frist", "Due"]}: {MailDates.FormatDeadline(deadline, _say)}",
         };
 
     private string LinkLabel(WaitingTask task) =>
@@ -162,7 +162,7 @@ internal sealed class MailText(
 
     private string Footer()
     {
-        if (!to.IsPublic)
+        if (!to.IsPublicAddress)
         {
             return _say[
                 "Vil du ikke ha disse e-postene? Endre det her:",

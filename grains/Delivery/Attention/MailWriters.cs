@@ -7,15 +7,15 @@ namespace NetworkBackend.Attention;
 
 /// <summary>A queued message as it is sent.</summary>
 /// <param name="Message">The message; null if nobody needs it any more.</param>
-/// <param name="WhenSettled">What to record when it has arrived, is not needed, or is given up.</param>
-internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statement> WhenSettled)
+/// <param name="StatementsWhenSettled">What to record when it has arrived, is not needed, or is given up.</param>
+internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statement> StatementsWhenSettled)
 {
-    public static WrittenMail Unneeded { get; } = new(Message: null, WhenSettled: []);
+    public static WrittenMail Unneeded { get; } = new(Message: null, StatementsWhenSettled: []);
 
     /// <summary>What to record only when it has arrived.</summary>
-    public ImmutableArray<Statement> WhenArrived { get; init; } = [];
+    public ImmutableArray<Statement> StatementsWhenArrived { get; init; } = [];
 
-    /// <summary>Tells a grain that it has arrived. The message stays queued until that has succeeded, so it must be safe to repeat.</summary>
+    /// <summary>Notifies a grain that it has arrived. The message stays queued until that has succeeded, so it must be safe to repeat.</summary>
     public Func<CancellationToken, Task>? ReportArrival { get; init; }
 }
 
@@ -31,9 +31,9 @@ internal sealed partial class MailWriters(
 ) : ISingleton
 {
     /// <summary>Queues a message for each new reason, and removes those to people who were erased. Never throws, because the next round tries again.</summary>
-    public async Task Queue(CancellationToken cancellation)
+    public async Task QueueMails(CancellationToken cancellation)
     {
-        var steps = new[] { signIns.Queue, mails.Clean, signUps.Queue, signUps.Remind, tasks.Queue, centres.Queue };
+        var steps = new[] { signIns.QueueMails, mails.DeleteMailsToErasedPeople, signUps.QueueMails, signUps.QueueReminders, tasks.QueueMails, centres.QueueMails };
         foreach (var step in steps)
         {
             try
@@ -48,16 +48,16 @@ internal sealed partial class MailWriters(
     }
 
     /// <summary>Writes a queued message as things are now.</summary>
-    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation) =>
+    public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation) =>
         mail.Type switch
         {
-            TaskMailer.Type => await tasks.Write(mail, cancellation),
-            CentreMailer.Type => await centres.Write(mail, cancellation),
-            SignInMailer.Confirmation or SignInMailer.Links or SignInMailer.Replacement => await signIns.Write(
+            TaskMailer.Type => await tasks.WriteMail(mail, cancellation),
+            CentreMailer.Type => await centres.WriteMail(mail, cancellation),
+            SignInMailer.Confirmation or SignInMailer.Links or SignInMailer.Replacement => await signIns.WriteMail(
                 mail,
                 cancellation
             ),
-            _ => await restored.WithWarning(mail, await signUps.Write(mail, cancellation), cancellation),
+            _ => await restored.AddRingFirstWarning(mail, await signUps.WriteMail(mail, cancellation), cancellation),
         };
 
     [LoggerMessage(

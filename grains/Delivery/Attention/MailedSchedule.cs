@@ -7,49 +7,49 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Attention;
 
 /// <summary>What the agenda says of an activity at the moment when an e-mail is sent.</summary>
-/// <param name="Days">All its occurrences, at least one.</param>
+/// <param name="Occurrences">All its occurrences, at least one.</param>
 /// <param name="Now">That moment.</param>
-internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeOffset Now)
+internal sealed record MailedSchedule(ImmutableArray<Occurrence> Occurrences, DateTimeOffset Now)
 {
-    public ActivityView Activity => Days[0].Activity!;
+    public ActivityView Activity => Occurrences[0].Activity!;
 
-    /// <summary>The changes of which no e-mail has told the recipient yet.</summary>
-    public ScheduleDifference Untold { get; init; } = ScheduleDifference.None;
+    /// <summary>The changes that no e-mail has reported to the recipient yet.</summary>
+    public ScheduleDifference UnmailedChanges { get; init; } = ScheduleDifference.None;
 
-    public bool IsHalted => Activity.State is ActivityState.Cancelled or ActivityState.Postponed;
+    public bool IsCancelledOrPostponed => Activity.State is ActivityState.Cancelled or ActivityState.Postponed;
 
     /// <summary>The days that are not over. People can still be waiting for postponed days that have passed.</summary>
-    public ImmutableArray<Occurrence> Remaining =>
-        [.. Days.Where(it => it.Ends > Now || (it.IsCancelled && Days[^1].Ends <= Now)).DefaultIfEmpty(Days[^1])];
+    public ImmutableArray<Occurrence> DaysNotOver =>
+        [.. Occurrences.Where(it => it.Ends > Now || (it.IsCancelled && Occurrences[^1].Ends <= Now)).DefaultIfEmpty(Occurrences[^1])];
 
     /// <summary>The next day that has not begun, or else the last one.</summary>
-    public Occurrence Next => Days.FirstOrDefault(it => it.Starts > Now) ?? Days[^1];
+    public Occurrence NextDay => Occurrences.FirstOrDefault(it => it.Starts > Now) ?? Occurrences[^1];
 
     /// <summary>0 if the next day is today, and 1 if it is tomorrow.</summary>
-    public int DaysAhead => Next.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
+    public int DaysUntilNext => NextDay.Day.DayNumber - Oslo.DayOf(Now).DayNumber;
 
     /// <summary>The end of the next day, the days after it, those that were dropped, and those in doubt.</summary>
-    public IEnumerable<string> Lines(Phrases say)
+    public IEnumerable<string> DescribeDays(Phrases say)
     {
-        yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.Time(Next.Ends, say)}";
-        foreach (var day in Days.Where(it => it.Starts > Next.Starts))
+        yield return $"{say["Slutt", "Slutt", "Ends"]}: {MailDates.FormatTime(NextDay.Ends, say)}";
+        foreach (var day in Occurrences.Where(it => it.Starts > NextDay.Starts))
         {
-            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.Span(day.Starts, day.Ends, say)}";
+            yield return $"{say["Deretter", "Deretter", "Then"]}: {MailDates.FormatSpan(day.Starts, day.Ends, say)}";
         }
 
         foreach (var date in (Activity.History?.Dropped ?? []).Where(it => it.Ends > Now))
         {
-            yield return $"{say["Utgår", "Går ut", "No longer on"]}: {MailDates.Time(date.Starts, say)}";
+            yield return $"{say["Utgår", "Går ut", "No longer on"]}: {MailDates.FormatTime(date.Starts, say)}";
         }
 
-        foreach (var day in Days.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))
+        foreach (var day in Occurrences.Where(it => it.Ends > Now && it.State == OccurrenceState.RingFirst))
         {
             var ring = say["Ring før du kommer", "Ring før du kjem", "Ring before you come on"];
-            yield return $"{ring} {MailDates.Day(day.Starts, say)}. {Why(day.Cause, say)} {day.Reason}".TrimEnd();
+            yield return $"{ring} {MailDates.FormatDay(day.Starts, say)}. {DescribeCause(day.Cause, say)} {day.Reason}".TrimEnd();
         }
     }
 
-    private static string Why(OccurrenceCause? cause, Phrases say) =>
+    private static string DescribeCause(OccurrenceCause? cause, Phrases say) =>
         cause switch
         {
             OccurrenceCause.CentreClosed => say["Huset er stengt.", "Huset er stengt.", "The building is closed."],

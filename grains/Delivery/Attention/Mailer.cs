@@ -32,7 +32,7 @@ internal sealed class Mailer(
     }
 
     public Task<MailServerTrouble?> Trouble(CancellationToken cancellation) =>
-        Task.FromResult(probe.Trouble ?? delivery.Trouble);
+        Task.FromResult(probe.ConnectionTrouble ?? delivery.ServerTrouble);
 
     public Task<bool> HasConnected(CancellationToken cancellation) => Task.FromResult(probe.HasConnected);
 
@@ -40,7 +40,7 @@ internal sealed class Mailer(
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         metrics.Reset();
-        return Wait(delivery.Finish(), lastPatience, cancellationToken);
+        return WaitForSending(delivery.FinishSending(), lastPatience, cancellationToken);
     }
 
     protected override async Task Poll(CancellationToken cancellation)
@@ -48,17 +48,17 @@ internal sealed class Mailer(
         do
         {
             _isAsked = false;
-            if (post.IsOpen)
+            if (post.IsConfigured)
             {
                 probe.RunIfDue();
-                await writers.Queue(cancellation);
-                await Wait(delivery.Run(), patience, cancellation);
-                await metrics.Measure(cancellation);
+                await writers.QueueMails(cancellation);
+                await WaitForSending(delivery.StartSending(), patience, cancellation);
+                await metrics.MeasureQueueAge(cancellation);
             }
         } while (_isAsked);
     }
 
-    private async Task Wait(Task sending, TimeSpan longest, CancellationToken cancellation)
+    private async Task WaitForSending(Task sending, TimeSpan longest, CancellationToken cancellation)
     {
         try
         {

@@ -3,7 +3,7 @@ namespace NetworkBackend.Attention;
 /// <summary>Stores a list of names in one column, separated by line feeds.</summary>
 internal static class NameColumn
 {
-    public static string Write(IEnumerable<string> names) => string.Join('\n', names.Order(StringComparer.Ordinal));
+    public static string Join(IEnumerable<string> names) => string.Join('\n', names.Order(StringComparer.Ordinal));
 
-    public static string[] Read(string column) => column.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+    public static string[] Split(string column) => column.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }

@@ -17,17 +17,17 @@ internal sealed class RestoreMail(
 ) : ISingleton
 {
     /// <summary>Drops the messages that repeated steps have caused. An offered seat stays: unanswered, it would be lost.</summary>
-    public async Task DropRepeated(DateTimeOffset restored, CancellationToken cancellation)
+    public async Task DropMailsFromRepeatedSteps(DateTimeOffset restored, CancellationToken cancellation)
     {
-        await mailer.Queue(cancellation);
+        await mailer.QueueMails(cancellation);
         var repeated = Statement.Of($"DELETE FROM mail WHERE at >= {restored} AND type <> {SignUpMail.Offered}");
-        await store.Write([repeated, .. SignInMailboxes.AfterRestore], restored, cancellation);
+        await store.Write([repeated, .. SignInMailboxes.StatementsAfterRestore], restored, cancellation);
     }
 
     /// <summary>Adds "Ring først" to a reminder until the activity's owner has checked what the restore lost.</summary>
-    public async Task<WrittenMail> WithWarning(QueuedMail mail, WrittenMail written, CancellationToken cancellation)
+    public async Task<WrittenMail> AddRingFirstWarning(QueuedMail mail, WrittenMail written, CancellationToken cancellation)
     {
-        var isRecent = clock.Now() - restore.Lost?.Until < LastRestore.LongestDoubt;
+        var isRecent = clock.Now() - restore.PeriodLost?.Until < LastRestore.LongestDoubt;
         if (
             !isRecent
             || !mail.Type.StartsWith(ParticipantMail.Tomorrow, StringComparison.Ordinal)
@@ -41,7 +41,7 @@ internal sealed class RestoreMail(
             $"""
             SELECT r.language AS language, a.facts AS facts FROM registrant r JOIN activity_row a ON a.id = r.activity
               JOIN restore_task t ON t.organisation = a.owner AND t.type = {RestoreTaskTypes.Check}
-            WHERE r.registration = {mail.Recipient}
+            WHERE r.registration = {mail.RecipientKey}
             """,
             row => row.TextOrNull("language") ?? JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile.Language,
             cancellation

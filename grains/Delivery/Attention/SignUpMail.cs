@@ -25,7 +25,7 @@ internal static class SignUpMail
     private const string Seated = "registration.seated";
 
     /// <summary>False if the message would say what no longer holds, or comes after the activity.</summary>
-    public static bool IsTrue(string type, MailedSchedule schedule, RegistrationView registration)
+    public static bool IsStillRelevant(string type, MailedSchedule schedule, RegistrationView registration)
     {
         var activity = schedule.Activity;
         var now = schedule.Now;
@@ -48,14 +48,14 @@ internal static class SignUpMail
         return type switch
         {
             Thanks => registration.State == RegistrationState.Attended,
-            _ when TextOf(type) is not null => registration.State
+            _ when TextHashOf(type) is not null => registration.State
                 is RegistrationState.Registered
                     or RegistrationState.Attended,
             _ when !isToCome => false,
             Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
                 && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
-                && schedule.Next.Starts > now
-                && schedule.DaysAhead <= 1,
+                && schedule.NextDay.Starts > now
+                && schedule.DaysUntilNext <= 1,
             SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
             Offered => registration.State == RegistrationState.Offered,
             Seated => registration.State == RegistrationState.Registered,
@@ -72,7 +72,7 @@ internal static class SignUpMail
     /// <param name="site">The public URL of this installation.</param>
     /// <param name="message">The organisers' message, if it is one.</param>
     /// <param name="language">The language in which they signed up; null for that of the activity.</param>
-    public static (string Subject, string Text) Of(
+    public static (string Subject, string Text) Compose(
         string type,
         MailedSchedule schedule,
         RegistrationView registration,
@@ -86,9 +86,9 @@ internal static class SignUpMail
         Phrases say = new(language ?? activity.Profile.Language);
         var online = say["på nett", "online"];
         var place =
-            registration.Mode == AttendanceMode.Digital ? online : schedule.Next.Place.Line ?? schedule.Next.Place.Town;
-        var time = activity.Starts is null ? null : MailDates.Time(schedule.Next.Starts, say);
-        var (news, lead) = NewsAndLead(type, schedule, registration, say);
+            registration.Mode == AttendanceMode.Digital ? online : schedule.NextDay.Place.Line ?? schedule.NextDay.Place.Town;
+        var time = activity.Starts is null ? null : MailDates.FormatTime(schedule.NextDay.Starts, say);
+        var (news, lead) = SubjectWordAndFirstSentence(type, schedule, registration, say);
 
         // Many read nothing but the line in their list of e-mails. The place is not in it, because that often names the centre.
         var what = $"{say["avtale", "appointment"]} {time}".TrimEnd();
@@ -104,17 +104,17 @@ internal static class SignUpMail
         string[] text =
         [
             lead,
-            Link(site, activity.Id, code, say),
+            PrivateLinkUrl(site, activity.Id, code, say),
             "",
-            .. Facts(type, schedule, registration, time, place, say),
-            .. message is null ? [] : new[] { $"\n{FromOrganisers(say)}\n{message}" },
+            .. DetailLines(type, schedule, registration, time, place, say),
+            .. message is null ? [] : new[] { $"\n{OrganisersMessageHeading(say)}\n{message}" },
             "",
         ];
         return (subject, string.Join('\n', text));
     }
 
     /// <summary>The paragraph with the link of a further sign-up of the same mailbox.</summary>
-    public static string FurtherLink(
+    public static string OtherSignUpParagraph(
         string site,
         ActivityId activity,
         string code,
@@ -126,20 +126,20 @@ internal static class SignUpMail
             state == RegistrationState.Cancelled
                 ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A sign-up that has ended"]
                 : say["En påmelding til", "Ei påmelding til", "Another sign-up"];
-        return $"\n{label}:\n{Link(site, activity, code, say)}\n";
+        return $"\n{label}:\n{PrivateLinkUrl(site, activity, code, say)}\n";
     }
 
-    private static string Link(string site, ActivityId activity, string code, Phrases say)
+    private static string PrivateLinkUrl(string site, ActivityId activity, string code, Phrases say)
     {
         var query = say.Language is "nn" or "en" ? $"?sprak={say.Language}" : "";
         return $"{site}/pamelding/{activity}/{code}{query}";
     }
 
-    private static string FromOrganisers(Phrases say) =>
+    private static string OrganisersMessageHeading(Phrases say) =>
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
 
     /// <summary>What happened, in a word for the subject and in the first sentence.</summary>
-    private static (string? News, string Lead) NewsAndLead(
+    private static (string? News, string Lead) SubjectWordAndFirstSentence(
         string type,
         MailedSchedule schedule,
         RegistrationView registration,
@@ -148,7 +148,7 @@ internal static class SignUpMail
     {
         return (type, schedule.Activity.State) switch
         {
-            _ when TextOf(type) is not null => (
+            _ when TextHashOf(type) is not null => (
                 say["Beskjed", "Message"],
                 say[
                     "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
@@ -172,7 +172,7 @@ internal static class SignUpMail
                     "Someone has asked for the link to your page. Only you get it:"
                 ]
             ),
-            (Tomorrow, _) when schedule.Next.State == OccurrenceState.RingFirst => (
+            (Tomorrow, _) when schedule.NextDay.State == OccurrenceState.RingFirst => (
                 say["Ring først", "Ring first"],
                 say[
                     "Det er ikke sikkert at avtalen blir noe av. Ring før du kommer. Nummeret står her:",
@@ -180,7 +180,7 @@ internal static class SignUpMail
                     "Your appointment may not take place. Ring before you come. The number is here:"
                 ]
             ),
-            (Tomorrow, _) when schedule.DaysAhead == 0 => (
+            (Tomorrow, _) when schedule.DaysUntilNext == 0 => (
                 say["I dag", "Today"],
                 say[
                     "Husk avtalen i dag. Kan du ikke komme, så si fra her:",
@@ -280,7 +280,7 @@ internal static class SignUpMail
     }
 
     /// <summary>The lines after the link.</summary>
-    private static IEnumerable<string> Facts(
+    private static IEnumerable<string> DetailLines(
         string type,
         MailedSchedule schedule,
         RegistrationView registration,
@@ -290,10 +290,10 @@ internal static class SignUpMail
     )
     {
         var activity = schedule.Activity;
-        var isHalted = schedule.IsHalted;
+        var isHalted = schedule.IsCancelledOrPostponed;
         if (registration.OfferExpires is { } replyBy)
         {
-            yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.Deadline(replyBy, say)}.";
+            yield return $"{say["Svar innen", "Svar innan", "Please reply by"]} {MailDates.FormatDeadline(replyBy, say)}.";
         }
 
         if (type is LostLink or NewLink && registration.State == RegistrationState.Cancelled)
@@ -316,10 +316,10 @@ internal static class SignUpMail
 
         if (type == Reshaped && registration.ChooseUntil is { } chooseBy)
         {
-            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.Deadline(chooseBy, say)}.";
+            yield return $"{say["Velg innen", "Vel innan", "Please choose by"]} {MailDates.FormatDeadline(chooseBy, say)}.";
         }
 
-        if (!isHalted && schedule.Untold.Aspects != ScheduleAspects.None)
+        if (!isHalted && schedule.UnmailedChanges.Aspects != ScheduleAspects.None)
         {
             yield return say["Dette gjelder nå:", "Dette gjeld no:", "This applies now:"];
         }
@@ -331,7 +331,7 @@ internal static class SignUpMail
                 "Tida som ikkje gjeld lenger",
                 "The time that no longer applies"
             ];
-            yield return $"{outdated}: {string.Join(", ", schedule.Remaining.Select(it => MailDates.Time(it.Starts, say)))}";
+            yield return $"{outdated}: {string.Join(", ", schedule.DaysNotOver.Select(it => MailDates.FormatTime(it.Starts, say)))}";
         }
         else if (time is not null)
         {
@@ -344,7 +344,7 @@ internal static class SignUpMail
         }
 
         var isExpected = !isHalted && type != Thanks && registration.State != RegistrationState.Cancelled;
-        foreach (var line in isExpected && time is not null ? schedule.Lines(say) : [])
+        foreach (var line in isExpected && time is not null ? schedule.DescribeDays(say) : [])
         {
             yield return line;
         }
@@ -359,7 +359,7 @@ internal static class SignUpMail
         var mayExplainChange = type == Reshaped && registration.Changed is null or { HasReason: true };
         if ((mayExplainChange || isHalted) && activity.Reason is { Length: > 0 } reason)
         {
-            yield return $"\n{FromOrganisers(say)}\n{reason}\n";
+            yield return $"\n{OrganisersMessageHeading(say)}\n{reason}\n";
         }
 
         if (registration.DetailsUntil is { } until)
@@ -369,7 +369,7 @@ internal static class SignUpMail
                 "Namnet ditt og det du har skrive, blir sletta",
                 "Your name and what you wrote will be erased on"
             ];
-            yield return $"{erased} {MailDates.Day(until, say)}.";
+            yield return $"{erased} {MailDates.FormatDay(until, say)}.";
         }
     }
 }

@@ -40,7 +40,7 @@ internal sealed class SignUpMailer(
     private const string AfterAll = "~";
 
     /// <summary>Queues the reminders of the next day's activities and course days, once a day. Whoever has no seat then gets none.</summary>
-    public async Task Remind(CancellationToken cancellation)
+    public async Task QueueReminders(CancellationToken cancellation)
     {
         var now = clock.Now();
         var today = Oslo.DayOf(now);
@@ -62,12 +62,12 @@ internal sealed class SignUpMailer(
 
         var tomorrow = today.AddDays(1);
         var running = await readModel.Query(
-            $"SELECT id, facts FROM activity_row WHERE ends >= {Oslo.EndOf(today)} AND dated < {Oslo.EndOf(tomorrow)}",
+            $"SELECT id, facts FROM activity_row WHERE ends >= {Oslo.EndOfDay(today)} AND dated < {Oslo.EndOfDay(tomorrow)}",
             row => (Id: row.Text("id"), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
             cancellation
         );
         var meeting = running.Where(it =>
-            PlannedDays.Meetings(it.Facts.Times, it.Facts.Programme).Any(day => day.Day == tomorrow)
+            PlannedDays.MeetingDays(it.Facts.Times, it.Facts.Programme).Any(day => day.Day == tomorrow)
         );
         await store.Write(
             [
@@ -93,7 +93,7 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>Queues a message for each new notification.</summary>
-    public async Task Queue(CancellationToken cancellation)
+    public async Task QueueMails(CancellationToken cancellation)
     {
         for (var length = AtOnce; length == AtOnce; )
         {
@@ -136,9 +136,9 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>Writes the message about a registration as it is now.</summary>
-    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation)
+    public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        RegistrationId id = new(mail.Recipient);
+        RegistrationId id = new(mail.RecipientKey);
         var activities = await readModel.Query(
             $"SELECT activity FROM registrant WHERE registration = {id.Value}",
             row => new ActivityId(row.Text("activity")),
@@ -148,7 +148,7 @@ internal sealed class SignUpMailer(
         // The address and the link are read together, so that a new link never goes to the address before it.
         if (
             activities is not [var activityId]
-            || await registrants.Of(id, cancellation) is not { Details.Email: { } email } who
+            || await registrants.Find(id, cancellation) is not { Details.Email: { } email } who
         )
         {
             return WrittenMail.Unneeded;
@@ -158,8 +158,8 @@ internal sealed class SignUpMailer(
         var schedule = days.Succeeded ? new MailedSchedule(days.Value, clock.GetUtcNow()) : null;
         if (
             schedule is null
-            || await Open(activityId, who, cancellation) is not { } signUp
-            || !SignUpMail.IsTrue(mail.Type, schedule, signUp.Registration)
+            || await ReadSignUpAndActivateLink(activityId, who, cancellation) is not { } signUp
+            || !SignUpMail.IsStillRelevant(mail.Type, schedule, signUp.Registration)
         )
         {
             return WrittenMail.Unneeded;
@@ -167,32 +167,32 @@ internal sealed class SignUpMailer(
 
         if (
             mail.Type == ParticipantMail.SignedUp
-            && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)
+            && await queue.HasPendingMail(mail.RecipientKey, ParticipantMail.Reshaped, cancellation)
         )
         {
             return WrittenMail.Unneeded;
         }
 
-        var message = ParticipantMail.TextOf(mail.Type) is { } hash
+        var message = ParticipantMail.TextHashOf(mail.Type) is { } hash
             ? (await store.ReadTexts($"activity/a:{activityId}", [hash], cancellation)).GetValueOrDefault(hash)?.Body
             : null;
-        if (message is null && ParticipantMail.TextOf(mail.Type) is not null)
+        if (message is null && ParticipantMail.TextHashOf(mail.Type) is not null)
         {
             return WrittenMail.Unneeded;
         }
 
-        var restarted = await RestartedOffer(mail, activityId, signUp.Registration, cancellation);
+        var restarted = await ExtendedOfferForDelayedMail(mail, activityId, signUp.Registration, cancellation);
         if (restarted is not null)
         {
             signUp = signUp with { Registration = signUp.Registration with { OfferExpires = restarted.Until } };
         }
 
-        var (untold, told) = await Untold(mail, cancellation);
-        var (subject, text) = await Compose(
+        var (untold, told) = await ReadUnmailedChanges(mail, cancellation);
+        var (subject, text) = await ComposeSubjectAndText(
             mail.Type,
             schedule with
             {
-                Untold = untold,
+                UnmailedChanges = untold,
             },
             signUp,
             message,
@@ -201,11 +201,11 @@ internal sealed class SignUpMailer(
 
         // With each message comes the private link, which is what the first one is for.
         var confirmed = Statement.Of(
-            $"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {ParticipantMail.SignedUp} AND at <= {mail.At}"
+            $"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND type = {ParticipantMail.SignedUp} AND at <= {mail.CausedAt}"
         );
-        return new(new($"{mail.Recipient}/{mail.Type}/{mail.At:O}", email, subject, text), [])
+        return new(new($"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}", email, subject, text), [])
         {
-            WhenArrived = [confirmed, .. told],
+            StatementsWhenArrived = [confirmed, .. told],
             ReportArrival = restarted is null
                 ? null
                 : token => grains.Activity(activityId).ExtendOffer(restarted, token),
@@ -216,7 +216,7 @@ internal sealed class SignUpMailer(
     /// The later deadline for a delayed message that can be the first news of an offer; null for other messages.
     /// It is recorded only when the message has left, so that failed attempts hold no seat.
     /// </summary>
-    private async Task<MailedOffer?> RestartedOffer(
+    private async Task<MailedOffer?> ExtendedOfferForDelayedMail(
         QueuedMail mail,
         ActivityId activity,
         RegistrationView registration,
@@ -234,7 +234,7 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>Other sign-ups are mentioned only to a mailbox that gets their e-mail anyway.</summary>
-    private async Task<(string Subject, string Text)> Compose(
+    private async Task<(string Subject, string Text)> ComposeSubjectAndText(
         string type,
         MailedSchedule schedule,
         MailedSignUp signUp,
@@ -243,12 +243,12 @@ internal sealed class SignUpMailer(
     )
     {
         var activity = schedule.Activity;
-        var who = signUp.Who;
-        if (type == SignUpMail.Cancelled && !schedule.IsHalted)
+        var who = signUp.SignedUpPerson;
+        if (type == SignUpMail.Cancelled && !schedule.IsCancelledOrPostponed)
         {
-            var remaining = (await OthersOfMailbox(activity.Id, who, cancellation))
+            var remaining = (await OtherSignUpsOfMailbox(activity.Id, who, cancellation))
                 .Where(it => it.Registration is { State: not RegistrationState.Cancelled, IsMuted: false })
-                .FirstOrDefault(it => Contact.Words(it.Who.Details!.Name).SetEquals(Contact.Words(who.Details!.Name)));
+                .FirstOrDefault(it => ContactComparison.WordsOfName(it.SignedUpPerson.Details!.Name).SetEquals(ContactComparison.WordsOfName(who.Details!.Name)));
             if (remaining is not null)
             {
                 type = SignUpMail.DuplicateEnded;
@@ -256,34 +256,34 @@ internal sealed class SignUpMailer(
             }
         }
 
-        var (subject, text) = SignUpMail.Of(
+        var (subject, text) = SignUpMail.Compose(
             type,
             schedule,
             signUp.Registration,
-            signUp.Code,
-            post.Site,
+            signUp.LinkCode,
+            post.SiteUrl,
             message,
-            who.Language
+            who.SignUpLanguage
         );
-        var further = type == ParticipantMail.LostLink ? await OthersOfMailbox(activity.Id, who, cancellation) : [];
+        var further = type == ParticipantMail.LostLink ? await OtherSignUpsOfMailbox(activity.Id, who, cancellation) : [];
         var links =
             from other in further
             where !other.Registration.IsMuted
-            let language = other.Who.Language ?? activity.Profile.Language
-            select SignUpMail.FurtherLink(post.Site, activity.Id, other.Code, other.Registration.State, new(language));
+            let language = other.SignedUpPerson.SignUpLanguage ?? activity.Profile.Language
+            select SignUpMail.OtherSignUpParagraph(post.SiteUrl, activity.Id, other.LinkCode, other.Registration.State, new(language));
         return (subject, text + string.Concat(links));
     }
 
-    private async Task<List<MailedSignUp>> OthersOfMailbox(
+    private async Task<List<MailedSignUp>> OtherSignUpsOfMailbox(
         ActivityId activity,
         Registrant who,
         CancellationToken cancellation
     )
     {
         List<MailedSignUp> others = [];
-        foreach (var other in await registrants.ReachedBy(activity, who.Details!, cancellation))
+        foreach (var other in await registrants.FindByContact(activity, who.Details!, cancellation))
         {
-            if (other.Registration != who.Registration && await Open(activity, other, cancellation) is { } signUp)
+            if (other.Registration != who.Registration && await ReadSignUpAndActivateLink(activity, other, cancellation) is { } signUp)
             {
                 others.Add(signUp);
             }
@@ -293,10 +293,10 @@ internal sealed class SignUpMailer(
     }
 
     /// <summary>Reads a registration with the link that its e-mails have, and makes that link work.</summary>
-    private async Task<MailedSignUp?> Open(ActivityId activity, Registrant who, CancellationToken cancellation)
+    private async Task<MailedSignUp?> ReadSignUpAndActivateLink(ActivityId activity, Registrant who, CancellationToken cancellation)
     {
-        var code = registrants.Links.CurrentCode(who, who.Links.Mailed);
-        if (registrants.Links.Activate(who, who.Links.Mailed) is { Length: > 0 } activation)
+        var code = registrants.LinkCodes.CurrentCode(who, who.Links.MailedKind);
+        if (registrants.LinkCodes.StatementsToActivateCode(who, who.Links.MailedKind) is { Length: > 0 } activation)
         {
             await store.Write([.. activation], clock.Now(), cancellation);
         }
@@ -305,11 +305,8 @@ internal sealed class SignUpMailer(
         return own is { Succeeded: true, Value: [var registration, ..] } ? new(who, registration, code) : null;
     }
 
-    /// <summary>
-    /// All changes that a message stands for, because a later one replaces it in the queue, and what marks them as
-    /// told.
-    /// </summary>
-    private async Task<(ScheduleDifference Untold, Statement[] Told)> Untold(
+    /// <summary>All changes that a message stands for, because a later one replaces it in the queue, and the statements that mark them as mailed.</summary>
+    private async Task<(ScheduleDifference Untold, Statement[] Told)> ReadUnmailedChanges(
         QueuedMail mail,
         CancellationToken cancellation
     )
@@ -323,8 +320,8 @@ internal sealed class SignUpMailer(
             $"""
             SELECT n.seq AS seq, n.difference AS difference
             FROM registrant r JOIN registration_notice n ON n.registration = r.registration
-            WHERE r.registration = {mail.Recipient} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
-              AND n.at <= {mail.At} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
+            WHERE r.registration = {mail.RecipientKey} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
+              AND n.at <= {mail.CausedAt} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
             ORDER BY n.seq
             """,
             row => (Seq: row.Long("seq"), Difference: JournalJson.Read<ScheduleDifference>(row.Text("difference"))),
@@ -335,12 +332,12 @@ internal sealed class SignUpMailer(
             return (ScheduleDifference.None, []);
         }
 
-        var untold = notices.Aggregate(ScheduleDifference.None, (all, notice) => all.Then(notice.Difference));
+        var untold = notices.Aggregate(ScheduleDifference.None, (all, notice) => all.CombineWith(notice.Difference));
         var told = Statement.Of(
-            $"UPDATE registrant SET told_seq = {notices[^1].Seq} WHERE registration = {mail.Recipient}"
+            $"UPDATE registrant SET told_seq = {notices[^1].Seq} WHERE registration = {mail.RecipientKey}"
         );
         return (untold, [told]);
     }
 
-    private sealed record MailedSignUp(Registrant Who, RegistrationView Registration, string Code);
+    private sealed record MailedSignUp(Registrant SignedUpPerson, RegistrationView Registration, string LinkCode);
 }

@@ -33,13 +33,13 @@ internal sealed partial class TaskMailer(
     private const int Morning = 7;
 
     /// <summary>Somebody with a role in an organisation, as recipient in the queue.</summary>
-    public static string RecipientOf(OrganisationId organisation, PersonId person) => $"{organisation}/{person}";
+    public static string RecipientKeyOf(OrganisationId organisation, PersonId person) => $"{organisation}/{person}";
 
     /// <summary>Queues a message to everybody who has new tasks and has chosen e-mail about them.</summary>
-    public async Task Queue(CancellationToken cancellation)
+    public async Task QueueMails(CancellationToken cancellation)
     {
-        var never = MailFrequencyNames.Of(MailPace.Never);
-        for (ImmutableArray<Reader> page = []; ; )
+        var never = MailFrequencyNames.NameOf(MailPace.Never);
+        for (ImmutableArray<TaskSubscriber> page = []; ; )
         {
             var (organisation, person) = page is [.., var last]
                 ? (last.Organisation.Value, last.Person.Value)
@@ -51,12 +51,12 @@ internal sealed partial class TaskMailer(
                   AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = a.organisation || '/' || a.person AND m.next IS NOT NULL)
                 ORDER BY organisation, person LIMIT {(long)AtOnce}
                 """,
-                View,
+                ReadSubscriber,
                 cancellation
             );
             foreach (var group in page.GroupBy(it => it.Organisation))
             {
-                await Queue(group.Key, [.. group], cancellation);
+                await QueueMails(group.Key, [.. group], cancellation);
             }
 
             if (page.Length < AtOnce)
@@ -67,34 +67,34 @@ internal sealed partial class TaskMailer(
     }
 
     /// <summary>Writes the message about the tasks that are new now.</summary>
-    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation)
+    public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        var (organisation, person) = mail.Recipient.Split('/') is [var first, var second] ? (first, second) : ("", "");
+        var (organisation, person) = mail.RecipientKey.Split('/') is [var first, var second] ? (first, second) : ("", "");
         var found = await readModel.Query(
             $"SELECT person, organisation, pace, address, language, seen, told, mailed FROM attention WHERE person = {person} AND organisation = {organisation}",
-            View,
+            ReadSubscriber,
             cancellation
         );
-        if (found is not [{ Pace: not MailPace.Never } reader])
+        if (found is not [{ Frequency: not MailPace.Never } reader])
         {
             return WrittenMail.Unneeded;
         }
 
-        var waiting = await Waiting(reader.Organisation, cancellation);
-        var news = NewTo(reader, waiting);
+        var waiting = await ListWaitingTasks(reader.Organisation, cancellation);
+        var news = TasksNewTo(reader, waiting);
         if (
             news.Length == 0
             || await grains.Person(reader.Person).RoleFor(reader.Organisation, cancellation) == Role.None
         )
         {
-            return new(null, [Remember(reader, waiting, reader.Mailed)]);
+            return new(null, [MarkMailedStatement(reader, waiting, reader.LastMailedAt)]);
         }
 
         TaskMailRecipient recipient = new(reader.Organisation, reader.Address, reader.Language);
-        return new(await Compose(mail, recipient, news, cancellation), [Remember(reader, waiting, clock.Now())]);
+        return new(await ComposeTaskMail(mail, recipient, news, cancellation), [MarkMailedStatement(reader, waiting, clock.Now())]);
     }
 
-    public async Task<MailMessage> Compose(
+    public async Task<MailMessage> ComposeTaskMail(
         QueuedMail mail,
         TaskMailRecipient recipient,
         WaitingTask[] news,
@@ -104,51 +104,51 @@ internal sealed partial class TaskMailer(
         Dictionary<WaitingTask, ImmutableArray<OrganisationId>> senders = [];
         foreach (var task in news)
         {
-            senders[task] = await taskSenders.Of(task, CallerFor(recipient.Organisation), cancellation);
+            senders[task] = await taskSenders.FindSenders(task, ReaderCallerFor(recipient.Organisation), cancellation);
         }
 
         var allSenders = senders.Values.SelectMany(it => it);
         var names = await grains.NamesOfAny([recipient.Organisation, .. allSenders], cancellation);
-        MailText writer = new(recipient, it => names[it], it => senders[it], post.Site, clock.Now());
+        MailText writer = new(recipient, it => names[it], it => senders[it], post.SiteUrl, clock.Now());
         var (subject, text) = writer.Compose(news);
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
-        var id = $"{mail.Recipient}/{mail.Type}/{mail.At:O}/{NameColumn.Write(news.Select(it => it.Name))}";
+        var id = $"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}/{NameColumn.Join(news.Select(it => it.Name))}";
         return new(id, recipient.Address, subject, text);
     }
 
-    public async Task<ImmutableArray<WaitingTask>> Waiting(OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<WaitingTask>> ListWaitingTasks(OrganisationId organisation, CancellationToken cancellation)
     {
-        var reader = CallerFor(organisation);
+        var reader = ReaderCallerFor(organisation);
         var tasks = await grains.WaitingQueries.List(reader, organisation, null, MaxTasks, cancellation);
         return tasks.Value;
     }
 
-    private static Caller CallerFor(OrganisationId organisation) =>
+    private static Caller ReaderCallerFor(OrganisationId organisation) =>
         new(Person: null, organisation, Role.Reader, Scopes: [], Key: null);
 
     /// <summary>Never throws, so that tasks of one organisation that cannot be read hold up no others.</summary>
-    private async Task Queue(OrganisationId organisation, Reader[] readers, CancellationToken cancellation)
+    private async Task QueueMails(OrganisationId organisation, TaskSubscriber[] readers, CancellationToken cancellation)
     {
         try
         {
-            var waiting = await Waiting(organisation, cancellation);
+            var waiting = await ListWaitingTasks(organisation, cancellation);
             foreach (var reader in readers)
             {
-                var news = NewTo(reader, waiting);
+                var news = TasksNewTo(reader, waiting);
 
                 // The lead can finish a corrected text before the next morning.
-                if (news.Any(it => it.IsAskedAgain || IsDue(reader)))
+                if (news.Any(it => it.IsAskedAgain || IsMailDue(reader)))
                 {
                     await store.Write(
-                        [MailQueue.Add(RecipientOf(organisation, reader.Person), Type, clock.Now())],
+                        [MailQueue.Add(RecipientKeyOf(organisation, reader.Person), Type, clock.Now())],
                         clock.Now(),
                         cancellation
                     );
                 }
-                else if (news is [] && NameColumn.Write(waiting.Select(it => it.Name)) != reader.Told)
+                else if (news is [] && NameColumn.Join(waiting.Select(it => it.Name)) != reader.MailedTasks)
                 {
-                    await store.Write([Remember(reader, waiting, reader.Mailed)], clock.Now(), cancellation);
+                    await store.Write([MarkMailedStatement(reader, waiting, reader.LastMailedAt)], clock.Now(), cancellation);
                 }
             }
         }
@@ -159,9 +159,9 @@ internal sealed partial class TaskMailer(
     }
 
     /// <summary>Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.</summary>
-    private static WaitingTask[] NewTo(Reader reader, ImmutableArray<WaitingTask> waiting)
+    private static WaitingTask[] TasksNewTo(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting)
     {
-        string[] known = [.. NameColumn.Read(reader.Told), .. NameColumn.Read(reader.Seen)];
+        string[] known = [.. NameColumn.Split(reader.MailedTasks), .. NameColumn.Split(reader.SeenTasks)];
 
         // Staff have caused an activity's "ring first" themselves, or have another task that tells of its cause.
         var mailed = waiting.Where(it =>
@@ -171,28 +171,28 @@ internal sealed partial class TaskMailer(
     }
 
     /// <summary>Completed tasks are dropped from the record, so that they cause a new notification if they return.</summary>
-    private static Statement Remember(Reader reader, ImmutableArray<WaitingTask> waiting, DateTimeOffset? mailed) =>
+    private static Statement MarkMailedStatement(TaskSubscriber reader, ImmutableArray<WaitingTask> waiting, DateTimeOffset? mailed) =>
         Statement.Of(
             $"""
-            UPDATE attention SET told = {NameColumn.Write(waiting.Select(it => it.Name))}, mailed = {mailed}
+            UPDATE attention SET told = {NameColumn.Join(waiting.Select(it => it.Name))}, mailed = {mailed}
             WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
             """
         );
 
     /// <summary>A message in the night does not count as that of the day.</summary>
-    private bool IsDue(Reader reader)
+    private bool IsMailDue(TaskSubscriber reader)
     {
         var now = clock.GetUtcNow();
-        var morning = Oslo.InstantAt(Oslo.DayOf(now).ToDateTime(new TimeOnly(Morning, 0)));
-        var hasTodaysMessage = reader.Mailed >= morning;
-        return reader.Pace == MailPace.AtOnce || (now >= morning && !hasTodaysMessage);
+        var morning = Oslo.InstantOfLocalTime(Oslo.DayOf(now).ToDateTime(new TimeOnly(Morning, 0)));
+        var hasTodaysMessage = reader.LastMailedAt >= morning;
+        return reader.Frequency == MailPace.AtOnce || (now >= morning && !hasTodaysMessage);
     }
 
-    private static Reader View(IRow row) =>
+    private static TaskSubscriber ReadSubscriber(IRow row) =>
         new(
             new(row.Text("person")),
             new(row.Text("organisation")),
-            MailFrequencyNames.Read(row.Text("pace")),
+            MailFrequencyNames.Parse(row.Text("pace")),
             row.TextOrNull("address") ?? "",
             row.Text("language"),
             row.Text("seen"),
@@ -206,14 +206,14 @@ internal sealed partial class TaskMailer(
     )]
     private partial void NotQueued(OrganisationId organisation, string cause);
 
-    private sealed record Reader(
+    private sealed record TaskSubscriber(
         PersonId Person,
         OrganisationId Organisation,
-        MailPace Pace,
+        MailPace Frequency,
         string Address,
         string Language,
-        string Seen,
-        string Told,
-        DateTimeOffset? Mailed
+        string SeenTasks,
+        string MailedTasks,
+        DateTimeOffset? LastMailedAt
     );
 }

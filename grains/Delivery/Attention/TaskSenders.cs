@@ -9,7 +9,7 @@ namespace NetworkBackend.Attention;
 /// <summary>Finds the organisations that a task comes from. Several answers or applications make one task.</summary>
 internal sealed class TaskSenders(IReadModel readModel, IGrainFactory grains) : ISingleton
 {
-    public async Task<ImmutableArray<OrganisationId>> Of(
+    public async Task<ImmutableArray<OrganisationId>> FindSenders(
         WaitingTask task,
         Caller reader,
         CancellationToken cancellation

@@ -30,7 +30,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
 
         _gateway = gateway;
         _renewed = Clock.GetTimestamp();
-        return await subscriptions.Due(MostTopics, cancellation);
+        return await subscriptions.DueTopics(MostTopics, cancellation);
     }
 
     /// <summary>Never throws, because the next pass tries again.</summary>
@@ -38,14 +38,14 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
     {
         try
         {
-            foreach (var topic in await subscriptions.WithRequests(MostTopics, cancellation))
+            foreach (var topic in await subscriptions.TopicsWithPendingRequests(MostTopics, cancellation))
             {
-                _ = Verify(topic);
+                _ = VerifyPendingRequests(topic);
             }
 
             if (!ClockWatch.IsDoubted)
             {
-                await subscriptions.EndLeases(cancellation);
+                await subscriptions.DeleteExpiredSubscriptions(cancellation);
             }
         }
         catch (StorageException e)
@@ -54,7 +54,7 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
         }
     }
 
-    private async Task Verify(string topic)
+    private async Task VerifyPendingRequests(string topic)
     {
         try
         {

@@ -7,7 +7,7 @@ using NetworkBackend.Shared.Outbound;
 namespace NetworkBackend.Push;
 
 /// <summary>The result of a verification of intent.</summary>
-internal enum Intent
+internal enum IntentVerification
 {
     /// <summary>The subscriber confirmed the request.</summary>
     Confirmed,
@@ -20,10 +20,10 @@ internal enum Intent
 }
 
 /// <summary>The result of a delivery to a subscriber.</summary>
-/// <param name="Taken">True if the subscriber accepted it.</param>
+/// <param name="IsAccepted">True if the subscriber accepted it.</param>
 /// <param name="IsGone">True if the subscription has ended (410 Gone).</param>
 /// <param name="RetryAfter">The subscriber's <c>Retry-After</c>; null if it sent none.</param>
-internal readonly record struct Delivery(bool Taken, bool IsGone = false, TimeSpan? RetryAfter = null);
+internal readonly record struct PushDeliveryResult(bool IsAccepted, bool IsGone = false, TimeSpan? RetryAfter = null);
 
 /// <summary>
 /// Calls WebSub subscribers. Anybody can name a callback URL, so it connects only to public addresses, follows no redirects and uses short timeouts. Failing
@@ -36,14 +36,14 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
 {
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan turnTimeout = TimeSpan.FromMinutes(1);
-    private readonly HttpClient _client = new(connections.Handler()) { Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _client = new(connections.CreateHandler()) { Timeout = Timeout.InfiniteTimeSpan };
     private readonly CallQueue _sound = new(64, timeout, TimeSpan.FromSeconds(1));
     private readonly CallQueue _doubtful = new(16, timeout);
     private readonly CallQueue _unknown = new(32, timeout);
     private readonly HostLimiter _gate = new(clock);
 
     /// <summary>Verifies that the subscriber sent the request (WebSub, section 5.3).</summary>
-    public async Task<Intent> Verify(
+    public async Task<IntentVerification> VerifyIntent(
         string topic,
         string callback,
         bool subscribes,
@@ -54,7 +54,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         var challenge = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
         var mode = subscribes ? "subscribe" : "unsubscribe";
         var seconds = subscribes ? FormattableString.Invariant($"&hub.lease_seconds={(long)lease.TotalSeconds}") : "";
-        var address = With(
+        var address = AppendQuery(
             callback,
             $"hub.mode={mode}&hub.topic={Uri.EscapeDataString(topic)}&hub.challenge={challenge}{seconds}"
         );
@@ -63,35 +63,35 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
             // Requests for the same server wait for each other. After a while they give up and are retried later.
             using var turn = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             turn.CancelAfter(turnTimeout);
-            using var stay = await _gate.Enter(address.IdnHost, turn.Token);
-            return await _unknown.Call(
+            using var stay = await _gate.WaitForSlot(address.IdnHost, turn.Token);
+            return await _unknown.CallWhenSlotIsFree(
                 async within =>
                 {
-                    using var message = Message(HttpMethod.Get, address);
+                    using var message = CreateRequest(HttpMethod.Get, address);
                     using var response = await _client.SendAsync(
                         message,
                         HttpCompletionOption.ResponseHeadersRead,
                         within
                     );
-                    if (IsBusy(response))
+                    if (IsServerBusy(response))
                     {
-                        return Intent.Unknown;
+                        return IntentVerification.Unknown;
                     }
 
-                    var isConfirmed = response.IsSuccessStatusCode && await Echoes(response, challenge, within);
-                    return isConfirmed ? Intent.Confirmed : Intent.Denied;
+                    var isConfirmed = response.IsSuccessStatusCode && await EchoesChallenge(response, challenge, within);
+                    return isConfirmed ? IntentVerification.Confirmed : IntentVerification.Denied;
                 },
                 turn.Token
             );
         }
-        catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
+        catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation))
         {
-            return e.GetBaseException() is AddressRefusedException ? Intent.Denied : Intent.Unknown;
+            return e.GetBaseException() is AddressRefusedException ? IntentVerification.Denied : IntentVerification.Unknown;
         }
     }
 
     /// <summary>Delivers a document (WebSub, section 7), signed if the subscriber gave a secret (section 7.1).</summary>
-    public async Task<Delivery> Deliver(
+    public async Task<PushDeliveryResult> Deliver(
         string topic,
         string callback,
         string? secret,
@@ -102,10 +102,10 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     {
         try
         {
-            return await (isDoubtful ? _doubtful : _sound).Call(
+            return await (isDoubtful ? _doubtful : _sound).CallWhenSlotIsFree(
                 async within =>
                 {
-                    using var message = Message(HttpMethod.Post, new(callback));
+                    using var message = CreateRequest(HttpMethod.Post, new(callback));
                     var bytes = content.Bytes.AsMemory();
                     message.Content = new ReadOnlyMemoryContent(bytes);
                     message.Content.Headers.ContentType = MediaTypeHeaderValue.Parse(content.MediaType);
@@ -126,7 +126,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                         HttpCompletionOption.ResponseHeadersRead,
                         within
                     );
-                    return new Delivery(
+                    return new PushDeliveryResult(
                         response.IsSuccessStatusCode,
                         response.StatusCode == HttpStatusCode.Gone,
                         response.RetryAfter(clock)
@@ -135,23 +135,23 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                 cancellation
             );
         }
-        catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
+        catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation))
         {
             return default;
         }
     }
 
     /// <summary>Notifies a subscriber that the subscription has ended (WebSub, section 5.2). Failures are ignored.</summary>
-    public async Task Deny(string topic, string callback, string reason, CancellationToken cancellation)
+    public async Task SendDenial(string topic, string callback, string reason, CancellationToken cancellation)
     {
         try
         {
-            await _doubtful.Call(
+            await _doubtful.CallWhenSlotIsFree(
                 async within =>
                 {
-                    using var message = Message(
+                    using var message = CreateRequest(
                         HttpMethod.Get,
-                        With(
+                        AppendQuery(
                             callback,
                             $"hub.mode=denied&hub.topic={Uri.EscapeDataString(topic)}&hub.reason={Uri.EscapeDataString(reason)}"
                         )
@@ -166,7 +166,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
                 cancellation
             );
         }
-        catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
+        catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation))
         {
             // The subscriber notices when its lease expires.
         }
@@ -180,7 +180,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         _unknown.Dispose();
     }
 
-    private HttpRequestMessage Message(HttpMethod method, Uri address)
+    private HttpRequestMessage CreateRequest(HttpMethod method, Uri address)
     {
         HttpRequestMessage message = new(method, address);
         message.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
@@ -188,11 +188,11 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     }
 
     /// <summary>Appends parameters, and keeps the query of the callback URL (WebSub, section 5.1).</summary>
-    private static Uri With(string callback, string query) =>
+    private static Uri AppendQuery(string callback, string query) =>
         new($"{callback}{(callback.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{query}");
 
     /// <summary>True if the response body is exactly the challenge.</summary>
-    private static async Task<bool> Echoes(
+    private static async Task<bool> EchoesChallenge(
         HttpResponseMessage response,
         string challenge,
         CancellationToken cancellation
@@ -204,6 +204,6 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         return Encoding.ASCII.GetString(buffer, 0, count) == challenge;
     }
 
-    private static bool IsBusy(HttpResponseMessage response) =>
+    private static bool IsServerBusy(HttpResponseMessage response) =>
         response.StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
 }

@@ -10,28 +10,28 @@ namespace NetworkBackend.Push;
 /// <summary>A request to subscribe or unsubscribe that is not verified yet.</summary>
 /// <param name="Id">The request's id. A later request for the same callback has another.</param>
 /// <param name="Feed">The feed in the document.</param>
-/// <param name="Callback">The subscriber's callback URL.</param>
-/// <param name="Subscribes">True to subscribe, false to unsubscribe.</param>
-/// <param name="Lease">The duration of the subscription.</param>
-/// <param name="Secret">The subscriber's secret, encrypted.</param>
-/// <param name="Failures">The number of failed verifications.</param>
+/// <param name="CallbackUrl">The subscriber's callback URL.</param>
+/// <param name="IsSubscribeRequest">True to subscribe, false to unsubscribe.</param>
+/// <param name="LeaseDuration">The duration of the subscription.</param>
+/// <param name="EncryptedSecret">The subscriber's secret, encrypted.</param>
+/// <param name="FailedVerifications">The number of failed verifications.</param>
 internal sealed record PendingRequest(
     string Id,
     FeedId Feed,
-    string Callback,
-    bool Subscribes,
-    TimeSpan Lease,
-    string? Secret,
-    int Failures
+    string CallbackUrl,
+    bool IsSubscribeRequest,
+    TimeSpan LeaseDuration,
+    string? EncryptedSecret,
+    int FailedVerifications
 );
 
 /// <summary>A subscriber with a delivery that is due.</summary>
 /// <param name="Id">The subscription's id.</param>
-/// <param name="Callback">The subscriber's callback URL.</param>
-/// <param name="Secret">The subscriber's secret, encrypted.</param>
-/// <param name="Delivered">The tag of the last version delivered; null if there was none.</param>
-/// <param name="Failures">The number of recent failed deliveries.</param>
-internal sealed record DueSubscriber(string Id, string Callback, string? Secret, string? Delivered, int Failures);
+/// <param name="CallbackUrl">The subscriber's callback URL.</param>
+/// <param name="EncryptedSecret">The subscriber's secret, encrypted.</param>
+/// <param name="DeliveredTag">The tag of the last version delivered; null if there was none.</param>
+/// <param name="RecentFailedDeliveries">The number of recent failed deliveries.</param>
+internal sealed record DueSubscriber(string Id, string CallbackUrl, string? EncryptedSecret, string? DeliveredTag, int RecentFailedDeliveries);
 
 /// <summary>
 /// Stores WebSub subscriptions, and the version that each subscriber has received. Unlike the read model, it cannot be rebuilt from the journal. If it is lost,
@@ -56,23 +56,23 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// False if the callback's server has reached its limit and this would be a new subscription. Unconfirmed requests do not count, because anybody can name
     /// another's server. Concurrent confirmations can therefore exceed the limit slightly.
     /// </summary>
-    public async Task<bool> HasRoom(string topic, string callback, CancellationToken cancellation)
+    public async Task<bool> IsWithinServerLimit(string topic, string callback, CancellationToken cancellation)
     {
         var others = await readModel.Query(
-            $"SELECT count(*) AS number FROM push_subscription WHERE server = {ServerOf(callback)} AND NOT EXISTS (SELECT 1 FROM push_subscription s WHERE s.topic = {topic} AND s.callback = {callback})",
+            $"SELECT count(*) AS number FROM push_subscription WHERE server = {HostOfCallback(callback)} AND NOT EXISTS (SELECT 1 FROM push_subscription s WHERE s.topic = {topic} AND s.callback = {callback})",
             row => row.Long("number"),
             cancellation
         );
         return others[0] < MostOfOneServer;
     }
 
-    public Task Ask(SubscriptionRequest request, CancellationToken cancellation)
+    public Task SaveRequest(SubscriptionRequest request, CancellationToken cancellation)
     {
         var id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         var wanted = request.Lease ?? UsualLease;
         var leaseSeconds = (long)Math.Clamp(wanted.TotalSeconds, ShortestLease.TotalSeconds, LongestLease.TotalSeconds);
-        var secret = request.Secret is null ? null : secrets.Seal(request.Secret, PurposeOf(request.Callback));
-        return Write(
+        var secret = request.Secret is null ? null : secrets.Encrypt(request.Secret, EncryptionPurposeOf(request.Callback));
+        return ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"""
@@ -86,7 +86,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     }
 
     /// <summary>The requests for a document that must be verified now.</summary>
-    public Task<ImmutableArray<PendingRequest>> Pending(string topic, CancellationToken cancellation) =>
+    public Task<ImmutableArray<PendingRequest>> PendingRequests(string topic, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, feed, callback, subscribes, lease, secret, failures FROM push_request WHERE topic = {topic} AND next <= {clock.Now()}",
             row => new PendingRequest(
@@ -105,25 +105,25 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// Completes a verified request. A renewed subscription keeps its delivery state. If a later request has replaced this one, nothing happens (WebSub,
     /// section 5.1).
     /// </summary>
-    public Task Confirm(string topic, PendingRequest request, CancellationToken cancellation)
+    public Task ConfirmRequest(string topic, PendingRequest request, CancellationToken cancellation)
     {
         var now = clock.Now();
         var done = Statement.Of($"DELETE FROM push_request WHERE id = {request.Id}");
-        if (!request.Subscribes)
+        if (!request.IsSubscribeRequest)
         {
-            return Write(
+            return ExecuteInTransaction(
                 cancellation,
                 Statement.Of(
-                    $"DELETE FROM push_subscription WHERE topic = {topic} AND callback = {request.Callback} AND EXISTS (SELECT 1 FROM push_request r WHERE r.id = {request.Id})"
+                    $"DELETE FROM push_subscription WHERE topic = {topic} AND callback = {request.CallbackUrl} AND EXISTS (SELECT 1 FROM push_request r WHERE r.id = {request.Id})"
                 ),
-                WithoutSubscribers(topic),
+                DeleteUnsubscribedTopicStatement(topic),
                 done
             );
         }
 
-        var server = ServerOf(request.Callback);
-        var until = now + request.Lease;
-        return Write(
+        var server = HostOfCallback(request.CallbackUrl);
+        var until = now + request.LeaseDuration;
+        return ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"INSERT INTO push_topic (topic, feed, version, tag) SELECT topic, feed, {Never}, '' FROM push_request WHERE id = {request.Id} ON CONFLICT (topic) DO NOTHING"
@@ -141,15 +141,15 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     }
 
     /// <summary>Deletes a request that was denied or could not be verified.</summary>
-    public Task Drop(PendingRequest request, CancellationToken cancellation) =>
-        Write(cancellation, Statement.Of($"DELETE FROM push_request WHERE id = {request.Id}"));
+    public Task DropRequest(PendingRequest request, CancellationToken cancellation) =>
+        ExecuteInTransaction(cancellation, Statement.Of($"DELETE FROM push_request WHERE id = {request.Id}"));
 
     /// <summary>Schedules another verification.</summary>
-    public Task Postpone(PendingRequest request, TimeSpan wait, CancellationToken cancellation) =>
-        Write(
+    public Task PostponeVerification(PendingRequest request, TimeSpan wait, CancellationToken cancellation) =>
+        ExecuteInTransaction(
             cancellation,
             Statement.Of(
-                $"UPDATE push_request SET next = {clock.Now() + wait}, failures = {(long)request.Failures + 1} WHERE id = {request.Id}"
+                $"UPDATE push_request SET next = {clock.Now() + wait}, failures = {(long)request.FailedVerifications + 1} WHERE id = {request.Id}"
             )
         );
 
@@ -157,7 +157,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// Records the current version of a document, and schedules deliveries to subscribers with another one. Failing subscribers keep their retry time. Returns
     /// false if a later version is recorded already, or if there are no subscribers.
     /// </summary>
-    public async Task<bool> Note(string topic, string tag, long version, CancellationToken cancellation)
+    public async Task<bool> RecordTopicVersion(string topic, string tag, long version, CancellationToken cancellation)
     {
         var known = await readModel.Query(
             $"SELECT version, tag FROM push_topic WHERE topic = {topic}",
@@ -171,7 +171,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
 
         if (last != (version, tag))
         {
-            await Write(
+            await ExecuteInTransaction(
                 cancellation,
                 Statement.Of(
                     $"UPDATE push_topic SET version = {version}, tag = {tag} WHERE topic = {topic} AND version <= {version}"
@@ -186,7 +186,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     }
 
     /// <summary>The tag of the last distributed version; null if there are no subscribers.</summary>
-    public async Task<string?> TagOf(string topic, CancellationToken cancellation)
+    public async Task<string?> LastDistributedTag(string topic, CancellationToken cancellation)
     {
         var tags = await readModel.Query(
             $"SELECT tag FROM push_topic WHERE topic = {topic}",
@@ -211,8 +211,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>Records a delivery and halves the number of failures. If a later version exists by now, schedules its delivery.</summary>
-    public Task Delivered(string topic, DueSubscriber to, string tag, CancellationToken cancellation) =>
-        Write(
+    public Task RecordDelivery(string topic, DueSubscriber to, string tag, CancellationToken cancellation) =>
+        ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"""
@@ -223,24 +223,24 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>Records a failed delivery and schedules a retry.</summary>
-    public Task Failed(DueSubscriber to, TimeSpan wait, CancellationToken cancellation) =>
-        Write(
+    public Task RecordFailedDelivery(DueSubscriber to, TimeSpan wait, CancellationToken cancellation) =>
+        ExecuteInTransaction(
             cancellation,
             Statement.Of(
-                $"UPDATE push_subscription SET failures = {(long)to.Failures + 1}, next = {clock.Now() + wait} WHERE id = {to.Id}"
+                $"UPDATE push_subscription SET failures = {(long)to.RecentFailedDeliveries + 1}, next = {clock.Now() + wait} WHERE id = {to.Id}"
             )
         );
 
     /// <summary>Deletes a subscription that its subscriber has ended.</summary>
-    public Task Leave(string topic, DueSubscriber who, CancellationToken cancellation) =>
-        Write(
+    public Task DeleteSubscription(string topic, DueSubscriber who, CancellationToken cancellation) =>
+        ExecuteInTransaction(
             cancellation,
             Statement.Of($"DELETE FROM push_subscription WHERE id = {who.Id}"),
-            WithoutSubscribers(topic)
+            DeleteUnsubscribedTopicStatement(topic)
         );
 
     /// <summary>The callback URLs of all subscribers to a document.</summary>
-    public Task<ImmutableArray<string>> Callbacks(string topic, CancellationToken cancellation) =>
+    public Task<ImmutableArray<string>> CallbackUrls(string topic, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT callback FROM push_subscription WHERE topic = {topic}",
             row => row.Text("callback"),
@@ -248,8 +248,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>Deletes a document with all its subscriptions and requests.</summary>
-    public Task End(string topic, CancellationToken cancellation) =>
-        Write(
+    public Task DeleteTopic(string topic, CancellationToken cancellation) =>
+        ExecuteInTransaction(
             cancellation,
             Statement.Of($"DELETE FROM push_subscription WHERE topic = {topic}"),
             Statement.Of($"DELETE FROM push_request WHERE topic = {topic}"),
@@ -257,7 +257,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
 
     /// <summary>The documents with requests that must be verified now.</summary>
-    public Task<ImmutableArray<string>> WithRequests(int limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<string>> TopicsWithPendingRequests(int limit, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT topic, min(next) AS since FROM push_request WHERE next <= {clock.Now()} GROUP BY topic ORDER BY since, topic LIMIT {(long)limit}",
             row => row.Text("topic"),
@@ -267,7 +267,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <summary>
     /// The documents to distribute: those that have changed, then those with deliveries that are due, the ones with the fewest failures first.
     /// </summary>
-    public async Task<ImmutableArray<DueTopic>> Due(int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<DueTopic>> DueTopics(int limit, CancellationToken cancellation)
     {
         var any = SubscriptionRequest.AnyChange.Value;
         var version = await VersionOfEverything(cancellation);
@@ -279,7 +279,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
               FROM push_topic t LEFT JOIN feed_row f ON f.id = t.feed) v
             WHERE known < version ORDER BY version - known DESC, topic LIMIT {(long)limit}
             """,
-            row => Topic(row, true),
+            row => ReadDueTopic(row, true),
             cancellation
         );
         var due = await readModel.Query(
@@ -289,7 +289,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             JOIN push_topic t ON t.topic = o.topic LEFT JOIN feed_row f ON f.id = t.feed
             ORDER BY o.failures, o.next, t.topic LIMIT {(long)limit}
             """,
-            row => Topic(row, false),
+            row => ReadDueTopic(row, false),
             cancellation
         );
         var known = changed.Select(it => it.Address).ToHashSet();
@@ -297,7 +297,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     }
 
     /// <summary>Deletes expired subscriptions.</summary>
-    public async Task EndLeases(CancellationToken cancellation)
+    public async Task DeleteExpiredSubscriptions(CancellationToken cancellation)
     {
         var now = clock.Now();
         var ended = await readModel.Query(
@@ -307,11 +307,11 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         );
         if (!ended.IsEmpty)
         {
-            await Write(
+            await ExecuteInTransaction(
                 cancellation,
                 [
                     Statement.Of($"DELETE FROM push_subscription WHERE until <= {now}"),
-                    .. ended.Select(WithoutSubscribers),
+                    .. ended.Select(DeleteUnsubscribedTopicStatement),
                 ]
             );
         }
@@ -321,8 +321,8 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <exception cref="System.Security.Cryptography.CryptographicException">
     /// The secret cannot be decrypted, for example after a change of the server's key.
     /// </exception>
-    public string? SecretOf(DueSubscriber to) =>
-        to.Secret is null ? null : secrets.Open(to.Secret, PurposeOf(to.Callback));
+    public string? DecryptSecret(DueSubscriber to) =>
+        to.EncryptedSecret is null ? null : secrets.Decrypt(to.EncryptedSecret, EncryptionPurposeOf(to.CallbackUrl));
 
     /// <summary>A number that grows with every public change, and every quarter of an hour, because dates of the agenda pass.</summary>
     private async Task<long> VersionOfEverything(CancellationToken cancellation)
@@ -350,18 +350,18 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         return last.Max() ?? 0;
     }
 
-    private static DueTopic Topic(IRow row, bool isChanged) => new(row.Text("topic"), row.Long("version"), isChanged);
+    private static DueTopic ReadDueTopic(IRow row, bool isChanged) => new(row.Text("topic"), row.Long("version"), isChanged);
 
-    private static Statement WithoutSubscribers(string topic) =>
+    private static Statement DeleteUnsubscribedTopicStatement(string topic) =>
         Statement.Of(
             $"DELETE FROM push_topic WHERE topic = {topic} AND NOT EXISTS (SELECT 1 FROM push_subscription s WHERE s.topic = {topic})"
         );
 
-    private static string ServerOf(string callback) => new Uri(callback).IdnHost;
+    private static string HostOfCallback(string callback) => new Uri(callback).IdnHost;
 
-    private static string PurposeOf(string callback) => string.Create(CultureInfo.InvariantCulture, $"push {callback}");
+    private static string EncryptionPurposeOf(string callback) => string.Create(CultureInfo.InvariantCulture, $"push {callback}");
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
-    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
+    private Task ExecuteInTransaction(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
         store.Write(statements, clock.Now(), cancellation);
 }

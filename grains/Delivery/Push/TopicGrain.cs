@@ -39,12 +39,12 @@ internal sealed partial class TopicGrain(
 
     public async Task<bool> Ask(SubscriptionRequest request, CancellationToken cancellation)
     {
-        if (request.Subscribes && !await subscriptions.HasRoom(request.Topic, request.Callback, cancellation))
+        if (request.Subscribes && !await subscriptions.IsWithinServerLimit(request.Topic, request.Callback, cancellation))
         {
             return false;
         }
 
-        await subscriptions.Ask(request, cancellation);
+        await subscriptions.SaveRequest(request, cancellation);
 
         // The stored request is verified in any case: now, or by the next pass of the hub.
         _ = Verify(request.Topic, CancellationToken.None);
@@ -55,8 +55,8 @@ internal sealed partial class TopicGrain(
     {
         try
         {
-            var pending = await subscriptions.Pending(topic, cancellation);
-            await Task.WhenAll(pending.Where(it => _verifying.Add(it.Id)).Select(it => VerifyOne(topic, it)));
+            var pending = await subscriptions.PendingRequests(topic, cancellation);
+            await Task.WhenAll(pending.Where(it => _verifying.Add(it.Id)).Select(it => VerifyRequest(topic, it)));
         }
         catch (StorageException e)
         {
@@ -67,7 +67,7 @@ internal sealed partial class TopicGrain(
     public async Task Distribute(string topic, TopicContent content, CancellationToken cancellation)
     {
         var tag = Convert.ToHexStringLower(SHA256.HashData(content.Bytes.AsSpan()));
-        if (!await subscriptions.Note(topic, tag, content.Version, cancellation))
+        if (!await subscriptions.RecordTopicVersion(topic, tag, content.Version, cancellation))
         {
             return;
         }
@@ -77,41 +77,41 @@ internal sealed partial class TopicGrain(
             _latest = (content, tag);
         }
 
-        await DeliverDue(topic);
+        await DeliverToDueSubscribers(topic);
     }
 
     public async Task End(string topic, CancellationToken cancellation)
     {
-        var callbacks = await subscriptions.Callbacks(topic, cancellation);
-        await subscriptions.End(topic, cancellation);
+        var callbacks = await subscriptions.CallbackUrls(topic, cancellation);
+        await subscriptions.DeleteTopic(topic, cancellation);
         _ = Task.WhenAll(
-            callbacks.Select(it => calls.Deny(topic, it, "There is no such feed any more.", CancellationToken.None))
+            callbacks.Select(it => calls.SendDenial(topic, it, "There is no such feed any more.", CancellationToken.None))
         ); // in the background
     }
 
-    private async Task VerifyOne(string topic, PendingRequest request)
+    private async Task VerifyRequest(string topic, PendingRequest request)
     {
         try
         {
-            var intent = await calls.Verify(
+            var intent = await calls.VerifyIntent(
                 topic,
-                request.Callback,
-                request.Subscribes,
-                request.Lease,
+                request.CallbackUrl,
+                request.IsSubscribeRequest,
+                request.LeaseDuration,
                 CancellationToken.None
             );
             FailurePoint.TriggerIfSelected("before-subscription-recorded");
             if (
-                intent == Intent.Confirmed
-                && request.Subscribes
-                && !await subscriptions.HasRoom(topic, request.Callback, CancellationToken.None)
+                intent == IntentVerification.Confirmed
+                && request.IsSubscribeRequest
+                && !await subscriptions.IsWithinServerLimit(topic, request.CallbackUrl, CancellationToken.None)
             )
             {
                 // The server has reached its limit since the request arrived.
-                await subscriptions.Drop(request, CancellationToken.None);
-                await calls.Deny(
+                await subscriptions.DropRequest(request, CancellationToken.None);
+                await calls.SendDenial(
                     topic,
-                    request.Callback,
+                    request.CallbackUrl,
                     "This server has as many subscriptions as one may.",
                     CancellationToken.None
                 );
@@ -121,24 +121,24 @@ internal sealed partial class TopicGrain(
             await (
                 intent switch
                 {
-                    Intent.Confirmed => subscriptions.Confirm(topic, request, CancellationToken.None),
-                    Intent.Unknown when request.Failures + 1 < MostAttemptsToVerify => subscriptions.Postpone(
+                    IntentVerification.Confirmed => subscriptions.ConfirmRequest(topic, request, CancellationToken.None),
+                    IntentVerification.Unknown when request.FailedVerifications + 1 < MostAttemptsToVerify => subscriptions.PostponeVerification(
                         request,
-                        Wait(request.Failures),
+                        RetryDelay(request.FailedVerifications),
                         CancellationToken.None
                     ),
-                    _ => subscriptions.Drop(request, CancellationToken.None),
+                    _ => subscriptions.DropRequest(request, CancellationToken.None),
                 }
             );
             Verified(topic, intent);
             if (
-                intent == Intent.Confirmed
-                && request.Subscribes
-                && _latest?.Tag == await subscriptions.TagOf(topic, CancellationToken.None)
+                intent == IntentVerification.Confirmed
+                && request.IsSubscribeRequest
+                && _latest?.Tag == await subscriptions.LastDistributedTag(topic, CancellationToken.None)
             )
             {
                 // Delivers the current version immediately, without waiting for other deliveries.
-                _ = DeliverDue(topic);
+                _ = DeliverToDueSubscribers(topic);
             }
         }
         catch (StorageException e)
@@ -149,7 +149,7 @@ internal sealed partial class TopicGrain(
         {
             // Drops the request, so that an unexpected error is not retried forever.
             NotVerified(e);
-            await subscriptions.Drop(request, CancellationToken.None);
+            await subscriptions.DropRequest(request, CancellationToken.None);
         }
         finally
         {
@@ -158,13 +158,13 @@ internal sealed partial class TopicGrain(
     }
 
     /// <summary>Never throws, because undelivered versions stay due.</summary>
-    private async Task DeliverDue(string topic)
+    private async Task DeliverToDueSubscribers(string topic)
     {
         _rounds++;
         try
         {
             var due = await subscriptions.DueSubscribers(topic, CancellationToken.None);
-            await Task.WhenAll(due.Where(it => _delivering.Add(it.Id)).Select(it => Deliver(topic, it)));
+            await Task.WhenAll(due.Where(it => _delivering.Add(it.Id)).Select(it => DeliverUntilUpToDate(topic, it)));
         }
         catch (StorageException e)
         {
@@ -178,41 +178,41 @@ internal sealed partial class TopicGrain(
     }
 
     /// <summary>Delivers to a subscriber until it has the latest version or a delivery fails.</summary>
-    private async Task Deliver(string topic, DueSubscriber to)
+    private async Task DeliverUntilUpToDate(string topic, DueSubscriber to)
     {
         try
         {
             while (_latest is var (content, tag))
             {
-                if (to.Delivered != tag)
+                if (to.DeliveredTag != tag)
                 {
                     var delivery = await calls.Deliver(
                         topic,
-                        to.Callback,
-                        subscriptions.SecretOf(to),
+                        to.CallbackUrl,
+                        subscriptions.DecryptSecret(to),
                         content,
-                        to.Failures > 0,
+                        to.RecentFailedDeliveries > 0,
                         CancellationToken.None
                     );
                     FailurePoint.TriggerIfSelected("before-delivery-recorded");
-                    Notified(topic, delivery.Taken);
+                    Notified(topic, delivery.IsAccepted);
                     var result = delivery switch
                     {
-                        { Taken: true } => "ok",
+                        { IsAccepted: true } => "ok",
                         { IsGone: true } => "gone",
                         _ => "failed",
                     };
                     diagnostics.CountOutboundCall("subscriber", result);
                     if (delivery.IsGone)
                     {
-                        await subscriptions.Leave(topic, to, CancellationToken.None);
+                        await subscriptions.DeleteSubscription(topic, to, CancellationToken.None);
                         return;
                     }
 
-                    if (!delivery.Taken)
+                    if (!delivery.IsAccepted)
                     {
-                        var wait = Wait(to.Failures);
-                        await subscriptions.Failed(
+                        var wait = RetryDelay(to.RecentFailedDeliveries);
+                        await subscriptions.RecordFailedDelivery(
                             to,
                             delivery.RetryAfter is { } retryAfter && retryAfter > wait ? retryAfter : wait,
                             CancellationToken.None
@@ -221,8 +221,8 @@ internal sealed partial class TopicGrain(
                     }
                 }
 
-                to = to with { Delivered = tag, Failures = 0 };
-                await subscriptions.Delivered(topic, to, tag, CancellationToken.None);
+                to = to with { DeliveredTag = tag, RecentFailedDeliveries = 0 };
+                await subscriptions.RecordDelivery(topic, to, tag, CancellationToken.None);
                 if (_latest?.Tag == tag)
                 {
                     return;
@@ -232,7 +232,7 @@ internal sealed partial class TopicGrain(
         catch (CryptographicException)
         {
             // The server's key has changed, so the secret is lost. The subscriber has to subscribe again.
-            await subscriptions.Leave(topic, to, CancellationToken.None);
+            await subscriptions.DeleteSubscription(topic, to, CancellationToken.None);
         }
         catch (StorageException e)
         {
@@ -242,7 +242,7 @@ internal sealed partial class TopicGrain(
         {
             // Schedules a retry, so that an unexpected error does not cause a busy loop.
             DeliveryFailed(e);
-            await subscriptions.Failed(to, Wait(to.Failures), CancellationToken.None);
+            await subscriptions.RecordFailedDelivery(to, RetryDelay(to.RecentFailedDeliveries), CancellationToken.None);
         }
         finally
         {
@@ -251,14 +251,14 @@ internal sealed partial class TopicGrain(
     }
 
     /// <summary>Exponential backoff with up to 20 % jitter, so that subscribers that failed together are not retried together.</summary>
-    private static TimeSpan Wait(int failures)
+    private static TimeSpan RetryDelay(int failures)
     {
         var wait = failures > 8 ? longestWait : firstWait * Math.Pow(3, failures);
         return (wait < longestWait ? wait : longestWait) * (1 - (RandomNumberGenerator.GetInt32(200) / 1000.0));
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Subscription to {Topic}: {Intent}")]
-    private partial void Verified(string topic, Intent intent);
+    private partial void Verified(string topic, IntentVerification intent);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Topic} delivered: {Taken}")]
     private partial void Notified(string topic, bool taken);

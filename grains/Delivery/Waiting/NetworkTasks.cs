@@ -15,13 +15,13 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     /// <summary>The rest follows as these are read.</summary>
     private const long MostRemovals = 20;
 
-    public async Task<IEnumerable<WaitingTask>> Of(
+    public async Task<IEnumerable<WaitingTask>> ListFor(
         Caller staff,
         OrganisationId organisation,
         CancellationToken cancellation
-    ) => [.. await Memberships(organisation, cancellation), .. await Removals(staff, organisation, cancellation)];
+    ) => [.. await MembershipTasks(organisation, cancellation), .. await RemovalTasks(staff, organisation, cancellation)];
 
-    private async Task<IEnumerable<WaitingTask>> Memberships(
+    private async Task<IEnumerable<WaitingTask>> MembershipTasks(
         OrganisationId organisation,
         CancellationToken cancellation
     )
@@ -44,7 +44,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     private WaitingTask? TaskOf(IRow row)
     {
         var profile = JournalJson.Read<NetworkProfile>(row.Text("profile"));
-        var network = NetworkQueries.View(new(row.Text("id")), version: 0, profile, clock);
+        var network = NetworkQueries.ToView(new(row.Text("id")), version: 0, profile, clock);
         if (network.IsClosed)
         {
             return null;
@@ -64,7 +64,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
         };
     }
 
-    private async Task<IEnumerable<WaitingTask>> Removals(
+    private async Task<IEnumerable<WaitingTask>> RemovalTasks(
         Caller staff,
         OrganisationId owner,
         CancellationToken cancellation

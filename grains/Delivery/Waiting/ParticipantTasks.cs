@@ -15,17 +15,17 @@ internal sealed class ParticipantTasks(
     TimeProvider clock
 ) : ISingleton
 {
-    public async Task<IEnumerable<WaitingTask>> Of(Caller by, OrganisationId centre, CancellationToken cancellation)
+    public async Task<IEnumerable<WaitingTask>> ListFor(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
         Caller editor = new(Person: null, centre, Role.Editor, Scopes: [], Key: null);
         List<WaitingTask> tasks = [];
-        foreach (var id in await followUps.Activities(centre, clock.GetUtcNow(), cancellation))
+        foreach (var id in await followUps.ActivitiesWithFollowUps(centre, clock.GetUtcNow(), cancellation))
         {
-            tasks.AddRange(await Of(id, editor, cancellation));
+            tasks.AddRange(await ListFor(id, editor, cancellation));
         }
 
         // Somebody who may not read the list could sign a person up, and learn from this task that they come.
-        if (!ParticipantAccess.Reads(by, [centre]))
+        if (!ParticipantAccess.CanReadParticipantsOf(by, [centre]))
         {
             tasks.RemoveAll(it => it.Type == WaitingTypes.Duplicate);
         }
@@ -39,10 +39,10 @@ internal sealed class ParticipantTasks(
         }
 
         var mentions = await grains.Mentions.List(editor, centre, MentionState.Unanswered, cancellation);
-        return [.. tasks, .. unclear.InDoubt.Select(RingFirst), .. mentions.Where(NeedsAnswer).Select(Named)];
+        return [.. tasks, .. unclear.InDoubt.Select(RingFirstTask), .. mentions.Where(NeedsAnswer).Select(MentionTask)];
     }
 
-    /// <summary>A partner's name stays on the page, but a house matters only while people are sent to it.</summary>
+    /// <summary>A partner's name stays on the page, but a venue matters only while people are sent to it.</summary>
     private bool NeedsAnswer(Mention mention)
     {
         var now = clock.GetUtcNow();
@@ -55,7 +55,7 @@ internal sealed class ParticipantTasks(
         };
     }
 
-    private static string TypeOf(Mention mention) =>
+    private static string TaskTypeOf(Mention mention) =>
         mention switch
         {
             { IsNotice: true } => WaitingTypes.HouseNotNeeded,
@@ -63,9 +63,9 @@ internal sealed class ParticipantTasks(
             _ => WaitingTypes.NamedPartner,
         };
 
-    private static WaitingTask Named(Mention mention) =>
+    private static WaitingTask MentionTask(Mention mention) =>
         new(
-            TypeOf(mention),
+            TaskTypeOf(mention),
             mention.Title ?? "Lukket arrangement",
             Activity: mention.Activity,
             AskedBy: mention.Owner,
@@ -78,7 +78,7 @@ internal sealed class ParticipantTasks(
         };
 
     /// <summary>A closing can be months ahead. With other causes, people do not know where to go.</summary>
-    private static WaitingTask RingFirst(Occurrence day)
+    private static WaitingTask RingFirstTask(Occurrence day)
     {
         var activity = day.Activity!;
         var isClosing = day.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
@@ -91,9 +91,9 @@ internal sealed class ParticipantTasks(
             EnglishTitle = activity.Profile.Language == "en" ? activity.Profile.Title : null,
         };
 
-    private async Task<IEnumerable<WaitingTask>> Of(ActivityId id, Caller editor, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> ListFor(ActivityId id, Caller editor, CancellationToken cancellation)
     {
-        var open = await grains.Activity(id).FollowUps(editor, post.IsOpen, cancellation);
+        var open = await grains.Activity(id).FollowUps(editor, post.IsConfigured, cancellation);
         if (open.IsEmpty || (await grains.Activity(id).Get(editor, cancellation)).Value is not { } activity)
         {
             return [];

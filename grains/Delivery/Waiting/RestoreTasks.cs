@@ -10,7 +10,7 @@ internal static class RestoreTasks
 {
     private const int MostNamed = 5;
 
-    public static async Task<IEnumerable<WaitingTask>> Of(
+    public static async Task<IEnumerable<WaitingTask>> ListFor(
         IGrainFactory grains,
         Caller by,
         OrganisationId organisation,

@@ -71,18 +71,18 @@ internal sealed class WaitingQueries(
 
         Caller staff = new(Person: null, centre, Role.Reader, Scopes: [], Key: null);
         var tasks = await Task.WhenAll(
-            Responses(staff, centre, cancellation),
-            Hearings(centre, cancellation),
-            Updates(staff, centre, cancellation),
-            Activities(staff, centre, cancellation),
-            participants.Of(by, centre, cancellation),
-            RestoreTasks.Of(GrainFactory, by, centre, cancellation),
-            Sources(staff, centre, cancellation),
-            Hours(centre, cancellation),
-            Offerings(staff, centre, cancellation),
-            Recommendations(staff, centre, cancellation),
-            Place(centre, cancellation),
-            networks.Of(staff, centre, cancellation)
+            ResponseStepTasks(staff, centre, cancellation),
+            HearingTasks(centre, cancellation),
+            UpdateTasks(staff, centre, cancellation),
+            ActivityTasks(staff, centre, cancellation),
+            participants.ListFor(by, centre, cancellation),
+            RestoreTasks.ListFor(GrainFactory, by, centre, cancellation),
+            SourceTasks(staff, centre, cancellation),
+            OpeningHoursTasks(centre, cancellation),
+            OfferingTasks(staff, centre, cancellation),
+            RecommendationTasks(staff, centre, cancellation),
+            CentreProfileTasks(centre, cancellation),
+            networks.ListFor(staff, centre, cancellation)
         );
         return tasks
             .SelectMany(it => it)
@@ -102,7 +102,7 @@ internal sealed class WaitingQueries(
             _ => true,
         };
 
-    private async Task<IEnumerable<WaitingTask>> Responses(
+    private async Task<IEnumerable<WaitingTask>> ResponseStepTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation
@@ -154,7 +154,7 @@ internal sealed class WaitingQueries(
                     waiting.Steps.Select(step => new WaitingTask(
                         step.Type,
                         profile.Title,
-                        profile.IsCancelled || ResponseTasks.IsEnding(step) ? null : step.Until,
+                        profile.IsCancelled || ResponseTasks.IsEndNotice(step) ? null : step.Until,
                         Consultation: id
                     )
                     {
@@ -177,7 +177,7 @@ internal sealed class WaitingQueries(
     /// <summary>
     /// What a centre registered itself, and what the server found, if the centre coordinates the national network: each of those decides for itself.
     /// </summary>
-    private async Task<IEnumerable<WaitingTask>> Hearings(OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> HearingTasks(OrganisationId centre, CancellationToken cancellation)
     {
         var coordinates = await GrainFactory.MayEditForAll(
             new(Person: null, centre, Role.Editor, Scopes: [], Key: null),
@@ -211,7 +211,7 @@ internal sealed class WaitingQueries(
         ];
     }
 
-    private async Task<IEnumerable<WaitingTask>> Updates(
+    private async Task<IEnumerable<WaitingTask>> UpdateTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation
@@ -227,11 +227,11 @@ internal sealed class WaitingQueries(
             From: null,
             To: null
         );
-        var invitations = await Read(staff, any with { AskedCentre = centre }, cancellation);
-        var unread = await Read(staff, any with { UnreadBy = centre }, cancellation);
+        var invitations = await ReadUpdates(staff, any with { AskedCentre = centre }, cancellation);
+        var unread = await ReadUpdates(staff, any with { UnreadBy = centre }, cancellation);
         var unpublished = await Task.WhenAll(
             new[] { UpdateState.Draft, UpdateState.Inviting }.Select(state =>
-                Read(staff, any with { Owner = centre, State = state }, cancellation)
+                ReadUpdates(staff, any with { Owner = centre, State = state }, cancellation)
             )
         );
         return
@@ -281,8 +281,8 @@ internal sealed class WaitingQueries(
             };
     }
 
-    private Task<List<UpdateSummary>> Read(Caller staff, UpdateFilter filter, CancellationToken cancellation) =>
-        All<UpdateSummary>(last =>
+    private Task<List<UpdateSummary>> ReadUpdates(Caller staff, UpdateFilter filter, CancellationToken cancellation) =>
+        ReadAllPages<UpdateSummary>(last =>
             GrainFactory.UpdateQueries.List(
                 staff,
                 filter,
@@ -292,10 +292,10 @@ internal sealed class WaitingQueries(
             )
         );
 
-    private static string? InEnglish(ActivityProfile profile) => profile.Language == "en" ? profile.Title : null;
+    private static string? EnglishTitleOf(ActivityProfile profile) => profile.Language == "en" ? profile.Title : null;
 
     /// <summary>Reads a list page by page, up to the maximum.</summary>
-    private static async Task<List<T>> All<T>(Func<T?, Task<ImmutableArray<T>>> read)
+    private static async Task<List<T>> ReadAllPages<T>(Func<T?, Task<ImmutableArray<T>>> read)
         where T : class
     {
         List<T> all = [];
@@ -309,7 +309,7 @@ internal sealed class WaitingQueries(
         return all;
     }
 
-    private async Task<IEnumerable<WaitingTask>> Activities(
+    private async Task<IEnumerable<WaitingTask>> ActivityTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation
@@ -321,7 +321,7 @@ internal sealed class WaitingQueries(
             States = toCome,
             IsSoonestFirst = true,
         };
-        var all = await All<ActivityView>(last =>
+        var all = await ReadAllPages<ActivityView>(last =>
             GrainFactory.ActivityQueries.List(
                 staff,
                 filter,
@@ -342,17 +342,17 @@ internal sealed class WaitingQueries(
                 Activity: activity.Id
             )
             {
-                EnglishTitle = InEnglish(activity.Profile),
+                EnglishTitle = EnglishTitleOf(activity.Profile),
                 AskedBy = activity.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
             },
-            .. await Calls(all.Where(it => it.LastStart > now), centre, cancellation),
-            .. await Unheard(staff, centre, cancellation),
-            .. await Reshaped(centre, now, cancellation),
+            .. await PhoneCallTasks(all.Where(it => it.LastStart > now), centre, cancellation),
+            .. await UndeliveredMailTasks(staff, centre, cancellation),
+            .. await ChangedActivityTasks(centre, now, cancellation),
         ];
     }
 
     /// <summary>What other organisers have moved, cancelled or given another format, until the last day has come.</summary>
-    private async Task<IEnumerable<WaitingTask>> Reshaped(
+    private async Task<IEnumerable<WaitingTask>> ChangedActivityTasks(
         OrganisationId centre,
         DateTimeOffset now,
         CancellationToken cancellation
@@ -368,15 +368,15 @@ internal sealed class WaitingQueries(
             cancellation
         );
         return from activity in unseen
-            where !(PlannedDays.Starts(activity.Facts).LastOrDefault() <= now)
+            where !(PlannedDays.DayStartTimes(activity.Facts).LastOrDefault() <= now)
             select new WaitingTask(WaitingTypes.Reshaped, activity.Facts.Profile.Title, Activity: activity.Id)
             {
-                EnglishTitle = InEnglish(activity.Facts.Profile),
+                EnglishTitle = EnglishTitleOf(activity.Facts.Profile),
             };
     }
 
     /// <summary>Also cancelled activities: nobody should come in vain.</summary>
-    private async Task<IEnumerable<WaitingTask>> Unheard(
+    private async Task<IEnumerable<WaitingTask>> UndeliveredMailTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation
@@ -396,12 +396,12 @@ internal sealed class WaitingQueries(
                 Activity: activity.Id
             )
             {
-                EnglishTitle = InEnglish(activity.Profile),
+                EnglishTitle = EnglishTitleOf(activity.Profile),
             };
     }
 
     /// <summary>Seats that are offered to people whom no e-mail reaches. Without a call, they lose the seat and their place on the waiting list.</summary>
-    private async Task<IEnumerable<WaitingTask>> Calls(
+    private async Task<IEnumerable<WaitingTask>> PhoneCallTasks(
         IEnumerable<ActivityView> ahead,
         OrganisationId centre,
         CancellationToken cancellation
@@ -427,13 +427,13 @@ internal sealed class WaitingQueries(
             var unreached = undelivered.Select(it => it.Registration).ToHashSet();
             var toCall = offered
                 .Where(it => !it.IsFromBefore)
-                .Where(it => !post.IsOpen || it.Details?.Email is null || unreached.Contains(it.Id));
+                .Where(it => !post.IsConfigured || it.Details?.Email is null || unreached.Contains(it.Id));
             if (toCall.Min(it => it.OfferExpires) is { } until)
             {
                 calls.Add(
                     new(WaitingTypes.Call, activity.Profile.Title, until, Activity: activity.Id)
                     {
-                        EnglishTitle = InEnglish(activity.Profile),
+                        EnglishTitle = EnglishTitleOf(activity.Profile),
                     }
                 );
             }
@@ -442,20 +442,18 @@ internal sealed class WaitingQueries(
         return calls;
     }
 
-    private async Task<IEnumerable<WaitingTask>> Hours(OrganisationId centre, CancellationToken cancellation) =>
-        (await GrainFactory.Hours(centre).Get(cancellation)).Value is { } hours ? HoursTasks.Of(hours) : [];
+    private async Task<IEnumerable<WaitingTask>> OpeningHoursTasks(OrganisationId centre, CancellationToken cancellation) =>
+        (await GrainFactory.Hours(centre).Get(cancellation)).Value is { } hours ? HoursTasks.WaitingTasksFor(hours) : [];
 
-    /// <summary>
-    /// What nobody has checked for long, until the day on which it leaves the lists, and what has no house.
-    /// </summary>
-    private async Task<IEnumerable<WaitingTask>> Offerings(
+    /// <summary>Offerings that nobody has checked for long, until the day on which they leave the lists, and offerings without a venue.</summary>
+    private async Task<IEnumerable<WaitingTask>> OfferingTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation
     )
     {
         var today = Oslo.DayOf(clock.GetUtcNow());
-        var all = await All<OfferingView>(last =>
+        var all = await ReadAllPages<OfferingView>(last =>
             GrainFactory.OfferingQueries.List(staff, centre, last?.Id.Value, AtOnce, cancellation)
         );
         return
@@ -477,11 +475,11 @@ internal sealed class WaitingQueries(
 
         static DateTimeOffset? Doubtful(OfferingView offering) =>
             offering.Facts.Checked is { } on
-                ? Oslo.InstantAt(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0)))
+                ? Oslo.InstantOfLocalTime(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0)))
                 : null;
     }
 
-    private async Task<IEnumerable<WaitingTask>> Place(OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> CentreProfileTasks(OrganisationId centre, CancellationToken cancellation)
     {
         var found = await GrainFactory.Centre(centre).Get(cancellation);
         if (found.Value is not { Closing: null } view)
@@ -490,11 +488,11 @@ internal sealed class WaitingQueries(
         }
 
         var hours = await GrainFactory.Hours(centre).Get(cancellation);
-        return PlaceTasks.Of(view.Profile, hours.Value?.Hours);
+        return PlaceTasks.MissingPostcodeTasks(view.Profile, hours.Value?.Hours);
     }
 
     /// <summary>One task for each report: to answer as its service, and to look again as its service or its owner.</summary>
-    private async Task<IEnumerable<WaitingTask>> Recommendations(
+    private async Task<IEnumerable<WaitingTask>> RecommendationTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation
@@ -529,7 +527,7 @@ internal sealed class WaitingQueries(
         }
     }
 
-    private async Task<IEnumerable<WaitingTask>> Sources(
+    private async Task<IEnumerable<WaitingTask>> SourceTasks(
         Caller staff,
         OrganisationId centre,
         CancellationToken cancellation

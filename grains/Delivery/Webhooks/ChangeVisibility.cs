@@ -7,10 +7,10 @@ namespace NetworkBackend.Webhooks;
 internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readModel, CommitAnnouncer announcer)
     : ISingleton
 {
-    public Task AwaitPosition(long position) => announcer.Announce(position);
+    public Task WaitUntilPositionIsVisible(long position) => announcer.Announce(position);
 
     /// <summary>Waits for the changes after one position and up to another, and for what follows from them.</summary>
-    public async Task AwaitChanges(long after, long until, CancellationToken cancellation)
+    public async Task WaitUntilChangesAreVisible(long after, long until, CancellationToken cancellation)
     {
         var resources = await readModel.Query(
             $"SELECT resource FROM change WHERE seq > {after} AND seq <= {until}",
@@ -22,6 +22,6 @@ internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readMode
             await DependentItems.CatchUp(grains);
         }
 
-        await AwaitPosition(until);
+        await WaitUntilPositionIsVisible(until);
     }
 }

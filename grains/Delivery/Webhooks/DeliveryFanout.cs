@@ -38,7 +38,7 @@ internal sealed class DeliveryFanout(
     /// <summary>Creates the deliveries for the next changes. Returns true if there may be more.</summary>
     /// <param name="epoch">The installation's epoch, which makes message ids unique after a restored backup.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public async Task<bool> FanOut(long epoch, CancellationToken cancellation)
+    public async Task<bool> CreateNextDeliveries(long epoch, CancellationToken cancellation)
     {
         var positions = await readModel.Query(
             $"SELECT seq FROM webhook_fanout WHERE name = {Changes}",
@@ -48,7 +48,7 @@ internal sealed class DeliveryFanout(
         if (positions is not [var from])
         {
             // Changes from before the first webhook are not delivered. It may have been registered before this first run.
-            await Write(
+            await ExecuteInTransaction(
                 cancellation,
                 Statement.Of(
                     $"""
@@ -79,12 +79,12 @@ internal sealed class DeliveryFanout(
 
         if (webhooks > 0)
         {
-            await visibility.AwaitChanges(from, next[^1], cancellation);
+            await visibility.WaitUntilChangesAreVisible(from, next[^1], cancellation);
         }
 
         var to = next[^1];
         var now = clock.Now();
-        var prefix = Prefix(epoch);
+        var prefix = MessageIdPrefix(epoch);
 
         // Repeating this adds nothing.
         var unselected = Statement.Of(
@@ -97,12 +97,12 @@ internal sealed class DeliveryFanout(
             """
         );
         var position = Statement.Of($"UPDATE webhook_fanout SET seq = {to} WHERE name = {Changes} AND seq < {to}");
-        await Write(cancellation, [unselected, .. await selected.FanOut(from, to, prefix, cancellation), position]);
+        await ExecuteInTransaction(cancellation, [unselected, .. await selected.FanOutStatements(from, to, prefix, cancellation), position]);
         return next.Length == most;
     }
 
     /// <summary>Creates the deliveries for changes of registrations, to webhooks of the activity's organisers. Returns true if there may be more.</summary>
-    public async Task<bool> FanOutSeats(long epoch, CancellationToken cancellation)
+    public async Task<bool> FanOutRegistrationChanges(long epoch, CancellationToken cancellation)
     {
         var positions = await readModel.Query(
             $"SELECT seq FROM webhook_fanout WHERE name = {Seats}",
@@ -120,11 +120,11 @@ internal sealed class DeliveryFanout(
             return false;
         }
 
-        await visibility.AwaitPosition(next[^1]);
+        await visibility.WaitUntilPositionIsVisible(next[^1]);
         var to = next[^1];
         var now = clock.Now();
-        var prefix = Prefix(epoch);
-        await Write(
+        var prefix = MessageIdPrefix(epoch);
+        await ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"""
@@ -142,7 +142,7 @@ internal sealed class DeliveryFanout(
     }
 
     /// <summary>The webhooks with a delivery that is due, longest overdue first. The cost depends on the number of webhooks, not of deliveries.</summary>
-    public Task<ImmutableArray<string>> Due(int most, CancellationToken cancellation)
+    public Task<ImmutableArray<string>> WebhooksWithDueDeliveries(int most, CancellationToken cancellation)
     {
         var now = clock.Now();
         return readModel.Query(
@@ -162,7 +162,7 @@ internal sealed class DeliveryFanout(
     /// Deletes a batch of old deliveries that are finished or whose webhook is inactive. Returns false if none are left. Other writers can run between two
     /// batches.
     /// </summary>
-    public async Task<bool> Prune(CancellationToken cancellation)
+    public async Task<bool> PruneOldDeliveries(CancellationToken cancellation)
     {
         var before = clock.Now() - kept;
         if (
@@ -172,7 +172,7 @@ internal sealed class DeliveryFanout(
             return false;
         }
 
-        await Write(
+        await ExecuteInTransaction(
             cancellation,
             new Statement(
                 $"DELETE FROM webhook_delivery WHERE (webhook, id) IN ({Old})",
@@ -183,9 +183,9 @@ internal sealed class DeliveryFanout(
     }
 
     /// <summary>The prefix of message ids for changes.</summary>
-    public static string Prefix(long epoch) => string.Create(CultureInfo.InvariantCulture, $"chg-{epoch}-");
+    public static string MessageIdPrefix(long epoch) => string.Create(CultureInfo.InvariantCulture, $"chg-{epoch}-");
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
-    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
+    private Task ExecuteInTransaction(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
         store.Write(statements, clock.Now(), cancellation);
 }

@@ -5,15 +5,15 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>The state of a webhook whose last delivery failed.</summary>
-/// <param name="Failing">The time of the first failure since the last successful delivery.</param>
-/// <param name="Failures">The number of consecutive failures.</param>
-/// <param name="Rests">Until when deliveries are paused; null if they are not.</param>
-internal sealed record WebhookHealth(DateTimeOffset Failing, int Failures, DateTimeOffset? Rests);
+/// <param name="FailingSince">The time of the first failure since the last successful delivery.</param>
+/// <param name="ConsecutiveFailures">The number of consecutive failures.</param>
+/// <param name="PausedUntil">Until when deliveries are paused; null if they are not.</param>
+internal sealed record WebhookHealth(DateTimeOffset FailingSince, int ConsecutiveFailures, DateTimeOffset? PausedUntil);
 
 /// <summary>A delivery that is due.</summary>
-/// <param name="What">The notification.</param>
+/// <param name="Notification">The notification.</param>
 /// <param name="Attempts">The number of attempts so far.</param>
-internal sealed record DueDelivery(WebhookNotification What, int Attempts);
+internal sealed record DueDelivery(WebhookNotification Notification, int Attempts);
 
 /// <summary>
 /// Stores the deliveries of each webhook and their results. Unlike the read model, it cannot be rebuilt from the journal. Each decision is written in one
@@ -46,17 +46,17 @@ internal sealed class DeliveryLog(
     /// wait for the retries of earlier deliveries, so that receivers remove deleted content as soon as possible.
     /// </summary>
     /// <remarks>If only one is asked for, an untried one is preferred, so that a delivery that always times out does not delay all others.</remarks>
-    public async Task<ImmutableArray<DueDelivery>> DueOf(WebhookId webhook, int most, CancellationToken cancellation)
+    public async Task<ImmutableArray<DueDelivery>> DueDeliveries(WebhookId webhook, int most, CancellationToken cancellation)
     {
-        if (most == 1 && await DueOf(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried)
+        if (most == 1 && await DueDeliveries(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried)
         {
             return untried;
         }
 
-        return await DueOf(webhook, most, mayBeTried: true, cancellation);
+        return await DueDeliveries(webhook, most, mayBeTried: true, cancellation);
     }
 
-    private Task<ImmutableArray<DueDelivery>> DueOf(
+    private Task<ImmutableArray<DueDelivery>> DueDeliveries(
         WebhookId webhook,
         int most,
         bool mayBeTried,
@@ -73,7 +73,7 @@ internal sealed class DeliveryLog(
                 SELECT 1 FROM webhook_delivery f WHERE f.webhook = d.webhook AND f.resource = d.resource AND f.resource_id = d.resource_id AND f.seq < d.seq AND f.next > {now} AND f.attempts > 0)))
             ORDER BY d.seq LIMIT {(long)most}
             """,
-            row => new DueDelivery(What(row), (int)row.Long("attempts")),
+            row => new DueDelivery(ReadNotification(row), (int)row.Long("attempts")),
             cancellation
         );
     }
@@ -81,7 +81,7 @@ internal sealed class DeliveryLog(
     /// <summary>
     /// Postpones deliveries that wait for an earlier one of the same resource until its next attempt, so that the dispatcher does not keep polling the webhook.
     /// </summary>
-    public async Task PostponeBlocked(WebhookId webhook, CancellationToken cancellation)
+    public async Task PostponeBlockedDeliveries(WebhookId webhook, CancellationToken cancellation)
     {
         var now = clock.Now();
         var due = await readModel.Query(
@@ -91,7 +91,7 @@ internal sealed class DeliveryLog(
         );
         if (!due.IsEmpty)
         {
-            await Write(
+            await ExecuteInTransaction(
                 cancellation,
                 Statement.Of(
                     $"""
@@ -120,21 +120,21 @@ internal sealed class DeliveryLog(
     /// <param name="result">The result of the request.</param>
     /// <param name="isBack">True if the delivery before it failed.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public Task Taken(
+    public Task RecordSuccess(
         WebhookId webhook,
         DueDelivery delivery,
-        CallResult result,
+        WebhookCallResult result,
         bool isBack,
         CancellationToken cancellation
     ) =>
-        Write(
+        ExecuteInTransaction(
             cancellation,
             [
-                Tried(webhook, delivery, DeliveryState.Delivered, result, null),
+                RecordAttemptStatement(webhook, delivery, DeliveryState.Delivered, result, null),
                 Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}"),
-                .. isBack ? [SentEarlier(webhook, clock.Now())] : (Statement[])[],
-                .. delivery.What is { IsDeleted: true, Type: not RedactedType }
-                    ? [Overtaken(webhook, delivery.What)]
+                .. isBack ? [RetryAfterOutageStatement(webhook, clock.Now())] : (Statement[])[],
+                .. delivery.Notification is { IsDeleted: true, Type: not RedactedType }
+                    ? [DropOutdatedStatement(webhook, delivery.Notification)]
                     : (Statement[])[],
             ]
         );
@@ -144,22 +144,22 @@ internal sealed class DeliveryLog(
     /// <param name="next">The time of the next attempt; null to give up.</param>
     /// <param name="health">The webhook's new state.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public Task NotTaken(
+    public Task RecordFailure(
         WebhookId webhook,
         DueDelivery delivery,
-        CallResult result,
+        WebhookCallResult result,
         DateTimeOffset? next,
         WebhookHealth health,
         CancellationToken cancellation
     )
     {
-        long failures = health.Failures;
-        return Write(
+        long failures = health.ConsecutiveFailures;
+        return ExecuteInTransaction(
             cancellation,
-            Tried(webhook, delivery, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
+            RecordAttemptStatement(webhook, delivery, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
             Statement.Of(
                 $"""
-                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.Failing}, {failures}, {health.Rests})
+                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.FailingSince}, {failures}, {health.PausedUntil})
                 ON CONFLICT (webhook) DO UPDATE SET failing = excluded.failing, failures = excluded.failures, rests = excluded.rests
                 """
             )
@@ -167,45 +167,45 @@ internal sealed class DeliveryLog(
     }
 
     /// <summary>Records a test delivery and its result. If it succeeded, everything that waits is due at once.</summary>
-    public async Task<DeliveryView> Tested(
+    public async Task<DeliveryView> RecordTestDelivery(
         WebhookId webhook,
         WebhookNotification notification,
-        CallResult result,
+        WebhookCallResult result,
         CancellationToken cancellation
     )
     {
         var now = clock.Now();
-        var state = result.IsTaken ? DeliveryState.Delivered : DeliveryState.Failed;
+        var state = result.IsDelivered ? DeliveryState.Delivered : DeliveryState.Failed;
         var log = Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, attempted, status, error, took)
-            VALUES ({webhook.Value}, {notification.Id}, 0, {notification.Type}, {notification.Resource}, {notification.ResourceId}, {notification.Revision}, {notification.At}, {notification.IsDeleted}, {state.ToString()}, {now}, 1, {now},
-              {(long?)result.Status}, {result.Error}, {(long)result.Took.TotalMilliseconds})
+            VALUES ({webhook.Value}, {notification.Id}, 0, {notification.Type}, {notification.ResourceKind}, {notification.ResourceId}, {notification.Revision}, {notification.At}, {notification.IsDeleted}, {state.ToString()}, {now}, 1, {now},
+              {(long?)result.HttpStatus}, {result.ErrorKind}, {(long)result.Duration.TotalMilliseconds})
             """
         );
-        await Write(cancellation, result.IsTaken ? [log, .. Awake(webhook, now)] : [log]);
+        await ExecuteInTransaction(cancellation, result.IsDelivered ? [log, .. ResumeAndRetryStatements(webhook, now)] : [log]);
         return new(
             Id: notification.Id,
             Seq: 0,
             Type: notification.Type,
-            Resource: notification.Resource,
+            Resource: notification.ResourceKind,
             ResourceId: notification.ResourceId,
             State: state,
             Created: now,
             Attempts: 1,
             Attempted: now,
             Next: null,
-            Status: result.Status,
-            Error: result.Error,
-            Took: Whole(result.Took)
+            Status: result.HttpStatus,
+            Error: result.ErrorKind,
+            Took: TruncateToMilliseconds(result.Duration)
         );
     }
 
     /// <summary>Schedules a logged delivery again, and those that wait for it. Returns null if the log does not contain it.</summary>
-    public async Task<DeliveryView?> Again(WebhookId webhook, string id, CancellationToken cancellation)
+    public async Task<DeliveryView?> ScheduleRedelivery(WebhookId webhook, string id, CancellationToken cancellation)
     {
         var now = clock.Now();
-        await Write(
+        await ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"UPDATE webhook_delivery SET state = {Pending}, attempts = 0, next = {now} WHERE webhook = {webhook.Value} AND id = {id} AND seq > 0"
@@ -217,14 +217,14 @@ internal sealed class DeliveryLog(
                     AND e.resource = webhook_delivery.resource AND e.resource_id = webhook_delivery.resource_id)
                 """
             ),
-            Resumed(webhook)
+            EndPauseStatement(webhook)
         );
         var rows = await readModel.Query(
             new Statement(
                 $"SELECT {Columns}, next FROM webhook_delivery WHERE webhook = @p0 AND id = @p1 AND seq > 0",
                 [webhook.Value, id]
             ),
-            View,
+            ReadDelivery,
             cancellation
         );
         return rows.FirstOrDefault();
@@ -232,7 +232,7 @@ internal sealed class DeliveryLog(
 
     /// <summary>Requests a replay of all changes after a position.</summary>
     public Task RequestReplay(WebhookId webhook, long seq, CancellationToken cancellation) =>
-        Write(
+        ExecuteInTransaction(
             cancellation,
             Statement.Of(
                 $"""
@@ -240,7 +240,7 @@ internal sealed class DeliveryLog(
                 ON CONFLICT (webhook) DO UPDATE SET seq = CASE WHEN excluded.seq < webhook_replay.seq THEN excluded.seq ELSE webhook_replay.seq END, until = excluded.until
                 """
             ),
-            Resumed(webhook)
+            EndPauseStatement(webhook)
         );
 
     /// <summary>Creates the next deliveries of a requested replay. Returns false if there is none.</summary>
@@ -268,7 +268,7 @@ internal sealed class DeliveryLog(
         );
         if (next.IsEmpty)
         {
-            await Write(
+            await ExecuteInTransaction(
                 cancellation,
                 Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value} AND seq = {from}")
             );
@@ -277,8 +277,8 @@ internal sealed class DeliveryLog(
 
         var to = next[^1];
         var now = clock.Now();
-        var prefix = DeliveryFanout.Prefix(epoch);
-        var deliveries = await selected.Replay(webhook, from, to, prefix, cancellation);
+        var prefix = DeliveryFanout.MessageIdPrefix(epoch);
+        var deliveries = await selected.ReplayStatements(webhook, from, to, prefix, cancellation);
         deliveries ??=
         [
             Statement.Of(
@@ -291,7 +291,7 @@ internal sealed class DeliveryLog(
                 """
             ),
         ];
-        await Write(
+        await ExecuteInTransaction(
             cancellation,
             [
                 .. deliveries,
@@ -302,7 +302,7 @@ internal sealed class DeliveryLog(
     }
 
     /// <summary>A page of the log, newest first.</summary>
-    public Task<ImmutableArray<DeliveryView>> Page(
+    public Task<ImmutableArray<DeliveryView>> ListDeliveries(
         WebhookId webhook,
         DeliveryState? state,
         DeliveryPlace? after,
@@ -316,86 +316,86 @@ internal sealed class DeliveryLog(
             where.ToStatement(
                 $"SELECT {Columns}, {Turn} FROM webhook_delivery d WHERE {where} ORDER BY created DESC, id DESC LIMIT {where.AddParameter((long)limit)}"
             ),
-            View,
+            ReadDelivery,
             cancellation
         );
     }
 
     /// <summary>Drops earlier deliveries of a deleted resource, which would be outdated.</summary>
-    private static Statement Overtaken(WebhookId webhook, WebhookNotification by) =>
+    private static Statement DropOutdatedStatement(WebhookId webhook, WebhookNotification by) =>
         Statement.Of(
             $"""
             UPDATE webhook_delivery SET state = {nameof(DeliveryState.Failed)}, next = NULL, error = {"overtaken"}
-            WHERE webhook = {webhook.Value} AND resource = {by.Resource} AND resource_id = {by.ResourceId} AND seq < {by.Seq} AND next IS NOT NULL
+            WHERE webhook = {webhook.Value} AND resource = {by.ResourceKind} AND resource_id = {by.ResourceId} AND seq < {by.Seq} AND next IS NOT NULL
             """
         );
 
     /// <summary>
-    /// The statements for the transaction that removes a webhook. Its log, which can be long, is deleted later by <see cref="DeliveryFanout.Prune"/>.
+    /// The statements for the transaction that removes a webhook. Its log, which can be long, is deleted later by <see cref="DeliveryFanout.PruneOldDeliveries"/>.
     /// </summary>
-    public static ImmutableArray<Statement> Forget(WebhookId webhook) =>
+    public static ImmutableArray<Statement> RemoveWebhookStatements(WebhookId webhook) =>
         [
-            Sound(webhook),
-            SelectedDeliveries.Forget(webhook),
+            ClearFailuresStatement(webhook),
+            SelectedDeliveries.DeleteItemsStatement(webhook),
             Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value}"),
         ];
 
     /// <summary>The statements that end a pause and make everything due that waits, for the transaction that enables the webhook or changes its URL.</summary>
-    public static ImmutableArray<Statement> Awake(WebhookId webhook, DateTimeOffset now) =>
+    public static ImmutableArray<Statement> ResumeAndRetryStatements(WebhookId webhook, DateTimeOffset now) =>
         [
-            Sound(webhook),
+            ClearFailuresStatement(webhook),
             Statement.Of($"UPDATE webhook_delivery SET next = {now} WHERE webhook = {webhook.Value} AND next > {now}"),
         ];
 
-    private static Statement Sound(WebhookId webhook) =>
+    private static Statement ClearFailuresStatement(WebhookId webhook) =>
         Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}");
 
     /// <summary>Ends a pause, but remembers that the last delivery failed, so that the next success makes due what waits.</summary>
-    private static Statement Resumed(WebhookId webhook) =>
+    private static Statement EndPauseStatement(WebhookId webhook) =>
         Statement.Of($"UPDATE webhook_health SET rests = NULL WHERE webhook = {webhook.Value}");
 
     /// <summary>
     /// Makes due what failed while the server was unavailable. None gets more than one attempt ahead of its schedule, so that one that always times out is
     /// still tried for days.
     /// </summary>
-    private static Statement SentEarlier(WebhookId webhook, DateTimeOffset now)
+    private static Statement RetryAfterOutageStatement(WebhookId webhook, DateTimeOffset now)
     {
-        var attempts = Enumerable.Range(1, RetrySchedule.MostAttempts - 1).ToArray();
+        var attempts = Enumerable.Range(1, RetrySchedule.MaxAttempts - 1).ToArray();
         var onSchedule = string.Join(' ', attempts.Select(it => $"WHEN {it} THEN @p{it + 1}"));
         return new(
             $"""
             UPDATE webhook_delivery SET next = @p1 WHERE webhook = @p0 AND next > @p1
               AND (attempts = 0 OR ((status IS NULL OR status IN (429, 502, 503, 504)) AND created <= CASE attempts {onSchedule} END))
             """,
-            [webhook.Value, now, .. attempts.Select(it => (object)(now - RetrySchedule.Until(it)))]
+            [webhook.Value, now, .. attempts.Select(it => (object)(now - RetrySchedule.TimeUntilAttempt(it)))]
         );
     }
 
     /// <summary>A new id for a test delivery.</summary>
-    public static string TestId() => $"test-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16))}";
+    public static string NewTestDeliveryId() => $"test-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16))}";
 
-    private Statement Tried(
+    private Statement RecordAttemptStatement(
         WebhookId webhook,
         DueDelivery delivery,
         DeliveryState state,
-        CallResult result,
+        WebhookCallResult result,
         DateTimeOffset? next
     )
     {
         var attempts = delivery.Attempts + 1L;
-        long? status = result.Status;
+        long? status = result.HttpStatus;
         return Statement.Of(
             $"""
             UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {attempts}, attempted = {clock.Now()}, next = {next}, status = {status},
-              error = {result.Error}, took = {(long)result.Took.TotalMilliseconds}
-            WHERE webhook = {webhook.Value} AND id = {delivery.What.Id}
+              error = {result.ErrorKind}, took = {(long)result.Duration.TotalMilliseconds}
+            WHERE webhook = {webhook.Value} AND id = {delivery.Notification.Id}
             """
         );
     }
 
-    private static TimeSpan Whole(TimeSpan time) => TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
+    private static TimeSpan TruncateToMilliseconds(TimeSpan time) => TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
 
-    private static WebhookNotification What(IRow row) =>
+    private static WebhookNotification ReadNotification(IRow row) =>
         new(
             row.Text("id"),
             row.Long("seq"),
@@ -407,7 +407,7 @@ internal sealed class DeliveryLog(
             row.Bool("deleted")
         );
 
-    private static DeliveryView View(IRow row) =>
+    private static DeliveryView ReadDelivery(IRow row) =>
         new(
             Id: row.Text("id"),
             Seq: row.Long("seq"),
@@ -425,6 +425,6 @@ internal sealed class DeliveryLog(
         );
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
-    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
+    private Task ExecuteInTransaction(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
         store.Write(statements, clock.Now(), cancellation);
 }

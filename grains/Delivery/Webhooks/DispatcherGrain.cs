@@ -50,13 +50,13 @@ internal sealed partial class DispatcherGrain(
             do
             {
                 isMore =
-                    await deliveries.FanOut(epoch, cancellation) | await deliveries.FanOutSeats(epoch, cancellation);
-                await CallAll(cancellation);
+                    await deliveries.CreateNextDeliveries(epoch, cancellation) | await deliveries.FanOutRegistrationChanges(epoch, cancellation);
+                await CallDueWebhooks(cancellation);
             } while (isMore);
 
             var now = Clock.GetUtcNow();
             var isTime = (now - _pruned).Duration() >= betweenPrunings;
-            if (isTime && await ClockWatch.Check(cancellation) && !await deliveries.Prune(cancellation))
+            if (isTime && await ClockWatch.VerifyClock(cancellation) && !await deliveries.PruneOldDeliveries(cancellation))
             {
                 _pruned = now;
             }
@@ -67,18 +67,18 @@ internal sealed partial class DispatcherGrain(
         }
     }
 
-    private async Task CallAll(CancellationToken cancellation)
+    private async Task CallDueWebhooks(CancellationToken cancellation)
     {
         while (MaxConcurrentCalls - _busy.Count is > 0 and var free)
         {
-            var due = (await deliveries.Due(MaxConcurrentCalls + _busy.Count, cancellation))
+            var due = (await deliveries.WebhooksWithDueDeliveries(MaxConcurrentCalls + _busy.Count, cancellation))
                 .Where(it => !_busy.Contains(it))
                 .Take(free)
                 .ToArray();
             foreach (var webhook in due)
             {
                 _busy.Add(webhook);
-                _ = Deliver(webhook);
+                _ = TriggerWebhookDeliveries(webhook);
             }
 
             if (due.Length < free)
@@ -89,7 +89,7 @@ internal sealed partial class DispatcherGrain(
     }
 
     /// <summary>Never throws, so that a failing webhook does not delay others.</summary>
-    private async Task Deliver(string webhook)
+    private async Task TriggerWebhookDeliveries(string webhook)
     {
         try
         {

@@ -5,29 +5,29 @@ namespace NetworkBackend.Webhooks;
 
 /// <summary>The changes of one item, and where it stands to a webhook's selection. Pure.</summary>
 /// <param name="Changes">At least one, oldest first.</param>
-/// <param name="WasInside">Whether it was in the selection before them; null if it never has been.</param>
-/// <param name="IsInside">Whether it is in the selection now.</param>
-internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? WasInside, bool IsInside)
+/// <param name="WasInSelection">Whether it was in the selection before them; null if it never has been.</param>
+/// <param name="IsInSelection">Whether it is in the selection now.</param>
+internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? WasInSelection, bool IsInSelection)
 {
-    private ChangeEntry Last => Changes[^1];
+    private ChangeEntry LastChange => Changes[^1];
 
     /// <summary>The changes to deliver to a webhook that has subscribed to some types, or to all with none.</summary>
-    public IEnumerable<ChangeEntry> For(ImmutableArray<string> types)
+    public IEnumerable<ChangeEntry> ChangesToDeliver(ImmutableArray<string> types)
     {
         bool Wants(string type) => types.IsEmpty || types.Contains(type);
         var wanted = Changes.Where(it => Wants(it.Type));
-        var (entering, leaving) = CountsAs(Last.Resource);
-        return (WasInside, IsInside) switch
+        var (entering, leaving) = EnteringAndLeavingTypes(LastChange.Resource);
+        return (WasInSelection, IsInSelection) switch
         {
             (null, false) => [],
-            (not true, true) when Wants($"{Last.Resource}.{entering}") => wanted.DefaultIfEmpty(Last),
+            (not true, true) when Wants($"{LastChange.Resource}.{entering}") => wanted.DefaultIfEmpty(LastChange),
             (_, true) => wanted,
 
             // A centre is no item of the list. Its change says that the list has to be read again.
-            (true, false) when Last.Resource == "centre" => wanted,
-            (true, false) when Wants($"{Last.Resource}.{leaving}") || wanted.Any() => wanted
+            (true, false) when LastChange.Resource == "centre" => wanted,
+            (true, false) when Wants($"{LastChange.Resource}.{leaving}") || wanted.Any() => wanted
                 .Where(it => it.Deleted)
-                .Union([Last with { Deleted = true }]),
+                .Union([LastChange with { Deleted = true }]),
 
             // Receivers may have kept a copy, so they still learn of withdrawals and redactions.
             _ => wanted.Where(it => it.Deleted),
@@ -35,7 +35,7 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
     }
 
     /// <summary>Whoever asks for new items wants those that enter, whichever change brings them; likewise for those that leave.</summary>
-    private static (string Entering, string Leaving) CountsAs(string resource) =>
+    private static (string Entering, string Leaving) EnteringAndLeavingTypes(string resource) =>
         resource switch
         {
             "update" => ("published", "withdrawn"),

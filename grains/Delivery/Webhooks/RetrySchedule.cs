@@ -35,23 +35,23 @@ internal static class RetrySchedule
     ];
 
     /// <summary>The maximum number of attempts for each delivery.</summary>
-    public static int MostAttempts => waits.Length + 1;
+    public static int MaxAttempts => waits.Length + 1;
 
     /// <summary>The delay before the next attempt, with jitter, so that deliveries that failed together are not retried together; null to give up.</summary>
     /// <param name="attempts">The number of attempts so far.</param>
     /// <param name="retryAfter">The server's <c>Retry-After</c>; null if it sent none.</param>
-    public static TimeSpan? After(int attempts, TimeSpan? retryAfter) =>
-        attempts > waits.Length ? null : Longer(waits[attempts - 1], retryAfter);
+    public static TimeSpan? DelayAfterAttempts(int attempts, TimeSpan? retryAfter) =>
+        attempts > waits.Length ? null : ApplyJitterAndRetryAfter(waits[attempts - 1], retryAfter);
 
     /// <summary>How long deliveries to an unavailable server are paused, after a number of consecutive failures.</summary>
-    public static TimeSpan Rest(int failures, TimeSpan? retryAfter) =>
-        Longer(pauses[Math.Min(failures, pauses.Length) - 1], retryAfter);
+    public static TimeSpan PauseAfterFailures(int failures, TimeSpan? retryAfter) =>
+        ApplyJitterAndRetryAfter(pauses[Math.Min(failures, pauses.Length) - 1], retryAfter);
 
     /// <summary>The time from the first attempt to one with the given number, without jitter.</summary>
-    public static TimeSpan Until(int attempt) =>
+    public static TimeSpan TimeUntilAttempt(int attempt) =>
         waits.Take(attempt - 1).Aggregate(TimeSpan.Zero, (sum, wait) => sum + wait);
 
-    private static TimeSpan Longer(TimeSpan wait, TimeSpan? retryAfter)
+    private static TimeSpan ApplyJitterAndRetryAfter(TimeSpan wait, TimeSpan? retryAfter)
     {
         var own = wait * (1 + (Jitter * RandomNumberGenerator.GetInt32(1000) / 1000));
         return retryAfter > own ? retryAfter.Value : own;

@@ -35,7 +35,7 @@ internal sealed class SelectedDeliveries(
     private const string Pending = nameof(DeliveryState.Pending);
 
     /// <summary>Notes the items that a selection begins with, which its receiver can have read from the list. Null changes nothing.</summary>
-    public async Task<ImmutableArray<Statement>> Begin(
+    public async Task<ImmutableArray<Statement>> InitialItemStatements(
         WebhookId webhook,
         string? address,
         CancellationToken cancellation
@@ -43,32 +43,32 @@ internal sealed class SelectedDeliveries(
     {
         var items =
             address is not null && SelectedList.Read(address).List is { } list
-                ? await resources.Of(list, cancellation)
+                ? await resources.ListResources(list, cancellation)
                 : [];
-        return [.. items.Select(it => Note(webhook, it, isInside: true))];
+        return [.. items.Select(it => TrackItemStatement(webhook, it, isInside: true))];
     }
 
-    public static Statement Forget(WebhookId webhook) =>
+    public static Statement DeleteItemsStatement(WebhookId webhook) =>
         Statement.Of($"DELETE FROM webhook_item WHERE webhook = {webhook.Value}");
 
     /// <summary>The deliveries of the changes between two positions, for all active webhooks with a selection.</summary>
-    public async Task<List<Statement>> FanOut(long after, long until, string prefix, CancellationToken cancellation)
+    public async Task<List<Statement>> FanOutStatements(long after, long until, string prefix, CancellationToken cancellation)
     {
         var webhooks = await readModel.Query(
             $"SELECT id, since, data FROM webhook_row WHERE selection IS NOT NULL AND active = {true}",
-            SelectingWebhook.Of,
+            WebhookWithSelection.Of,
             cancellation
         );
-        var changes = webhooks.IsEmpty ? [] : await Changes(after, until, cancellation);
+        var changes = webhooks.IsEmpty ? [] : await ReadChanges(after, until, cancellation);
         List<Statement> statements = [];
         foreach (var webhook in webhooks)
         {
-            foreach (var item in await Classify(webhook, changes.Where(it => it.Seq > webhook.Since), cancellation))
+            foreach (var item in await ChangesOfSelectedItems(webhook, changes.Where(it => it.Seq > webhook.SincePosition), cancellation))
             {
-                statements.Add(Note(webhook.Id, (item.Changes[0].Resource, item.Changes[0].Id), item.IsInside));
+                statements.Add(TrackItemStatement(webhook.Id, (item.Changes[0].Resource, item.Changes[0].Id), item.IsInSelection));
                 statements.AddRange(
-                    item.For(webhook.State.Settings!.Types)
-                        .Select(it => Delivery(webhook.Id, prefix, it, isReplay: false))
+                    item.ChangesToDeliver(webhook.State.Settings!.Types)
+                        .Select(it => InsertDeliveryStatement(webhook.Id, prefix, it, isReplay: false))
                 );
             }
         }
@@ -77,7 +77,7 @@ internal sealed class SelectedDeliveries(
     }
 
     /// <summary>The same again for one webhook, by what is in its selection now; null if it has none.</summary>
-    public async Task<List<Statement>?> Replay(
+    public async Task<List<Statement>?> ReplayStatements(
         WebhookId id,
         long after,
         long until,
@@ -87,7 +87,7 @@ internal sealed class SelectedDeliveries(
     {
         var found = await readModel.Query(
             $"SELECT id, since, data FROM webhook_row WHERE id = {id.Value} AND selection IS NOT NULL",
-            SelectingWebhook.Of,
+            WebhookWithSelection.Of,
             cancellation
         );
         if (found is not [var webhook])
@@ -96,38 +96,38 @@ internal sealed class SelectedDeliveries(
         }
 
         // Nobody knows what the receiver still has, so each item enters or leaves once more.
-        var items = await Classify(webhook, await Changes(after, until, cancellation), cancellation);
+        var items = await ChangesOfSelectedItems(webhook, await ReadChanges(after, until, cancellation), cancellation);
         return
         [
             .. items
-                .SelectMany(it => (it with { WasInside = !it.IsInside }).For(webhook.State.Settings!.Types))
-                .Select(it => Delivery(id, prefix, it, isReplay: true)),
+                .SelectMany(it => (it with { WasInSelection = !it.IsInSelection }).ChangesToDeliver(webhook.State.Settings!.Types))
+                .Select(it => InsertDeliveryStatement(id, prefix, it, isReplay: true)),
         ];
     }
 
     /// <summary>The changed items that are or have been in the selection.</summary>
-    private async Task<IEnumerable<ItemChanges>> Classify(
-        SelectingWebhook webhook,
+    private async Task<IEnumerable<ItemChanges>> ChangesOfSelectedItems(
+        WebhookWithSelection webhook,
         IEnumerable<ChangeEntry> changes,
         CancellationToken cancellation
     )
     {
         var selected = SelectedList.Read(webhook.State.Settings!.Selection!).List;
         var items = changes
-            .Where(it => selected is not null && SelectedResources.Concerns(selected, it.Resource))
+            .Where(it => selected is not null && SelectedResources.IsAffectedByResource(selected, it.Resource))
             .ToLookup(it => (it.Resource, it.Id));
         if (selected is null || items.Count == 0)
         {
             return [];
         }
 
-        var before = await Noted(webhook.Id, items.Select(it => it.Key.Id), cancellation);
-        var current = await resources.Of(selected, cancellation);
+        var before = await ReadTrackedItems(webhook.Id, items.Select(it => it.Key.Id), cancellation);
+        var current = await resources.ListResources(selected, cancellation);
         if (selected.List.Feed is { } feed)
         {
             // The index of news knows what the selection had before anything was noted.
             var updates = items.Where(it => it.Key.Resource == "update").Select(it => new UpdateId(it.Key.Id));
-            var (inside, left) = await (await news.Of(feed, selected.Selection, cancellation)).Classify(
+            var (inside, left) = await (await news.PrepareQuery(feed, selected.Selection, cancellation)).SplitIntoSelectedAndLeft(
                 updates,
                 cancellation
             );
@@ -143,10 +143,10 @@ internal sealed class SelectedDeliveries(
 
         return items
             .Select(it => new ItemChanges([.. it], before.GetValueOrDefault(it.Key), current.Contains(it.Key)))
-            .Where(it => it.IsInside || it.WasInside is not null);
+            .Where(it => it.IsInSelection || it.WasInSelection is not null);
     }
 
-    private async Task<Dictionary<(string, string), bool?>> Noted(
+    private async Task<Dictionary<(string, string), bool?>> ReadTrackedItems(
         WebhookId webhook,
         IEnumerable<string> ids,
         CancellationToken cancellation
@@ -164,13 +164,13 @@ internal sealed class SelectedDeliveries(
         return items.ToDictionary();
     }
 
-    private async Task<ImmutableArray<ChangeEntry>> Changes(long after, long until, CancellationToken cancellation)
+    private async Task<ImmutableArray<ChangeEntry>> ReadChanges(long after, long until, CancellationToken cancellation)
     {
         ChangeSelection next = new(after, Types: [], MembersOf: null, IsCoalesced: false, DeliveryFanout.ChangesAtOnce);
-        return (await ChangeSequence.Read(readModel, next, cancellation)).RemoveAll(it => it.Seq > until);
+        return (await ChangeSequence.ReadChanges(readModel, next, cancellation)).RemoveAll(it => it.Seq > until);
     }
 
-    private static Statement Note(WebhookId webhook, (string Resource, string Id) item, bool isInside) =>
+    private static Statement TrackItemStatement(WebhookId webhook, (string Resource, string Id) item, bool isInside) =>
         Statement.Of(
             $"""
             INSERT INTO webhook_item (webhook, resource, id, inside) SELECT id, {item.Resource}, {item.Id}, {isInside} FROM webhook_row WHERE id = {webhook.Value}
@@ -178,7 +178,7 @@ internal sealed class SelectedDeliveries(
             """
         );
 
-    private Statement Delivery(WebhookId webhook, string prefix, ChangeEntry change, bool isReplay) =>
+    private Statement InsertDeliveryStatement(WebhookId webhook, string prefix, ChangeEntry change, bool isReplay) =>
         Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
@@ -189,9 +189,9 @@ internal sealed class SelectedDeliveries(
         );
 
     /// <summary>A webhook, and the position after which it gets changes.</summary>
-    private sealed record SelectingWebhook(WebhookId Id, long Since, Webhook State)
+    private sealed record WebhookWithSelection(WebhookId Id, long SincePosition, Webhook State)
     {
-        public static SelectingWebhook Of(IRow row) =>
+        public static WebhookWithSelection Of(IRow row) =>
             new(new WebhookId(row.Text("id")), row.Long("since"), JournalJson.Read<Webhook>(row.Text("data")));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class SelectedResources(
 ) : ISingleton
 {
     /// <summary>True if a change of this type of resource can change a list.</summary>
-    public static bool Concerns(SelectedList selected, string resource) =>
+    public static bool IsAffectedByResource(SelectedList selected, string resource) =>
         resource switch
         {
             "update" => selected.List.Feed is not null,
@@ -26,33 +26,33 @@ internal sealed class SelectedResources(
         };
 
     /// <summary>The items, and the centres whose changes can change the list. Updates are left out: they can be too many.</summary>
-    public async Task<HashSet<(string Resource, string Id)>> Of(SelectedList selected, CancellationToken cancellation)
+    public async Task<HashSet<(string Resource, string Id)>> ListResources(SelectedList selected, CancellationToken cancellation)
     {
         var (list, selection) = selected;
         if (list == PublicList.Agenda)
         {
-            var upcoming = await agenda.Of(
+            var upcoming = await agenda.Select(
                 AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())),
                 cancellation
             );
-            return [.. upcoming.Resources()];
+            return [.. upcoming.SelectedResourceIds()];
         }
 
         if (list == PublicList.Consultations)
         {
-            var open = await consultations.Of(selection, after: null, cancellation);
+            var open = await consultations.ListSelected(selection, after: null, cancellation);
             return [.. open.Select(it => ("consultation", it.Consultation.Id.Value))];
         }
 
         var submitted =
             list == PublicList.Responses
-                ? await responses.Of(selection, before: null, cancellation).ToListAsync(cancellation)
+                ? await responses.ListSelected(selection, before: null, cancellation).ToListAsync(cancellation)
                 : [];
-        var located = await selector.Located(selection, cancellation);
+        var located = await selector.LocationCriteria(selection, cancellation);
         return
         [
             .. submitted.Select(it => ("consultation", it.Consultation.Value)),
-            .. located.SelectMany(it => it.Values).Select(it => ("centre", it)),
+            .. located.SelectMany(it => it.LabelValues).Select(it => ("centre", it)),
         ];
     }
 }

@@ -39,12 +39,12 @@ internal sealed record Webhook
     public bool IsActive => State == WebhookState.Active;
 
     /// <summary>Why the caller cannot see it; null if they can.</summary>
-    public Refusal? Hidden(Caller by) =>
+    public Refusal? CheckVisible(Caller by) =>
         State == WebhookState.Unknown || !MayRead(by, Organisation) ? WebhookRefusals.NotFound : null;
 
     /// <summary>Why the caller cannot edit it; null if they can.</summary>
-    public Refusal? ForEditors(Caller by) =>
-        Hidden(by) ?? (MayEdit(by, Organisation) ? null : CommonRefusals.NotAnEditor);
+    public Refusal? CheckEditor(Caller by) =>
+        CheckVisible(by) ?? (MayEdit(by, Organisation) ? null : CommonRefusals.NotAnEditor);
 
     public static bool MayRead(Caller by, OrganisationId? organisation) =>
         organisation is { } id ? by.MayReadFor(id) : by.IsOperator;
@@ -64,7 +64,7 @@ internal sealed record Webhook
     {
         if (Settings is not null)
         {
-            return Hidden(by) ?? WebhookRefusals.Exists;
+            return CheckVisible(by) ?? WebhookRefusals.Exists;
         }
 
         if (!MayEdit(by, draft.Organisation))
@@ -84,14 +84,14 @@ internal sealed record Webhook
         }
 
         WebhookSettings settings = new(draft.Address, draft.Types, draft.Selection);
-        return Check(settings) is { } refusal
+        return CheckSettings(settings) is { } refusal
             ? refusal
-            : new WebhookRegistered(draft.Organisation, Clean(settings), draft.Source, secretOf, now);
+            : new WebhookRegistered(draft.Organisation, NormaliseSettings(settings), draft.Source, secretOf, now);
     }
 
     public Decision<WebhookEvent> Change(Caller by, WebhookChange change)
     {
-        if (ForEditors(by) is { } accessRefusal)
+        if (CheckEditor(by) is { } accessRefusal)
         {
             return accessRefusal;
         }
@@ -101,12 +101,12 @@ internal sealed record Webhook
             change.Types ?? Settings!.Types,
             change.Selection ?? Settings!.Selection
         );
-        if (Check(requested) is { } refusal)
+        if (CheckSettings(requested) is { } refusal)
         {
             return refusal;
         }
 
-        var settings = Clean(requested);
+        var settings = NormaliseSettings(requested);
         WebhookEvent[] settingsEvents = settings == Settings ? [] : [new WebhookChanged(settings)];
         WebhookEvent[] stateEvents = (change.IsDisabled, State) switch
         {
@@ -120,14 +120,14 @@ internal sealed record Webhook
 
     /// <summary>Replaces the secret. At most two are valid at a time. Without an overlap, as after a leak, only the new one is valid.</summary>
     public Decision<WebhookEvent> Rotate(Caller by, string secretOf, TimeSpan overlap, DateTimeOffset now) =>
-        ForEditors(by) switch
+        CheckEditor(by) switch
         {
             { } refusal => refusal,
             _ when overlap > TimeSpan.Zero && FormerUntil > now => WebhookRefusals.IsRotated,
             _ => new WebhookRotated(secretOf, now + overlap),
         };
 
-    public Decision<WebhookEvent> Remove(Caller by) => ForEditors(by) is { } refusal ? refusal : new WebhookRemoved();
+    public Decision<WebhookEvent> Remove(Caller by) => CheckEditor(by) is { } refusal ? refusal : new WebhookRemoved();
 
     /// <summary>Disables the webhook automatically, because its server answered 410 Gone or has been unavailable for too long.</summary>
     public Decision<WebhookEvent> Disable(string code) => IsActive ? new WebhookDisabled(code) : Decision.AlreadySo;
@@ -157,7 +157,7 @@ internal sealed record Webhook
             _ => this,
         };
 
-    public WebhookView View(WebhookId id, long version, string? secret) =>
+    public WebhookView ToView(WebhookId id, long version, string? secret) =>
         new(
             Id: id,
             Version: version,
@@ -175,20 +175,20 @@ internal sealed record Webhook
         };
 
     /// <summary>The values from which the currently valid secrets are derived, newest first.</summary>
-    public IEnumerable<string> SecretsOf(DateTimeOffset now) =>
+    public IEnumerable<string> ValidSecretSeeds(DateTimeOffset now) =>
         FormerUntil > now ? [SecretOf, FormerSecretOf!] : [SecretOf];
 
     private static bool MayEdit(Caller by, OrganisationId? organisation) =>
         organisation is { } id ? by.MayEditFor(id) : by.IsOperator;
 
-    private static WebhookSettings Clean(WebhookSettings settings) =>
+    private static WebhookSettings NormaliseSettings(WebhookSettings settings) =>
         new(
             new Uri(settings.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
             [.. settings.Types.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
             settings.Selection is "" ? null : settings.Selection
         );
 
-    private static Refusal? Check(WebhookSettings settings)
+    private static Refusal? CheckSettings(WebhookSettings settings)
     {
         if (
             !Uri.TryCreate(settings.Address, UriKind.Absolute, out var address)
@@ -203,7 +203,7 @@ internal sealed record Webhook
             return WebhookRefusals.WithPassword;
         }
 
-        if (!PublicAddresses.IsOfAWebServer(address))
+        if (!PublicAddresses.HasWebSchemeAndPort(address))
         {
             return WebhookRefusals.Port;
         }

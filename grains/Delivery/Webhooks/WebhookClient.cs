@@ -11,24 +11,24 @@ namespace NetworkBackend.Webhooks;
 internal interface IWebhookSecrets
 {
     /// <summary>The secret as given to the receiver: <c>whsec_</c> and 32 bytes in Base64 (Standard Webhooks 1.0.0, signature scheme).</summary>
-    string Of(WebhookId id, string made);
+    string DeriveSecret(WebhookId id, string made);
 }
 
 /// <summary>The result of a request to a webhook.</summary>
-/// <param name="Status">The HTTP status; null if there was no response.</param>
-/// <param name="Error">The kind of error; null if the delivery succeeded.</param>
+/// <param name="HttpStatus">The HTTP status; null if there was no response.</param>
+/// <param name="ErrorKind">The kind of error; null if the delivery succeeded.</param>
 /// <param name="RetryAfter">The server's <c>Retry-After</c>; null if it sent none.</param>
-/// <param name="Took">The duration of the request.</param>
-internal sealed record CallResult(int? Status, string? Error, TimeSpan? RetryAfter, TimeSpan Took)
+/// <param name="Duration">The duration of the request.</param>
+internal sealed record WebhookCallResult(int? HttpStatus, string? ErrorKind, TimeSpan? RetryAfter, TimeSpan Duration)
 {
     /// <summary>True if the delivery succeeded.</summary>
-    public bool IsTaken => Error is null;
+    public bool IsDelivered => ErrorKind is null;
 
     /// <summary>True if the server wants no further deliveries (410 Gone).</summary>
-    public bool IsGone => Status == (int)HttpStatusCode.Gone;
+    public bool IsGone => HttpStatus == (int)HttpStatusCode.Gone;
 
     /// <summary>True if the server is unavailable, so that other deliveries would fail too.</summary>
-    public bool IsAway => !IsTaken && Status is null or 429 or 502 or 503 or 504;
+    public bool IsServerUnavailable => !IsDelivered && HttpStatus is null or 429 or 502 or 503 or 504;
 }
 
 /// <summary>
@@ -42,7 +42,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
     private const int SideBySideAtAServer = 16;
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan moment = TimeSpan.FromSeconds(1);
-    private readonly HttpClient _client = Client(connections);
+    private readonly HttpClient _client = CreateClient(connections);
     private readonly CallQueue _sound = new(256, timeout, moment);
     private readonly CallQueue _doubtful = new(32, timeout, moment);
 
@@ -52,7 +52,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
     /// <param name="message">The message's id, the same for each attempt.</param>
     /// <param name="secrets">The valid secrets. The message is signed once with each.</param>
     /// <param name="isDoubtful">True if the last delivery failed, or for a test.</param>
-    public async Task<CallResult> Post(
+    public async Task<WebhookCallResult> Post(
         WebhookId webhook,
         string address,
         string message,
@@ -65,7 +65,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
         long began = 0;
         try
         {
-            return await (isDoubtful ? _doubtful : _sound).Call(
+            return await (isDoubtful ? _doubtful : _sound).CallWhenSlotIsFree(
                 async within =>
                 {
                     began = clock.GetTimestamp();
@@ -84,7 +84,7 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                     request.Headers.TryAddWithoutValidation("webhook-timestamp", timestamp);
                     request.Headers.TryAddWithoutValidation(
                         "webhook-signature",
-                        string.Join(' ', secrets.Select(it => Signature(it, message, timestamp, body.Span)))
+                        string.Join(' ', secrets.Select(it => ComputeSignature(it, message, timestamp, body.Span)))
                     );
                     using var response = await _client.SendAsync(
                         request,
@@ -98,12 +98,12 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                         >= 300 and < 400 => "redirect",
                         _ => "status",
                     };
-                    return new CallResult(status, error, response.RetryAfter(clock), clock.GetElapsedTime(began));
+                    return new WebhookCallResult(status, error, response.RetryAfter(clock), clock.GetElapsedTime(began));
                 },
                 cancellation
             );
         }
-        catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
+        catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation))
         {
             var why = e.GetBaseException() switch
             {
@@ -111,12 +111,12 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
                 AddressRefusedException => "inside",
                 _ => e is OperationCanceledException ? "timeout" : "unreachable",
             };
-            return new(Status: null, why, RetryAfter: null, clock.GetElapsedTime(began));
+            return new(HttpStatus: null, why, RetryAfter: null, clock.GetElapsedTime(began));
         }
     }
 
     /// <summary>A signature for the header: <c>v1,</c> and the Base64 of the HMAC-SHA256 of id, timestamp and body.</summary>
-    public static string Signature(string secret, string message, string timestamp, ReadOnlySpan<byte> body)
+    public static string ComputeSignature(string secret, string message, string timestamp, ReadOnlySpan<byte> body)
     {
         using var hash = IncrementalHash.CreateHMAC(
             HashAlgorithmName.SHA256,
@@ -134,9 +134,9 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
         _doubtful.Dispose();
     }
 
-    private static HttpClient Client(CheckedConnections connections)
+    private static HttpClient CreateClient(CheckedConnections connections)
     {
-        var handler = connections.Handler();
+        var handler = connections.CreateHandler();
         handler.MaxConnectionsPerServer = SideBySideAtAServer;
 
         // Deliveries to one webhook follow each other closely. Idle connections to thousands of others would only use resources.

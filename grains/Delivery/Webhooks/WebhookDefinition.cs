@@ -50,11 +50,11 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
             ];
         }
 
-        return [.. Row(applied), .. Subscription(applied), .. Notice(applied)];
+        return [.. WebhookRowStatements(applied), .. SubscribedTypeStatements(applied), .. NoticeStatements(applied)];
     }
 
     /// <summary>A webhook receives the changes after its registration, or after it was enabled again.</summary>
-    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> applied)
+    private static ImmutableArray<Statement> WebhookRowStatements(AppliedEvent<Webhook, WebhookEvent> applied)
     {
         var data = JournalJson.Write(applied.After);
         if (applied.Change is WebhookRegistered or WebhookEnabled)
@@ -79,7 +79,7 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
         ];
     }
 
-    private static IEnumerable<Statement> Subscription(AppliedEvent<Webhook, WebhookEvent> applied)
+    private static IEnumerable<Statement> SubscribedTypeStatements(AppliedEvent<Webhook, WebhookEvent> applied)
     {
         if (applied.Change is not (WebhookRegistered or WebhookChanged))
         {
@@ -98,7 +98,7 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
         ];
     }
 
-    private static IEnumerable<Statement> Notice(AppliedEvent<Webhook, WebhookEvent> applied)
+    private static IEnumerable<Statement> NoticeStatements(AppliedEvent<Webhook, WebhookEvent> applied)
     {
         if (applied is not { Change: WebhookDisabled { Code: not null }, After.Organisation: { } organisation })
         {

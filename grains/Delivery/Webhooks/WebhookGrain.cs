@@ -43,9 +43,9 @@ internal sealed partial class WebhookGrain(
         CancellationToken cancellation
     )
     {
-        var exists = draft.Organisation is not { } id || await GrainFactory.HasOrganisation(id, cancellation);
+        var exists = draft.Organisation is not { } id || await GrainFactory.OrganisationExists(id, cancellation);
         var listed = await OtherWebhooksOf(draft.Organisation, command.By, cancellation);
-        var outcome = await Record(
+        var outcome = await RecordAndView(
             command,
             webhook =>
                 webhook.Register(
@@ -56,7 +56,7 @@ internal sealed partial class WebhookGrain(
                     draft.Organisation is null ? 0 : listed.Length,
                     clock.Now()
                 ),
-            await selected.Begin(Id, draft.Selection, cancellation),
+            await selected.InitialItemStatements(Id, draft.Selection, cancellation),
             command.Id,
             cancellation
         );
@@ -72,7 +72,7 @@ internal sealed partial class WebhookGrain(
     {
         DeactivateSoonIfUnknown();
         var state = Journal.DurableState.State;
-        return state.Hidden(by) is { } hidden ? hidden : await View(cancellation);
+        return state.CheckVisible(by) is { } hidden ? hidden : await BuildView(cancellation);
     }
 
     public async Task<Outcome<WebhookView>> Change(
@@ -86,22 +86,22 @@ internal sealed partial class WebhookGrain(
         var beginsAnew = selection != state.Settings?.Selection || (change.IsDisabled == false && !state.IsActive);
         ImmutableArray<Statement> alongside =
         [
-            .. change.Address is not null || change.IsDisabled == false ? DeliveryLog.Awake(Id, clock.Now()) : [],
-            .. beginsAnew ? await selected.Begin(Id, selection, cancellation) : [],
+            .. change.Address is not null || change.IsDisabled == false ? DeliveryLog.ResumeAndRetryStatements(Id, clock.Now()) : [],
+            .. beginsAnew ? await selected.InitialItemStatements(Id, selection, cancellation) : [],
         ];
-        return await Record(command, it => it.Change(command.By, change), alongside, null, cancellation);
+        return await RecordAndView(command, it => it.Change(command.By, change), alongside, null, cancellation);
     }
 
     public Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation) =>
-        Record(command, it => it.Rotate(command.By, command.Id, overlap, clock.Now()), [], command.Id, cancellation);
+        RecordAndView(command, it => it.Rotate(command.By, command.Id, overlap, clock.Now()), [], command.Id, cancellation);
 
     public Task<Outcome<WebhookView>> Remove(Command command, CancellationToken cancellation) =>
-        Record(command, it => it.Remove(command.By), DeliveryLog.Forget(Id), null, cancellation);
+        RecordAndView(command, it => it.Remove(command.By), DeliveryLog.RemoveWebhookStatements(Id), null, cancellation);
 
     public async Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        if (Journal.DurableState.State.ForEditors(by) is { } refusal)
+        if (Journal.DurableState.State.CheckEditor(by) is { } refusal)
         {
             return refusal;
         }
@@ -115,7 +115,7 @@ internal sealed partial class WebhookGrain(
         try
         {
             WebhookNotification notification = new(
-                DeliveryLog.TestId(),
+                DeliveryLog.NewTestDeliveryId(),
                 0,
                 WebhookMessage.TestType,
                 "webhook",
@@ -124,10 +124,10 @@ internal sealed partial class WebhookGrain(
                 clock.Now(),
                 false
             );
-            var tested = await deliveries.Tested(
+            var tested = await deliveries.RecordTestDelivery(
                 Id,
                 notification,
-                await Call(notification, isDoubtful: true),
+                await PostNotification(notification, isDoubtful: true),
                 cancellation
             );
             _ = Deliver(CancellationToken.None);
@@ -141,12 +141,12 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<DeliveryView>> Replay(Caller by, string message, CancellationToken cancellation)
     {
-        if (CannotReplay(by) is { } refusal)
+        if (CheckCanReplay(by) is { } refusal)
         {
             return refusal;
         }
 
-        if (await deliveries.Again(Id, message, cancellation) is not { } delivery)
+        if (await deliveries.ScheduleRedelivery(Id, message, cancellation) is not { } delivery)
         {
             return WebhookRefusals.NoSuchDelivery;
         }
@@ -157,7 +157,7 @@ internal sealed partial class WebhookGrain(
 
     public async Task<Outcome<WebhookView>> ReplaySince(Caller by, long seq, CancellationToken cancellation)
     {
-        if (CannotReplay(by) is { } refusal)
+        if (CheckCanReplay(by) is { } refusal)
         {
             return refusal;
         }
@@ -169,7 +169,7 @@ internal sealed partial class WebhookGrain(
 
         await deliveries.RequestReplay(Id, seq, cancellation);
         _ = Deliver(CancellationToken.None);
-        return await View(cancellation);
+        return await BuildView(cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<DeliveryView>>> Deliveries(
@@ -181,13 +181,13 @@ internal sealed partial class WebhookGrain(
     )
     {
         DeactivateSoonIfUnknown();
-        if (Journal.DurableState.State.Hidden(by) is { } hidden)
+        if (Journal.DurableState.State.CheckVisible(by) is { } hidden)
         {
             return hidden;
         }
 
         var pause = await PausedUntil(cancellation);
-        var page = await deliveries.Page(Id, state, after, limit, cancellation);
+        var page = await deliveries.ListDeliveries(Id, state, after, limit, cancellation);
         if (!Journal.DurableState.State.IsActive)
         {
             return page.Select(it => it with { Next = null }).ToImmutableArray();
@@ -209,7 +209,7 @@ internal sealed partial class WebhookGrain(
         {
             // Sends one delivery first, and the rest if it succeeds, so that an unavailable server uses few resources.
             var began = clock.GetTimestamp();
-            for (var most = 1; clock.GetElapsedTime(began) < shift && await DeliverSome(most); most = AtOnce) { }
+            for (var most = 1; clock.GetElapsedTime(began) < shift && await DeliverBatch(most); most = AtOnce) { }
         }
         catch (StorageException e)
         {
@@ -234,18 +234,18 @@ internal sealed partial class WebhookGrain(
     }
 
     /// <summary>Returns true if there may be more deliveries to send now.</summary>
-    private async Task<bool> DeliverSome(int most)
+    private async Task<bool> DeliverBatch(int most)
     {
         var health = await deliveries.HealthOf(Id, CancellationToken.None);
-        if (!Journal.DurableState.State.IsActive || health?.Rests > clock.Now())
+        if (!Journal.DurableState.State.IsActive || health?.PausedUntil > clock.Now())
         {
             return false;
         }
 
-        var due = await deliveries.DueOf(Id, most, CancellationToken.None);
+        var due = await deliveries.DueDeliveries(Id, most, CancellationToken.None);
         if (due.IsEmpty)
         {
-            await deliveries.PostponeBlocked(Id, CancellationToken.None);
+            await deliveries.PostponeBlockedDeliveries(Id, CancellationToken.None);
             return await deliveries.ContinueReplay(
                 Id,
                 await GrainFactory.Installation.Epoch(CancellationToken.None),
@@ -262,7 +262,7 @@ internal sealed partial class WebhookGrain(
                 await free.WaitAsync();
                 try
                 {
-                    if (isDelivered && !await DeliverOne(delivery, health))
+                    if (isDelivered && !await SendAndRecordDelivery(delivery, health))
                     {
                         isDelivered = false;
                     }
@@ -277,39 +277,39 @@ internal sealed partial class WebhookGrain(
     }
 
     /// <summary>Sends a delivery and records the result. Returns false if no more can be sent now.</summary>
-    private async Task<bool> DeliverOne(DueDelivery delivery, WebhookHealth? before)
+    private async Task<bool> SendAndRecordDelivery(DueDelivery delivery, WebhookHealth? before)
     {
-        var result = await Call(delivery.What, before is not null);
+        var result = await PostNotification(delivery.Notification, before is not null);
         FailurePoint.TriggerIfSelected("before-webhook-recorded");
-        Called(Id, delivery.What.Id, result.Error ?? "ok");
+        Called(Id, delivery.Notification.Id, result.ErrorKind ?? "ok");
         if (Journal.DurableState.State.State == WebhookState.Unknown)
         {
             return false; // removed during the request, with its log
         }
 
-        if (result.IsTaken)
+        if (result.IsDelivered)
         {
-            await deliveries.Taken(Id, delivery, result, isBack: before is not null, CancellationToken.None);
+            await deliveries.RecordSuccess(Id, delivery, result, isBack: before is not null, CancellationToken.None);
             return true;
         }
 
         var now = clock.Now();
         var attempts = delivery.Attempts + 1;
-        var wait = RetrySchedule.After(attempts, result.RetryAfter);
-        WebhookHealth health = new(before?.Failing ?? now, (before?.Failures ?? 0) + 1, null);
+        var wait = RetrySchedule.DelayAfterAttempts(attempts, result.RetryAfter);
+        WebhookHealth health = new(before?.FailingSince ?? now, (before?.ConsecutiveFailures ?? 0) + 1, null);
         health = health with
         {
-            Rests = result.IsAway ? now + RetrySchedule.Rest(health.Failures, result.RetryAfter) : null,
+            PausedUntil = result.IsServerUnavailable ? now + RetrySchedule.PauseAfterFailures(health.ConsecutiveFailures, result.RetryAfter) : null,
         };
-        await deliveries.NotTaken(Id, delivery, result, now + wait, health, CancellationToken.None);
+        await deliveries.RecordFailure(Id, delivery, result, now + wait, health, CancellationToken.None);
 
         // The time alone would count this server's own downtime.
         var hasFailedForLong =
-            now - health.Failing >= RetrySchedule.LongestFailing && health.Failures >= RetrySchedule.MostAttempts;
+            now - health.FailingSince >= RetrySchedule.LongestFailing && health.ConsecutiveFailures >= RetrySchedule.MaxAttempts;
         var code = result switch
         {
             { IsGone: true } => WebhookRefusals.GoneCode,
-            _ when (wait is null || result.IsAway) && hasFailedForLong => WebhookRefusals.FailingCode,
+            _ when (wait is null || result.IsServerUnavailable) && hasFailedForLong => WebhookRefusals.FailingCode,
             _ => null,
         };
         if (code is not null)
@@ -319,27 +319,27 @@ internal sealed partial class WebhookGrain(
             return false;
         }
 
-        return !result.IsAway;
+        return !result.IsServerUnavailable;
     }
 
-    private async Task<CallResult> Call(WebhookNotification notification, bool isDoubtful)
+    private async Task<WebhookCallResult> PostNotification(WebhookNotification notification, bool isDoubtful)
     {
         var state = Journal.DurableState.State;
         var result = await calls.Post(
             Id,
             state.Settings!.Address,
             notification.Id,
-            WebhookMessage.Body(state.Source, notification),
-            [.. state.SecretsOf(clock.GetUtcNow()).Select(it => secrets.Of(Id, it))],
+            WebhookMessage.BuildBody(state.Source, notification),
+            [.. state.ValidSecretSeeds(clock.GetUtcNow()).Select(it => secrets.DeriveSecret(Id, it))],
             isDoubtful,
             CancellationToken.None
         );
-        diagnostics.CountOutboundCall("webhook", result.Error ?? "ok");
+        diagnostics.CountOutboundCall("webhook", result.ErrorKind ?? "ok");
         return result;
     }
 
-    private async Task<WebhookView> View(CancellationToken cancellation) =>
-        Journal.DurableState.State.View(Id, Journal.DurableState.Version, null) with
+    private async Task<WebhookView> BuildView(CancellationToken cancellation) =>
+        Journal.DurableState.State.ToView(Id, Journal.DurableState.Version, null) with
         {
             PausedUntil = await PausedUntil(cancellation),
         };
@@ -347,19 +347,19 @@ internal sealed partial class WebhookGrain(
     /// <summary>Until when deliveries are paused; null if they are not.</summary>
     private async Task<DateTimeOffset?> PausedUntil(CancellationToken cancellation) =>
         Journal.DurableState.State.IsActive
-        && await deliveries.HealthOf(Id, cancellation) is { Rests: { } until }
+        && await deliveries.HealthOf(Id, cancellation) is { PausedUntil: { } until }
         && until > clock.Now()
             ? until
             : null;
 
-    private Refusal? CannotReplay(Caller by)
+    private Refusal? CheckCanReplay(Caller by)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.ForEditors(by)
+        return Journal.DurableState.State.CheckEditor(by)
             ?? (Journal.DurableState.State.IsActive ? null : WebhookRefusals.Disabled);
     }
 
-    private async Task<Outcome<WebhookView>> Record(
+    private async Task<Outcome<WebhookView>> RecordAndView(
         Command command,
         Func<Webhook, Decision<WebhookEvent>> decide,
         ImmutableArray<Statement> alongside,
@@ -371,11 +371,11 @@ internal sealed partial class WebhookGrain(
 
         // A repeated request returns the secret again, unless it is no longer valid.
         var secret =
-            secretOf is not null && Journal.DurableState.State.SecretsOf(clock.GetUtcNow()).Contains(secretOf)
-                ? secrets.Of(Id, secretOf)
+            secretOf is not null && Journal.DurableState.State.ValidSecretSeeds(clock.GetUtcNow()).Contains(secretOf)
+                ? secrets.DeriveSecret(Id, secretOf)
                 : null;
         var pause = outcome.Succeeded ? await PausedUntil(cancellation) : null;
-        return outcome.Select(it => it.State.View(Id, it.Version, secret) with { PausedUntil = pause });
+        return outcome.Select(it => it.State.ToView(Id, it.Version, secret) with { PausedUntil = pause });
     }
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "Webhook {Webhook} got {Message}: {Outcome}")]

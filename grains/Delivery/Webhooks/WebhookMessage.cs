@@ -18,7 +18,7 @@ internal static class WebhookMessage
 
     /// <summary>The body, the same for each attempt.</summary>
     /// <param name="source">The URL of this installation's changes.</param>
-    public static byte[] Body(string source, WebhookNotification notification)
+    public static byte[] BuildBody(string source, WebhookNotification notification)
     {
         using MemoryStream stream = new();
         using (Utf8JsonWriter json = new(stream))
@@ -27,21 +27,21 @@ internal static class WebhookMessage
             json.WriteString("specversion", "1.0");
             json.WriteString("id", notification.Id);
             json.WriteString("source", source);
-            json.WriteString("type", TypeOf(notification.Type));
-            json.WriteString("subject", $"{notification.Resource}/{notification.ResourceId}");
-            json.WriteString("time", Time(notification.At));
-            json.WriteString("timestamp", Time(notification.At)); // the name in Standard Webhooks
+            json.WriteString("type", CloudEventTypeOf(notification.Type));
+            json.WriteString("subject", $"{notification.ResourceKind}/{notification.ResourceId}");
+            json.WriteString("time", FormatTime(notification.At));
+            json.WriteString("timestamp", FormatTime(notification.At)); // the name in Standard Webhooks
             json.WriteString("datacontenttype", "application/json");
             json.WriteStartObject("data");
             json.WriteNumber("seq", notification.Seq);
             json.WriteString("type", notification.Type);
-            json.WriteString("resource", notification.Resource);
+            json.WriteString("resource", notification.ResourceKind);
             json.WriteString("id", notification.ResourceId);
             json.WriteNumber("revision", notification.Revision);
-            json.WriteString("at", Time(notification.At));
+            json.WriteString("at", FormatTime(notification.At));
             json.WriteBoolean("deleted", notification.IsDeleted);
-            json.WriteString("url", ChangedThing.UrlOf(notification.Resource, notification.ResourceId));
-            WriteRelated(json, RelatedUrls.Of(notification.Resource, notification.ResourceId));
+            json.WriteString("url", ChangedThing.UrlOf(notification.ResourceKind, notification.ResourceId));
+            WriteRelatedPaths(json, RelatedUrls.Of(notification.ResourceKind, notification.ResourceId));
             json.WriteEndObject();
             json.WriteEndObject();
         }
@@ -49,7 +49,7 @@ internal static class WebhookMessage
         return stream.ToArray();
     }
 
-    private static void WriteRelated(Utf8JsonWriter json, ImmutableArray<string> paths)
+    private static void WriteRelatedPaths(Utf8JsonWriter json, ImmutableArray<string> paths)
     {
         if (!paths.IsEmpty)
         {
@@ -59,7 +59,7 @@ internal static class WebhookMessage
     }
 
     /// <summary>Whole seconds have no decimals, as in every release; other times have six, for clients with strict parsers.</summary>
-    private static string Time(DateTimeOffset at) =>
+    private static string FormatTime(DateTimeOffset at) =>
         at.UtcDateTime.ToString(
             at.Ticks % TimeSpan.TicksPerSecond < TimeSpan.TicksPerMicrosecond
                 ? "yyyy-MM-dd'T'HH:mm:ss'Z'"
@@ -68,7 +68,7 @@ internal static class WebhookMessage
         );
 
     /// <summary>The type in the message, for example <c>no.recoveryknutepunkt.update.published.v1</c>.</summary>
-    public static string TypeOf(string type) => $"{TypePrefix}{type}.v1";
+    public static string CloudEventTypeOf(string type) => $"{TypePrefix}{type}.v1";
 }
 
 /// <summary>A notification about a change.</summary>
@@ -76,7 +76,7 @@ internal sealed record WebhookNotification(
     string Id,
     long Seq,
     string Type,
-    string Resource,
+    string ResourceKind,
     string ResourceId,
     long Revision,
     DateTimeOffset At,

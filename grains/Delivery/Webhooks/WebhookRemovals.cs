@@ -11,9 +11,9 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
     private const string Removed = "removed";
     private const string SecretReplaced = "secret-replaced";
 
-    public IEnumerable<Removal> In(Transition<Webhook, WebhookEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<Webhook, WebhookEvent> change) =>
         [
-            .. Removal.When(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
+            .. Removal.ForFlagChange(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
             .. change.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
             // The id of the command, from which only keys.secret makes the secret. So the receiver's new secret keeps working.
             .. change
@@ -21,12 +21,12 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
                 .Select(it => new Removal(SecretReplaced, $"{it.Until.ToUnixTimeSeconds()},{it.SecretOf}")),
         ];
 
-    public Decision<WebhookEvent> Repeat(Webhook state, Removal removal, RemovalContext context) =>
+    public Decision<WebhookEvent> RepeatRemoval(Webhook state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
             Disabled when state.IsActive => new WebhookDisabled(Code: null),
-            Removed => state.Remove(Caller.System) with { ExtraStatements = DeliveryLog.Forget(new(context.Id)) },
-            SecretReplaced => new WebhookRotated(removal.Parts[1], removal.TimeAt(0)),
+            Removed => state.Remove(Caller.System) with { ExtraStatements = DeliveryLog.RemoveWebhookStatements(new(context.ResourceId)) },
+            SecretReplaced => new WebhookRotated(removal.SubjectParts[1], removal.TimeInSubjectPart(0)),
             _ => Decision.AlreadySo,
         };
 

@@ -2,7 +2,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Webhooks;
 
-/// <summary>Tells receivers after a restore that they must copy everything again, whichever types they have chosen.</summary>
+/// <summary>Notifies receivers after a restore that they must copy everything again, whichever types they have chosen.</summary>
 internal static class WebhookResync
 {
     private const string Pending = nameof(DeliveryState.Pending);
@@ -10,7 +10,7 @@ internal static class WebhookResync
     public const string Type = "webhook.resync";
 
     /// <summary>A disabled webhook gets the message when it is enabled. Repeating this adds nothing.</summary>
-    public static Statement Queue(long epoch, DateTimeOffset now) =>
+    public static Statement QueueStatement(long epoch, DateTimeOffset now) =>
         Statement.Of(
             $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)

@@ -15,7 +15,7 @@ internal static class FileCipher
     {
         var written = new byte[content.Length + TagSize];
         using AesGcm cipher = new(Convert.FromBase64String(key.Secret), TagSize);
-        cipher.Encrypt(Nonce(number), content, written.AsSpan(..content.Length), written.AsSpan(content.Length..));
+        cipher.Encrypt(NonceForPart(number), content, written.AsSpan(..content.Length), written.AsSpan(content.Length..));
         return written;
     }
 
@@ -24,12 +24,12 @@ internal static class FileCipher
     {
         var content = new byte[written.Length - TagSize];
         using AesGcm cipher = new(Convert.FromBase64String(secret), TagSize);
-        cipher.Decrypt(Nonce(number), written[..content.Length], written[content.Length..], content);
+        cipher.Decrypt(NonceForPart(number), written[..content.Length], written[content.Length..], content);
         return content;
     }
 
     /// <summary>The number of the part. Each key encrypts each part once.</summary>
-    private static byte[] Nonce(int number)
+    private static byte[] NonceForPart(int number)
     {
         var nonce = new byte[12];
         BinaryPrimitives.WriteInt32LittleEndian(nonce, number);

@@ -35,6 +35,6 @@ internal sealed class FileDefinition : IAggregateDefinition<StoredFile, FileEven
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<StoredFile, FileEvent> applied) =>
         applied.Change is FileRemoved { WasPublic: true }
-            ? [PublicChanges.Of("file.removed", "file", applied.Id, applied.Version, applied.At, deleted: true)]
+            ? [PublicChanges.InsertPublic("file.removed", "file", applied.Id, applied.Version, applied.At, deleted: true)]
             : [];
 }

@@ -28,7 +28,7 @@ internal sealed class FileGrain(
     {
         if (IsExternalAndStored)
         {
-            return await StoredBefore(command.By, cancellation);
+            return await ViewForRepeatedUpload(command.By, cancellation);
         }
 
         var isErased = command.By.MayEditFor(draft.Owner) && await lost.IsErasedUpload(IdText, cancellation);
@@ -38,17 +38,17 @@ internal sealed class FileGrain(
         }
 
         var mayOwn = await GrainFactory.MayOwnMedia(draft.Owner, cancellation);
-        var replaced = draft.Replaces is { } old ? await Replaced(old, cancellation) : null;
-        var extras = AppendExtras.None with { ExtraStatements = [FileTables.Store(Id, draft, replaced, clock.Now())] };
+        var replaced = draft.Replaces is { } old ? await FindReplacedFile(old, cancellation) : null;
+        var extras = AppendExtras.None with { ExtraStatements = [FileTables.StoreStatement(Id, draft, replaced, clock.Now())] };
         var outcome = await Record(
             command,
             it => it.Store(Id, command.By, draft, mayOwn, replaced),
             extras,
             cancellation
         );
-        var stored = await Viewed(outcome, cancellation);
+        var stored = await ViewOfOutcome(outcome, cancellation);
         var isOvertaken = stored.Refusal == FileRefusals.Exists && IsExternalAndStored;
-        return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
+        return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 
     public async Task<Outcome<FileId>> Remove(Command command, CancellationToken cancellation)
@@ -60,7 +60,7 @@ internal sealed class FileGrain(
         );
         var isShown = uses.Any(it => it.IsShown);
         var wasPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
-        var extras = AppendExtras.None with { ExtraStatements = FileTables.Erase(Id) };
+        var extras = AppendExtras.None with { ExtraStatements = FileTables.EraseStatements(Id) };
         var outcome = await Record(command, it => it.Remove(command.By, isShown, wasPublic), extras, cancellation);
         return outcome.Select(_ => Id);
     }
@@ -72,7 +72,7 @@ internal sealed class FileGrain(
             return FileRefusals.NotFound;
         }
 
-        var found = await View(current, cancellation);
+        var found = await BuildView(current, cancellation);
         if (!found.Succeeded || by.MayReadFor(found.Value.Owner))
         {
             return found;
@@ -83,7 +83,7 @@ internal sealed class FileGrain(
     }
 
     /// <summary>The file that a new version replaces, and the highest number so far.</summary>
-    private async Task<ReplacedFile?> Replaced(FileId old, CancellationToken cancellation)
+    private async Task<ReplacedFile?> FindReplacedFile(FileId old, CancellationToken cancellation)
     {
         var files = await readModel.Query(
             $"""
@@ -97,25 +97,25 @@ internal sealed class FileGrain(
     }
 
     /// <summary>An external id is used once, so that a nightly upload neither doubles a file nor brings it back.</summary>
-    private async Task<Outcome<FileView>> StoredBefore(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<FileView>> ViewForRepeatedUpload(Caller by, CancellationToken cancellation)
     {
         if (Journal.DurableState.State.CheckRepeatedUpload(by) is { } refusal)
         {
             return refusal;
         }
 
-        var found = await View(Journal.DurableState, cancellation);
+        var found = await BuildView(Journal.DurableState, cancellation);
         return found.Succeeded ? found : FileRefusals.Erased;
     }
 
-    private async Task<Outcome<FileView>> Viewed(Outcome<Versioned<StoredFile>> outcome, CancellationToken cancellation)
+    private async Task<Outcome<FileView>> ViewOfOutcome(Outcome<Versioned<StoredFile>> outcome, CancellationToken cancellation)
     {
-        var view = await outcome.Then(it => View(it, cancellation));
+        var view = await outcome.Then(it => BuildView(it, cancellation));
         return view.Value is { Refusal: { } refusal } ? refusal : view.Select(it => it.Value!);
     }
 
     /// <summary>The file can be missing although it was never removed: erasing an update erases its files too.</summary>
-    private async Task<Outcome<FileView>> View(Versioned<StoredFile> current, CancellationToken cancellation)
+    private async Task<Outcome<FileView>> BuildView(Versioned<StoredFile> current, CancellationToken cancellation)
     {
         var views = await readModel.Query(
             new Statement(
@@ -125,7 +125,7 @@ internal sealed class FileGrain(
             row => new FileView(
                 current.State.Owner!.Value,
                 current.Version,
-                FileTables.Of(row),
+                FileTables.ReadAttachedFile(row),
                 row.ReadEnum<FileReading>("reading")
             ),
             cancellation

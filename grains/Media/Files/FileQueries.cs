@@ -30,7 +30,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
                 ids.Select(it => it.Value),
                 owner.Value
             ),
-            FileTables.Of,
+            FileTables.ReadAttachedFile,
             cancellation
         );
 
@@ -46,8 +46,8 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
                 """,
                 [address.Value]
             ),
-            row => new Use(
-                FileTables.Of(row),
+            row => new FileVersionUse(
+                FileTables.ReadAttachedFile(row),
                 new(row.Text("owner")),
                 row.TextOrNull("kind") == "update" ? new UpdateId(row.Text("used_by")) : null,
                 (PictureAudience)(row.LongOrNull("audience") ?? 0),
@@ -63,10 +63,10 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         }
         else if (!uses.Any(it => by.MayReadFor(it.Owner)))
         {
-            seen = await SeenBy(by, uses, cancellation);
+            seen = await UsesVisibleTo(by, uses, cancellation);
         }
 
-        if (Newest(seen) is not { } newest)
+        if (NewestPreferringShown(seen) is not { } newest)
         {
             return null;
         }
@@ -74,8 +74,8 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         // Staff also open the versions of a draft, by their numbers.
         var wanted = number is null
             ? newest
-            : Newest(seen.Where(it => it.File.Number == number))
-                ?? Newest(uses.Where(it => it.File.Number == number && by.MayReadFor(it.Owner)));
+            : NewestPreferringShown(seen.Where(it => it.File.Number == number))
+                ?? NewestPreferringShown(uses.Where(it => it.File.Number == number && by.MayReadFor(it.Owner)));
         return wanted is null
             ? null
             : new(wanted.File, newest.File.Number, isPublic && wanted.Audience == PictureAudience.Everybody);
@@ -100,7 +100,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
                 addresses.Select(it => it.Value),
                 (long)PictureAudience.Everybody
             ),
-            FileTables.Of,
+            FileTables.ReadAttachedFile,
             cancellation
         );
         return [.. files.OrderByDescending(it => it.Number)];
@@ -143,7 +143,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     }
 
     public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
-        store.Write([FileTables.StorePart(to, number, content.AsSpan())], clock.Now(), cancellation);
+        store.Write([FileTables.StorePartStatement(to, number, content.AsSpan())], clock.Now(), cancellation);
 
     public Task<ImmutableArray<byte>> Written(FileParts parts, int number, CancellationToken cancellation) =>
         FileTables.ReadPart(large, parts, number, cancellation);
@@ -178,22 +178,22 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         );
 
     /// <summary>The newest version that something shows, or else the newest of all.</summary>
-    private static Use? Newest(IEnumerable<Use> among) =>
+    private static FileVersionUse? NewestPreferringShown(IEnumerable<FileVersionUse> among) =>
         among.OrderByDescending(it => it.IsShown).ThenByDescending(it => it.File.Number).FirstOrDefault();
 
     /// <summary>Those that belong to an update which the caller may see: members' news, and drafts to which their centre is invited.</summary>
-    private async Task<ImmutableArray<Use>> SeenBy(Caller by, ImmutableArray<Use> uses, CancellationToken cancellation)
+    private async Task<ImmutableArray<FileVersionUse>> UsesVisibleTo(Caller by, ImmutableArray<FileVersionUse> uses, CancellationToken cancellation)
     {
         if (by.Organisation is null)
         {
             return [];
         }
 
-        var seen = ImmutableArray.CreateBuilder<Use>();
-        foreach (var use in uses.Where(it => it is { IsShown: true, By: not null }).Take(MostUses))
+        var seen = ImmutableArray.CreateBuilder<FileVersionUse>();
+        foreach (var use in uses.Where(it => it is { IsShown: true, ShowingUpdate: not null }).Take(MostUses))
         {
             if (
-                (await GrainFactory.Update(use.By!.Value).Get(by, cancellation)).Value?.Content.Files.Any(it =>
+                (await GrainFactory.Update(use.ShowingUpdate!.Value).Get(by, cancellation)).Value?.Content.Files.Any(it =>
                     it.Id == use.File.Id
                 ) == true
             )
@@ -206,10 +206,10 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     }
 
     /// <summary>A version, and an update that shows it or did; null for a page, and if nothing does.</summary>
-    private sealed record Use(
+    private sealed record FileVersionUse(
         AttachedFile File,
         OrganisationId Owner,
-        UpdateId? By,
+        UpdateId? ShowingUpdate,
         PictureAudience Audience,
         bool IsShown
     );

@@ -20,22 +20,22 @@ namespace NetworkBackend.Files;
 /// </remarks>
 internal static class FileTables
 {
-    /// <summary>The columns of <see cref="Of"/>, for queries with the table alias <c>f</c>.</summary>
+    /// <summary>The columns of <see cref="ReadAttachedFile"/>, for queries with the table alias <c>f</c>.</summary>
     public const string Columns =
         "f.id AS id, f.address AS address, f.number AS number, f.name AS name, f.media_type AS media_type, f.length AS length, f.hash AS hash";
 
-    public static Statement Store(FileId id, FileDraft draft, ReplacedFile? replaced, DateTimeOffset at) =>
+    public static Statement StoreStatement(FileId id, FileDraft draft, ReplacedFile? replaced, DateTimeOffset at) =>
         Statement.Of(
             $"""
             INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
-            VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0) + 1},
+            VALUES ({id.Value}, {(replaced?.FirstVersionId ?? id).Value}, {(long)(replaced?.LastVersionNumber ?? 0) + 1},
               {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
               {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.LowerCaseName()}, {draft.Text.Text},
-              {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
+              {SearchTerms.OfFileText(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
             """
         );
 
-    public static Statement StorePart(FileParts parts, int number, ReadOnlySpan<byte> content) =>
+    public static Statement StorePartStatement(FileParts parts, int number, ReadOnlySpan<byte> content) =>
         Statement.Of(
             $"""
             INSERT INTO file_part (upload, number, content)
@@ -59,7 +59,7 @@ internal static class FileTables
         return found is [var part] ? ImmutableArray.Create(part) : [];
     }
 
-    public static AttachedFile Of(IRow row) =>
+    public static AttachedFile ReadAttachedFile(IRow row) =>
         new(
             new FileId(row.Text("id")),
             new(row.Text("address")),
@@ -84,24 +84,24 @@ internal static class FileTables
 
         var files = await readModel.Query(
             Statements.WithInList($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)),
-            Of,
+            ReadAttachedFile,
             cancellation
         );
-        return In(files, ids);
+        return SelectByIds(files, ids);
     }
 
     /// <summary>Selects files by their ids, in this order.</summary>
-    public static ImmutableArray<AttachedFile> In(ImmutableArray<AttachedFile> found, ImmutableArray<FileId> ids) =>
+    public static ImmutableArray<AttachedFile> SelectByIds(ImmutableArray<AttachedFile> found, ImmutableArray<FileId> ids) =>
         [.. ids.Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
 
-    public static ImmutableArray<Statement> Erase(FileId id) =>
-        Erase(Statement.Of($"SELECT id FROM file WHERE id = {id.Value}"));
+    public static ImmutableArray<Statement> EraseStatements(FileId id) =>
+        EraseStatements(Statement.Of($"SELECT id FROM file WHERE id = {id.Value}"));
 
     /// <summary>Erases files that an update showed and no longer shows, unless something else shows them or did.</summary>
-    public static ImmutableArray<Statement> EraseWith(ImmutableArray<FileId> files, UpdateId update) =>
+    public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(ImmutableArray<FileId> files, UpdateId update) =>
         [
             .. files.SelectMany(id =>
-                Erase(
+                EraseStatements(
                     Statement.Of(
                         $"""
                         SELECT id FROM file WHERE id = {id.Value} AND NOT EXISTS (
@@ -113,8 +113,8 @@ internal static class FileTables
         ];
 
     /// <summary>Erases files that a page showed, except those that it keeps, unless something else shows them or did.</summary>
-    public static ImmutableArray<Statement> EraseWith(PageId page, ImmutableArray<FileId> kept) =>
-        Erase(
+    public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(PageId page, ImmutableArray<FileId> kept) =>
+        EraseStatements(
             Statements.WithInList(
                 """
                 SELECT p.file FROM file_use p WHERE p.kind = 'page' AND p.id = @p0
@@ -126,7 +126,7 @@ internal static class FileTables
         );
 
     /// <param name="selection">Selects the ids.</param>
-    private static ImmutableArray<Statement> Erase(Statement selection) =>
+    private static ImmutableArray<Statement> EraseStatements(Statement selection) =>
         [
             selection with
             {

@@ -12,7 +12,7 @@ internal static class FileUses
 {
     public const string Table = "file_use";
 
-    public static ImmutableArray<Statement> Rows(
+    public static ImmutableArray<Statement> StatementsFor(
         string kind,
         string id,
         (ImmutableArray<FileId> Files, PictureAudience Audience) before,

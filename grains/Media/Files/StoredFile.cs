@@ -22,9 +22,9 @@ internal sealed record FileRemoved(bool WasPublic) : FileEvent;
 
 /// <summary>Another file that a new one replaces.</summary>
 /// <param name="Owner">The centre that owns it.</param>
-/// <param name="Address">Its first version.</param>
-/// <param name="Last">The highest number of a version there.</param>
-internal sealed record ReplacedFile(OrganisationId Owner, FileId Address, int Last);
+/// <param name="FirstVersionId">Its first version.</param>
+/// <param name="LastVersionNumber">The highest number of a version there.</param>
+internal sealed record ReplacedFile(OrganisationId Owner, FileId FirstVersionId, int LastVersionNumber);
 
 /// <summary>The state of a version of a file.</summary>
 internal sealed record StoredFile
@@ -55,7 +55,7 @@ internal sealed record StoredFile
             _ when !mayOwn => FileRefusals.OwnerNotACentre,
             _ when Owner is not null => FileRefusals.Exists,
             { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
-            _ => new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1),
+            _ => new FileStored(draft.Owner, draft.Hash, replaced?.FirstVersionId ?? id, (replaced?.LastVersionNumber ?? 0) + 1),
         };
 
     /// <param name="isShown">True if something shows it now.</param>

@@ -24,25 +24,25 @@ namespace NetworkBackend.Pictures;
 /// </remarks>
 internal sealed class AltTextChange
 {
-    private readonly List<Request> _requested = [];
+    private readonly List<RequestedChange> _requested = [];
 
     /// <summary>True if no text changes.</summary>
     public bool IsEmpty => _requested.Count == 0;
 
     /// <summary>The new text of a single picture; none without a picture or a text.</summary>
-    public static IEnumerable<AltText> Of(PictureId? picture, string? alt) =>
-        alt is null ? [] : PictureUses.Among(picture).Select(it => new AltText(it, alt));
+    public static IEnumerable<AltText> RequestedAltTexts(PictureId? picture, string? alt) =>
+        alt is null ? [] : PictureUses.NonEmptyIds(picture).Select(it => new AltText(it, alt));
 
-    public static Task<AltTextChange> Find(
+    public static Task<AltTextChange> Prepare(
         IGrainFactory grains,
         Caller by,
         PictureId? picture,
         string? alt,
         CancellationToken cancellation
-    ) => Find(grains, by, Of(picture, alt), cancellation);
+    ) => Prepare(grains, by, RequestedAltTexts(picture, alt), cancellation);
 
     /// <summary>Looks up the pictures. One that has its text already does not change.</summary>
-    public static async Task<AltTextChange> Find(
+    public static async Task<AltTextChange> Prepare(
         IGrainFactory grains,
         Caller by,
         IEnumerable<AltText> texts,
@@ -87,7 +87,7 @@ internal sealed class AltTextChange
                 ExtraStatements =
                 [
                     .. decision.ExtraStatements ?? [],
-                    StoredPictures.SetAlt(stored.Picture.Id, alt),
+                    StoredPictures.SetAltTextStatement(stored.Picture.Id, alt),
                     OutboxCall.Enqueue(grain, now),
                 ],
             };
@@ -97,10 +97,10 @@ internal sealed class AltTextChange
     }
 
     /// <summary>Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with an old text.</summary>
-    public Task Announce(bool isSaved) =>
+    public Task AnnounceIfSaved(bool isSaved) =>
         isSaved
             ? Task.WhenAll(_requested.Select(it => it.Grain.AnnounceCaption(it.By, CancellationToken.None)))
             : Task.CompletedTask;
 
-    private sealed record Request(IPictureGrain Grain, PictureView Stored, Caller By, string Alt);
+    private sealed record RequestedChange(IPictureGrain Grain, PictureView StoredPicture, Caller By, string NewAltText);
 }

@@ -8,7 +8,7 @@ namespace NetworkBackend.Pictures;
 internal static class Logos
 {
     /// <summary>The logo to store: null keeps the stored one, and an empty id removes it.</summary>
-    public static PictureId? After(PictureId? sent, PictureId? stored)
+    public static PictureId? ResolveLogo(PictureId? sent, PictureId? stored)
     {
         var chosen = sent ?? stored;
         return chosen is { Value.Length: > 0 } logo ? logo : null;
@@ -23,7 +23,7 @@ internal static class Logos
         CancellationToken cancellation
     )
     {
-        if (After(sent, stored) is not { } logo || logo == stored)
+        if (ResolveLogo(sent, stored) is not { } logo || logo == stored)
         {
             return false;
         }
@@ -33,6 +33,6 @@ internal static class Logos
     }
 
     /// <summary>A use of its own kind, because a centre can have the same picture as its logo and as its picture.</summary>
-    public static ImmutableArray<Statement> Rows(string kind, string id, PictureId? before, PictureId? after) =>
-        PictureUses.Rows($"{kind}-logo", id, (before, PictureAudience.Everybody), (after, PictureAudience.Everybody));
+    public static ImmutableArray<Statement> UseStatements(string kind, string id, PictureId? before, PictureId? after) =>
+        PictureUses.StatementsFor($"{kind}-logo", id, (before, PictureAudience.Everybody), (after, PictureAudience.Everybody));
 }

@@ -28,7 +28,7 @@ internal sealed record PictureDescribed(string Hash, PictureFollowers? Followers
 /// <param name="Followers">Who hears of it; null in events before release 0.4.0, of which everybody heard.</param>
 internal sealed record PictureRemoved(PictureFollowers? Followers = null) : PictureEvent;
 
-/// <summary>Those who hear of a change of a picture: nobody, unless something that they may see shows it.</summary>
+/// <summary>Those who are notified of a change of a picture: nobody, unless something that they may see shows it.</summary>
 /// <param name="IsEverybody">True for everybody.</param>
 /// <param name="Networks">Otherwise the networks whose members do.</param>
 internal sealed record PictureFollowers(bool IsEverybody, ImmutableArray<NetworkId> Networks);

@@ -35,12 +35,12 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Picture, PictureEvent> applied) =>
         applied.Change switch
         {
-            PictureDescribed change => Changes(applied, "picture.described", change.Followers, deleted: false),
-            PictureRemoved change => Changes(applied, "picture.removed", change.Followers, deleted: true),
+            PictureDescribed change => ChangeLogStatements(applied, "picture.described", change.Followers, deleted: false),
+            PictureRemoved change => ChangeLogStatements(applied, "picture.removed", change.Followers, deleted: true),
             _ => [],
         };
 
-    private static ImmutableArray<Statement> Changes(
+    private static ImmutableArray<Statement> ChangeLogStatements(
         AppliedEvent<Picture, PictureEvent> applied,
         string type,
         PictureFollowers? followers,
@@ -49,11 +49,11 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
     {
         if (followers is null or { IsEverybody: true })
         {
-            return [PublicChanges.Of(type, "picture", applied.Id, applied.Version, applied.At, deleted)];
+            return [PublicChanges.InsertPublic(type, "picture", applied.Id, applied.Version, applied.At, deleted)];
         }
 
         var changes = followers.Networks.Select(network =>
-            PublicChanges.OfMembers(network.Value, type, "picture", applied.Id, applied.Version, applied.At, deleted)
+            PublicChanges.InsertForMembers(network.Value, type, "picture", applied.Id, applied.Version, applied.At, deleted)
         );
         return [.. changes];
     }

@@ -15,7 +15,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
     /// <summary>The maximum number of attempts while such entries come and go.</summary>
     private const int Attempts = 5;
 
-    public async Task<Outcome<Versioned<Picture>>> Record(
+    public async Task<Outcome<Versioned<Picture>>> RecordWithFeedEvents(
         PictureId id,
         IJournal<Picture, PictureEvent> journal,
         Command command,
@@ -26,12 +26,12 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
     {
         for (var attempts = Attempts; ; attempts--)
         {
-            var shown = await Entries(id, cancellation);
-            var outcome = await journal.Record(command, it => With(decide(it), shown), extras, cancellation);
+            var shown = await FeedEntriesShowing(id, cancellation);
+            var outcome = await journal.Record(command, it => AddFeedEvents(decide(it), shown), extras, cancellation);
             if (outcome.Succeeded)
             {
                 await Task.WhenAll(
-                    shown.DistinctBy(it => it.Feed).Select(it => feeds.WakeWatchers(it.Feed, outcome.Position))
+                    shown.DistinctBy(it => it.Feed).Select(it => feeds.NotifyWatchers(it.Feed, outcome.Position))
                 );
             }
 
@@ -42,7 +42,7 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
         }
     }
 
-    private static Decision<PictureEvent> With(
+    private static Decision<PictureEvent> AddFeedEvents(
         Decision<PictureEvent> decision,
         ImmutableArray<(FeedId Feed, UpdateId Update)> shown
     )
@@ -57,13 +57,13 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             SharedEvents = (_, at) =>
                 [
                     .. shown.Select(it =>
-                        FeedChanges.Shared(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)
+                        FeedChanges.ToSharedEvent(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)
                     ),
                 ],
         };
     }
 
-    private Task<ImmutableArray<(FeedId Feed, UpdateId Update)>> Entries(
+    private Task<ImmutableArray<(FeedId Feed, UpdateId Update)>> FeedEntriesShowing(
         PictureId picture,
         CancellationToken cancellation
     ) =>

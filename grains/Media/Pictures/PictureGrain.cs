@@ -40,7 +40,7 @@ internal sealed class PictureGrain(
     {
         if (IsExternalAndStored)
         {
-            return await StoredBefore(command.By, cancellation);
+            return await ViewForRepeatedUpload(command.By, cancellation);
         }
 
         var isErased = command.By.MayEditFor(owner) && await lost.IsErasedUpload(IdText, cancellation);
@@ -52,16 +52,16 @@ internal sealed class PictureGrain(
         // A member that cannot publish still has a logo, which its leaders upload.
         var mayOwn = command.By.Role == Role.Leader || await GrainFactory.MayOwnMedia(owner, cancellation);
         var digest = DigestOf(files, caption);
-        var extras = AppendExtras.None with { ExtraStatements = StoredPictures.Store(Id, caption, files) };
+        var extras = AppendExtras.None with { ExtraStatements = StoredPictures.StoreStatements(Id, caption, files) };
         var outcome = await Record(
             command,
             it => it.Store(command.By, owner, caption, mayOwn, digest),
             extras,
             cancellation
         );
-        var stored = await Viewed(outcome, cancellation);
+        var stored = await ViewOfOutcome(outcome, cancellation);
         var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsExternalAndStored;
-        return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
+        return isOvertaken ? await ViewForRepeatedUpload(command.By, cancellation) : stored;
     }
 
     public async Task<Outcome<PictureView>> Describe(
@@ -71,15 +71,15 @@ internal sealed class PictureGrain(
     )
     {
         var stored = (await Get(cancellation)).Value?.Picture.Caption;
-        var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
-        var extras = AppendExtras.None with { ExtraStatements = [StoredPictures.Describe(Id, caption)] };
+        var followers = await PictureUses.FollowersOf(readModel, Id, isRemoved: false, cancellation);
+        var extras = AppendExtras.None with { ExtraStatements = [StoredPictures.SetCaptionStatement(Id, caption)] };
         var outcome = await Record(
             command,
             it => it.Describe(command.By, caption, stored, followers),
             extras,
             cancellation
         );
-        return await Viewed(outcome, cancellation);
+        return await ViewOfOutcome(outcome, cancellation);
     }
 
     public async Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation)
@@ -88,7 +88,7 @@ internal sealed class PictureGrain(
         var messages = await store.ReadOutbox(Journal.Stream, cancellation);
         if ((await Get(cancellation)).Value is { Picture.Caption: var caption })
         {
-            var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
+            var followers = await PictureUses.FollowersOf(readModel, Id, isRemoved: false, cancellation);
             Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
             var outcome = await Record(
                 command,
@@ -109,7 +109,7 @@ internal sealed class PictureGrain(
     public async Task<bool> Tell(CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var updates = Journal.DurableState.State.IsRemoved ? await PictureUses.Updates(readModel, Id, cancellation) : [];
+        var updates = Journal.DurableState.State.IsRemoved ? await PictureUses.UpdatesShowing(readModel, Id, cancellation) : [];
         foreach (var update in updates)
         {
             if (!await GrainFactory.Update(update).ForgetPicture(Id, cancellation))
@@ -123,12 +123,12 @@ internal sealed class PictureGrain(
 
     public async Task<Outcome<PictureId>> Remove(Command command, CancellationToken cancellation)
     {
-        var followers = await PictureUses.Followers(readModel, Id, isRemoved: true, cancellation);
+        var followers = await PictureUses.FollowersOf(readModel, Id, isRemoved: true, cancellation);
 
         // Captions can name the people in the picture. The outbox has them erased also after a crash.
         var extras = AppendExtras.None with
         {
-            ExtraStatements = [.. StoredPictures.Erase(Id), OutboxCall.Enqueue(this, clock.Now())],
+            ExtraStatements = [.. StoredPictures.EraseStatements(Id), OutboxCall.Enqueue(this, clock.Now())],
         };
         var outcome = await Record(command, it => it.Remove(command.By, followers), extras, cancellation);
         if (outcome.Succeeded)
@@ -141,19 +141,19 @@ internal sealed class PictureGrain(
 
     public async Task<Outcome<PictureId>> RemoveUnused(Command command, CancellationToken cancellation)
     {
-        var uses = await PictureUses.Of(readModel, Id, cancellation);
+        var uses = await PictureUses.ListUses(readModel, Id, cancellation);
         return uses.IsEmpty ? await Remove(command, cancellation) : Id;
     }
 
     public async Task<Outcome<PictureView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? await View(current, cancellation) : PictureRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? await BuildView(current, cancellation) : PictureRefusals.NotFound;
 
     protected override Task<Outcome<Versioned<Picture>>> AppendDecision(
         Command command,
         Func<Picture, Decision<PictureEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
-    ) => feeds.Record(Id, Journal, command, decide, extras, cancellation);
+    ) => feeds.RecordWithFeedEvents(Id, Journal, command, decide, extras, cancellation);
 
     public async Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation)
     {
@@ -165,7 +165,7 @@ internal sealed class PictureGrain(
 
     private async Task<bool> IsShownTo(Caller by, CancellationToken cancellation)
     {
-        foreach (var use in await PictureUses.Of(readModel, Id, cancellation))
+        foreach (var use in await PictureUses.ListUses(readModel, Id, cancellation))
         {
             if (use.Audience == PictureAudience.Everybody)
             {
@@ -177,7 +177,7 @@ internal sealed class PictureGrain(
                 return false;
             }
 
-            if (await IsShownIn(use.Kind, use.Id, by, cancellation))
+            if (await IsShownIn(use.GrainType, use.Id, by, cancellation))
             {
                 return true;
             }
@@ -202,25 +202,25 @@ internal sealed class PictureGrain(
     }
 
     /// <summary>An external id is used once, so that a nightly upload neither doubles a picture nor brings it back.</summary>
-    private async Task<Outcome<PictureView>> StoredBefore(Caller by, CancellationToken cancellation)
+    private async Task<Outcome<PictureView>> ViewForRepeatedUpload(Caller by, CancellationToken cancellation)
     {
         if (Journal.DurableState.State.CheckRepeatedUpload(by) is { } refusal)
         {
             return refusal;
         }
 
-        var found = await View(Journal.DurableState, cancellation);
+        var found = await BuildView(Journal.DurableState, cancellation);
         return found.Succeeded ? found : PictureRefusals.Erased;
     }
 
-    private async Task<Outcome<PictureView>> Viewed(Outcome<Versioned<Picture>> outcome, CancellationToken cancellation)
+    private async Task<Outcome<PictureView>> ViewOfOutcome(Outcome<Versioned<Picture>> outcome, CancellationToken cancellation)
     {
-        var view = await outcome.Then(it => View(it, cancellation));
+        var view = await outcome.Then(it => BuildView(it, cancellation));
         return view.Value is { Refusal: { } refusal } ? refusal : view.Select(it => it.Value!);
     }
 
     /// <summary>The files can be missing although the picture was never removed: redacting an update erases its pictures too.</summary>
-    private async Task<Outcome<PictureView>> View(Versioned<Picture> current, CancellationToken cancellation) =>
+    private async Task<Outcome<PictureView>> BuildView(Versioned<Picture> current, CancellationToken cancellation) =>
         await GrainFactory.PictureQueries.Find([Id], cancellation) is [var picture]
             ? new PictureView(current.State.Owner!.Value, current.Version, picture)
             : PictureRefusals.NotFound;

@@ -18,7 +18,7 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
 
         var pictures = await readModel.Query(
             Statements.WithInList($"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN", ids.Select(it => it.Value)),
-            StoredPictures.Of,
+            StoredPictures.ReadShownPicture,
             cancellation
         );
         return [.. pictures.OfType<ShownPicture>()];
@@ -45,7 +45,7 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
     {
         var found = await readModel.Query(
             $"SELECT secret, widths, heights FROM picture WHERE id = {id.Value}",
-            row => (Secret: row.Text("secret"), Sizes: StoredPictures.Sizes(row)),
+            row => (Secret: row.Text("secret"), Sizes: StoredPictures.ReadSizes(row)),
             cancellation
         );
         if (found is not [var picture] || picture.Sizes.IsEmpty)
@@ -54,7 +54,7 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
         }
 
         var size = picture.Sizes.FirstOrDefault(it => it.Width >= width, picture.Sizes[^1]);
-        FileParts parts = new(StoredPictures.Upload(id), picture.Secret);
+        FileParts parts = new(StoredPictures.UploadKeyOf(id), picture.Secret);
         var content = await FileTables.ReadPart(large, parts, number: size.Width, cancellation);
         return content.IsEmpty ? null : new(size.Width, size.Height, content);
     }

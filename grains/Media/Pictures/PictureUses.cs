@@ -6,9 +6,9 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Pictures;
 
 /// <summary>Something that has a picture.</summary>
-/// <param name="Kind">The grain type.</param>
+/// <param name="GrainType">The grain type.</param>
 /// <param name="Audience">Who may see it.</param>
-internal sealed record PictureUse(string Kind, string Id, PictureAudience Audience);
+internal sealed record PictureUse(string GrainType, string Id, PictureAudience Audience);
 
 /// <summary>
 /// Which things show which picture, and to whom. Every concept whose things have a picture adds these rows to its own, so that a picture is public only as long
@@ -22,7 +22,7 @@ internal static class PictureUses
     private const int Most = 20;
 
     /// <summary>What shows a picture, that with the widest audience first.</summary>
-    public static Task<ImmutableArray<PictureUse>> Of(
+    public static Task<ImmutableArray<PictureUse>> ListUses(
         IReadModel readModel,
         PictureId picture,
         CancellationToken cancellation
@@ -35,7 +35,7 @@ internal static class PictureUses
 
     /// <summary>The audience whose change log gets a change of the picture.</summary>
     /// <param name="isRemoved">True to include everybody who could ever see it, because they may have a copy.</param>
-    public static async Task<PictureFollowers> Followers(
+    public static async Task<PictureFollowers> FollowersOf(
         IReadModel readModel,
         PictureId picture,
         bool isRemoved,
@@ -66,7 +66,7 @@ internal static class PictureUses
     }
 
     /// <summary>The updates that show a picture, or ever did.</summary>
-    public static Task<ImmutableArray<UpdateId>> Updates(
+    public static Task<ImmutableArray<UpdateId>> UpdatesShowing(
         IReadModel readModel,
         PictureId picture,
         CancellationToken cancellation
@@ -78,17 +78,17 @@ internal static class PictureUses
         );
 
     /// <summary>The pictures that are set. An empty id means none, too.</summary>
-    public static IEnumerable<PictureId> Among(params IEnumerable<PictureId?> pictures) =>
+    public static IEnumerable<PictureId> NonEmptyIds(params IEnumerable<PictureId?> pictures) =>
         pictures.OfType<PictureId>().Where(it => it is { Value.Length: > 0 });
 
-    public static ImmutableArray<Statement> Rows(
+    public static ImmutableArray<Statement> StatementsFor(
         string kind,
         string id,
         (PictureId? Picture, PictureAudience Audience) before,
         (PictureId? Picture, PictureAudience Audience) after
-    ) => Rows(kind, id, (Among(before.Picture), before.Audience), (Among(after.Picture), after.Audience));
+    ) => StatementsFor(kind, id, (NonEmptyIds(before.Picture), before.Audience), (NonEmptyIds(after.Picture), after.Audience));
 
-    public static ImmutableArray<Statement> Rows(
+    public static ImmutableArray<Statement> StatementsFor(
         string kind,
         string id,
         (IEnumerable<PictureId> Pictures, PictureAudience Audience) before,

@@ -20,7 +20,7 @@ internal static class StoredPictures
     /// <summary>Sorts after the hexadecimal ids of uploads, so the sweep of abandoned ones leaves pictures.</summary>
     private const string UploadPrefix = "picture/";
 
-    public static ImmutableArray<Statement> Store(
+    public static ImmutableArray<Statement> StoreStatements(
         PictureId id,
         PictureCaption caption,
         ImmutableArray<PictureFile> files
@@ -33,44 +33,44 @@ internal static class StoredPictures
                   {string.Join(' ', files.Select(it => it.Width))}, {files[^1].Height})
                 """
             ),
-            .. StoreFiles(id, files),
+            .. StoreFilesStatements(id, files),
         ];
 
     /// <summary>Encrypts the sizes of a picture with a new key, which goes into the picture's row.</summary>
-    public static ImmutableArray<Statement> StoreFiles(PictureId id, ImmutableArray<PictureFile> files)
+    public static ImmutableArray<Statement> StoreFilesStatements(PictureId id, ImmutableArray<PictureFile> files)
     {
-        FileParts parts = new(Upload(id), Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)));
+        FileParts parts = new(UploadKeyOf(id), Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)));
         var heights = string.Join(' ', files.OrderBy(it => it.Width).Select(it => it.Height));
         return
         [
             Statement.Of($"UPDATE picture SET secret = {parts.Secret}, heights = {heights} WHERE id = {id.Value}"),
-            .. files.Select(it => FileTables.StorePart(parts, number: it.Width, it.Content.AsSpan())),
+            .. files.Select(it => FileTables.StorePartStatement(parts, number: it.Width, it.Content.AsSpan())),
         ];
     }
 
     /// <summary>The key of a picture's rows in <c>file_part</c>.</summary>
-    public static string Upload(PictureId id) => UploadPrefix + id.Value;
+    public static string UploadKeyOf(PictureId id) => UploadPrefix + id.Value;
 
     /// <summary>The sizes in a row with <c>widths</c> and <c>heights</c>, from the narrowest.</summary>
-    public static ImmutableArray<(int Width, int Height)> Sizes(IRow row) =>
-        [.. Numbers(row.Text("widths")).Order().Zip(Numbers(row.Text("heights")))];
+    public static ImmutableArray<(int Width, int Height)> ReadSizes(IRow row) =>
+        [.. ParseNumbers(row.Text("widths")).Order().Zip(ParseNumbers(row.Text("heights")))];
 
-    public static Statement Describe(PictureId id, PictureCaption caption) =>
+    public static Statement SetCaptionStatement(PictureId id, PictureCaption caption) =>
         Statement.Erasing(
             $"UPDATE picture SET alt = {caption.Alt}, focus_x = {caption.FocusX}, focus_y = {caption.FocusY} WHERE id = {id.Value}"
         );
 
-    public static Statement SetAlt(PictureId id, string alt) =>
+    public static Statement SetAltTextStatement(PictureId id, string alt) =>
         Statement.Erasing($"UPDATE picture SET alt = {alt} WHERE id = {id.Value}");
 
-    public static ImmutableArray<Statement> Erase(PictureId id) =>
+    public static ImmutableArray<Statement> EraseStatements(PictureId id) =>
         [
-            Statement.Erasing($"DELETE FROM file_part WHERE upload = {Upload(id)}"),
+            Statement.Erasing($"DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}"),
             Statement.Erasing($"DELETE FROM picture WHERE id = {id.Value}"),
         ];
 
     /// <summary>Erases the picture of an update whose text is erased, unless something else shows it.</summary>
-    public static ImmutableArray<Statement> EraseWith(PictureId id, UpdateId update) =>
+    public static ImmutableArray<Statement> EraseUnlessUsedElsewhere(PictureId id, UpdateId update) =>
         [
             Statement.Erasing(
                 $"""
@@ -80,7 +80,7 @@ internal static class StoredPictures
             ),
             Statement.Erasing(
                 $"""
-                DELETE FROM file_part WHERE upload = {Upload(id)}
+                DELETE FROM file_part WHERE upload = {UploadKeyOf(id)}
                   AND NOT EXISTS (SELECT 1 FROM picture WHERE id = {id.Value})
                 """
             ),
@@ -102,7 +102,7 @@ internal static class StoredPictures
     }
 
     /// <summary>The picture in a row with <see cref="Columns"/>; null if there is none.</summary>
-    public static ShownPicture? Of(IRow row)
+    public static ShownPicture? ReadShownPicture(IRow row)
     {
         if (row.TextOrNull("picture") is not { } id)
         {
@@ -112,12 +112,12 @@ internal static class StoredPictures
         return new(
             new PictureId(id),
             new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
-            [.. Numbers(row.Text("picture_widths"))],
+            [.. ParseNumbers(row.Text("picture_widths"))],
             (int)row.Long("picture_height")
         );
     }
 
-    private static IEnumerable<int> Numbers(string list) =>
+    private static IEnumerable<int> ParseNumbers(string list) =>
         list.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(it => int.Parse(it, CultureInfo.InvariantCulture));
 }

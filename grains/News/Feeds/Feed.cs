@@ -37,9 +37,9 @@ internal sealed record EntryUnpinned(UpdateId Update) : FeedEvent;
 internal sealed record EntryPictureChanged(UpdateId Update) : FeedEvent;
 
 /// <summary>The state of an update in a feed.</summary>
-/// <param name="Source">The version of the update that last changed the entry.</param>
-/// <param name="Present">True while the update is in the feed.</param>
-internal sealed record KnownEntry(long Source, bool Present);
+/// <param name="UpdateVersion">The version of the update that last changed the entry.</param>
+/// <param name="IsPresent">True while the update is in the feed.</param>
+internal sealed record KnownEntry(long UpdateVersion, bool IsPresent);
 
 /// <summary>A pinned update and the end of its pin.</summary>
 internal sealed record Pin(UpdateId Update, DateTimeOffset Until);
@@ -56,7 +56,7 @@ internal sealed record Feed
 
     /// <summary>When the next pin ends.</summary>
     [JsonIgnore]
-    public DateTimeOffset? NextEnd => Pins.IsEmpty ? null : Pins.Min(it => it.Until);
+    public DateTimeOffset? NextPinExpiry => Pins.IsEmpty ? null : Pins.Min(it => it.Until);
 
     /// <summary>Pins an entry. The database checks once more at the commit that the entry is still in the feed.</summary>
     public Decision<FeedEvent> Pin(PinContext who, UpdateId update, KnownEntry? known, Moment until, DateTimeOffset now)
@@ -66,8 +66,8 @@ internal sealed record Feed
         return (who.Refusal ?? timeRefusal, before) switch
         {
             ({ } refusal, _) => refusal,
-            _ when who.IsClosed => MembershipRefusals.Closed,
-            _ when known is not { Present: true } => FeedRefusals.NoEntry,
+            _ when who.IsNetworkClosed => MembershipRefusals.Closed,
+            _ when known is not { IsPresent: true } => FeedRefusals.NoEntry,
             (_, { } pin) when (end - pin.Until)?.Duration() < microsecond => Decision.AlreadySo,
             _ when end <= now => FeedRefusals.PinPast,
             (_, null) when Pins.Length >= IFeedGrain.MostPins => FeedRefusals.TooManyPins,
@@ -84,18 +84,18 @@ internal sealed record Feed
         };
 
     /// <summary>Removes expired pins.</summary>
-    public Decision<FeedEvent> EndPins(DateTimeOffset now) =>
+    public Decision<FeedEvent> RemoveExpiredPins(DateTimeOffset now) =>
         Pins.Where(it => it.Until <= now).Select(it => (FeedEvent)new EntryUnpinned(it.Update)).ToImmutableArray();
 
     public Feed With(FeedEvent change) =>
         change switch
         {
-            EntryLeft left => this with { Pins = Without(left.Update) },
-            EntryPinned pinned => this with { Pins = Without(pinned.Update).Add(new(pinned.Update, pinned.Until)) },
-            EntryUnpinned unpinned => this with { Pins = Without(unpinned.Update) },
+            EntryLeft left => this with { Pins = PinsWithout(left.Update) },
+            EntryPinned pinned => this with { Pins = PinsWithout(pinned.Update).Add(new(pinned.Update, pinned.Until)) },
+            EntryUnpinned unpinned => this with { Pins = PinsWithout(unpinned.Update) },
             _ => this,
         };
 
-    private ImmutableArray<Pin> Without(UpdateId update) =>
+    private ImmutableArray<Pin> PinsWithout(UpdateId update) =>
         Pins.IsEmpty ? Pins : [.. Pins.Where(it => it.Update != update)];
 }

@@ -21,7 +21,7 @@ internal static class FeedChanges
     /// <param name="version">Its version now.</param>
     /// <param name="at">The time of the change.</param>
     /// <param name="stands">The sort keys of an imported update that was published long ago, for the feeds that it joins.</param>
-    public static ImmutableArray<(FeedId Feed, FeedEvent Change)> Of(
+    public static ImmutableArray<(FeedId Feed, FeedEvent Change)> DeriveEvents(
         UpdateId id,
         Update before,
         Update after,
@@ -32,7 +32,7 @@ internal static class FeedChanges
     {
         var was = before.Feeds;
         var currentFeeds = after.Feeds;
-        if (was.SetEquals(currentFeeds) && LooksTheSame(before, after))
+        if (was.SetEquals(currentFeeds) && LooksTheSameInFeeds(before, after))
         {
             return [];
         }
@@ -52,7 +52,7 @@ internal static class FeedChanges
     }
 
     /// <summary>Adds the events of feeds to a decision about an update, so that both are recorded together.</summary>
-    public static Decision<UpdateEvent> With(
+    public static Decision<UpdateEvent> AddToDecision(
         UpdateId id,
         Update before,
         Decision<UpdateEvent> decision,
@@ -69,33 +69,33 @@ internal static class FeedChanges
         {
             SharedEvents = (version, at) =>
                 [
-                    .. Of(id, before, after, version, at, stands)
-                        .Select(it => Shared(it.Feed, it.Change, Caller.System, at)),
+                    .. DeriveEvents(id, before, after, version, at, stands)
+                        .Select(it => ToSharedEvent(it.Feed, it.Change, Caller.System, at)),
                 ],
         };
     }
 
     /// <summary>The event as a shared one, because many writers append to a feed.</summary>
-    public static SharedEvent Shared(FeedId feed, FeedEvent change, Caller by, DateTimeOffset at) =>
+    public static SharedEvent ToSharedEvent(FeedId feed, FeedEvent change, Caller by, DateTimeOffset at) =>
         new(
-            FeedEntries.Stream(feed),
+            FeedEntries.StreamNameOf(feed),
             EventJson<FeedEvent>.NameOf(change),
             EventJson<FeedEvent>.Write(change),
             by,
             version =>
             {
                 AppliedEvent<Feed, FeedEvent> applied = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
-                return [.. concept.ReadModelRows(applied), .. AuditRows.Of(concept.AffectedOrganisations(applied), by.Organisation?.Value)];
+                return [.. concept.ReadModelRows(applied), .. AuditRows.InsertStatements(concept.AffectedOrganisations(applied), by.Organisation?.Value)];
             }
         );
 
     /// <summary>False if an entry has to change in its feeds. They also show the names of the centres that accepted.</summary>
-    private static bool LooksTheSame(Update before, Update after) =>
+    private static bool LooksTheSameInFeeds(Update before, Update after) =>
         after.Feeds.IsEmpty
         || (
             before.Revision == after.Revision
             && before.Hashes.Picture == after.Hashes.Picture
-            && before.Readable.Length == after.Readable.Length
-            && before.Accepted.SequenceEqual(after.Accepted)
+            && before.UnredactedTexts.Length == after.UnredactedTexts.Length
+            && before.AcceptedCentres.SequenceEqual(after.AcceptedCentres)
         );
 }

@@ -50,22 +50,22 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Feed, FeedEvent> applied) =>
         [
-            Row(applied),
-            Entry(applied),
-            .. applied.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : NextEnd(applied.Id),
+            FeedRowStatement(applied),
+            EntryStatement(applied),
+            .. applied.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : PinExpiryDeadlineStatements(applied.Id),
         ];
 
-    private static Statement Row(AppliedEvent<Feed, FeedEvent> applied) =>
+    private static Statement FeedRowStatement(AppliedEvent<Feed, FeedEvent> applied) =>
         applied.Change switch
         {
-            EntryJoined joined => CountEntry(applied, joined),
+            EntryJoined joined => IncrementCountStatement(applied, joined),
             EntryLeft => Statement.Of(
                 $"UPDATE feed_row SET version = {applied.Version}, count = count - 1 WHERE id = {applied.Id}"
             ),
             _ => Statement.Of($"UPDATE feed_row SET version = {applied.Version} WHERE id = {applied.Id}"),
         };
 
-    private static Statement CountEntry(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
+    private static Statement IncrementCountStatement(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
     {
         var membersOf = new FeedId(applied.Id).MembersOf?.Value;
         var upsert = Statement.Of(
@@ -79,18 +79,18 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     }
 
     /// <summary>Sets the deadline to the time when the next pin expires.</summary>
-    private static ImmutableArray<Statement> NextEnd(string feed) =>
+    private static ImmutableArray<Statement> PinExpiryDeadlineStatements(string feed) =>
         [
-            Statement.Of($"DELETE FROM due WHERE stream = {FeedEntries.Stream(new(feed))}"),
+            Statement.Of($"DELETE FROM due WHERE stream = {FeedEntries.StreamNameOf(new(feed))}"),
             Statement.Of(
                 $"INSERT INTO due (stream, at) SELECT 'feed/f:' || feed, min(pinned_until) FROM feed_entry WHERE feed = {feed} AND pinned_until IS NOT NULL GROUP BY feed"
             ),
         ];
 
-    private static Statement Entry(AppliedEvent<Feed, FeedEvent> applied) =>
+    private static Statement EntryStatement(AppliedEvent<Feed, FeedEvent> applied) =>
         applied.Change switch
         {
-            EntryJoined joined => AddEntry(applied, joined),
+            EntryJoined joined => AddEntryStatement(applied, joined),
             EntryChanged changed => Statement.Of(
                 $"""
                 UPDATE feed_entry SET seq = {applied.Version}, revision = {changed.Revision}, source = {changed.Source}
@@ -125,7 +125,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
             _ => throw new InvalidOperationException($"no row for {applied.Change.GetType().Name}"),
         };
 
-    private static Statement AddEntry(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
+    private static Statement AddEntryStatement(AppliedEvent<Feed, FeedEvent> applied, EntryJoined joined)
     {
         var sortKey = joined.Stands ?? FeedSortKey.Of(applied.Version);
         return Statement.Of(

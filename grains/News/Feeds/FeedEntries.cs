@@ -99,19 +99,19 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private static readonly TimeSpan atOnce = TimeSpan.FromSeconds(1);
 
     /// <summary>Entries below a position, newest first, without bodies.</summary>
-    public async Task<ImmutableArray<FeedEntry>> Below(
+    public async Task<ImmutableArray<FeedEntry>> ListOlderEntries(
         FeedId feed,
         long place,
         int limit,
         CancellationToken cancellation
     )
     {
-        var rows = await Below(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation);
+        var rows = await ListOlderEntries(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation);
         return [.. rows.Select(it => it.Entry)];
     }
 
     /// <summary>The entries of a whole feed after a cursor, newest first.</summary>
-    public async Task<ImmutableArray<EntryRow>> Below(FeedQuery query, bool withBodies, CancellationToken cancellation)
+    public async Task<ImmutableArray<EntryRow>> ListOlderEntries(FeedQuery query, bool withBodies, CancellationToken cancellation)
     {
         var place = query.After?.Place ?? long.MaxValue;
         var stands = await SortKeyAt(readModel, query.Feed, place, cancellation);
@@ -120,11 +120,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             $"{Present} {filter} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3",
             [query.Feed.Value, stands, place, (long)query.Limit]
         );
-        return (await Read(wanted, withBodies, cancellation)).RemoveAll(it => it.IsAway);
+        return (await ReadEntryRows(wanted, withBodies, cancellation)).RemoveAll(it => it.HasLeftFeed);
     }
 
     /// <summary>The entries of these updates, in their order.</summary>
-    public async Task<ImmutableArray<EntryRow>> Of(
+    public async Task<ImmutableArray<EntryRow>> ListByUpdates(
         FeedId feed,
         ImmutableArray<UpdateId> updates,
         bool withBodies,
@@ -138,12 +138,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
         var wanted = Statements.WithInList(ofUpdates, updates.Select(it => it.Value), feed.Value);
-        var rows = await Read(wanted with { Sql = $"{wanted.Sql} LIMIT {updates.Length}" }, withBodies, cancellation);
-        return [.. rows.Where(it => !it.IsAway).OrderBy(it => updates.IndexOf(it.Entry.Update))];
+        var rows = await ReadEntryRows(wanted with { Sql = $"{wanted.Sql} LIMIT {updates.Length}" }, withBodies, cancellation);
+        return [.. rows.Where(it => !it.HasLeftFeed).OrderBy(it => updates.IndexOf(it.Entry.Update))];
     }
 
     /// <summary>The newest and the pinned entries, exactly as of one version.</summary>
-    public async Task<FeedWindow> Window(FeedId feed, int limit, CancellationToken cancellation)
+    public async Task<FeedWindow> ReadWindow(FeedId feed, int limit, CancellationToken cancellation)
     {
         const string Sql = $"""
             {Columns}, r.version AS feed_version, r.count AS feed_count
@@ -158,12 +158,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                 (
                     Version: row.Long("feed_version"),
                     Count: row.Long("feed_count"),
-                    Variant: row.TextOrNull("update_id") is null ? null : VariantOf(row, withBodies: false)
+                    Variant: row.TextOrNull("update_id") is null ? null : ReadVariant(row, withBodies: false)
                 ),
             cancellation
         );
-        var merged = await WithGalleries([.. Merged(rows.Select(it => it.Variant).OfType<EntryRow>())], cancellation);
-        var entries = merged.Where(it => !it.IsAway).Select(it => it.Entry).ToArray();
+        var merged = await AddGalleries([.. MergeLanguageVariants(rows.Select(it => it.Variant).OfType<EntryRow>())], cancellation);
+        var entries = merged.Where(it => !it.HasLeftFeed).Select(it => it.Entry).ToArray();
         var (version, count, _) = rows.FirstOrDefault();
         var pinned = entries.Where(it => it.PinnedUntil is not null);
         return new(version, count, [.. entries.Take(limit)], IsWhole: merged.Length <= limit, [.. pinned]);
@@ -195,12 +195,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             $"{Columns} FROM ({wanted}) e {Texts}",
             [FeedId.All.Value, (long)limit, .. feeds.Select(it => it.Value)]
         );
-        var variants = await readModel.Query(query, row => VariantOf(row, withBodies: false), cancellation);
-        return [.. Merged(variants).Where(it => !it.IsAway).Select(it => it.Entry)];
+        var variants = await readModel.Query(query, row => ReadVariant(row, withBodies: false), cancellation);
+        return [.. MergeLanguageVariants(variants).Where(it => !it.HasLeftFeed).Select(it => it.Entry)];
     }
 
     /// <summary>The places of the newest entries, newest first.</summary>
-    public Task<ImmutableArray<long>> NewestPlaces(FeedId feed, long limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<long>> NewestEntryPlaces(FeedId feed, long limit, CancellationToken cancellation) =>
         readModel.Query(
             new Statement(
                 $"SELECT e.place AS place FROM feed_entry e WHERE e.feed = @p0 AND NOT e.gone {Top}",
@@ -211,8 +211,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         );
 
     /// <summary>The update that joined a feed at a place; null if none did.</summary>
-    public async Task<UpdateId?> JoinedAt(FeedId feed, long place, CancellationToken cancellation) =>
-        (await EventAt(readModel, feed, place, cancellation) as EntryJoined)?.Update;
+    public async Task<UpdateId?> UpdateJoinedAtPlace(FeedId feed, long place, CancellationToken cancellation) =>
+        (await FeedEventAtPlace(readModel, feed, place, cancellation) as EntryJoined)?.Update;
 
     /// <summary>
     /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new position, and then only the event log has the
@@ -240,12 +240,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             return stands;
         }
 
-        var joined = await EventAt(readModel, feed, place, cancellation) as EntryJoined;
+        var joined = await FeedEventAtPlace(readModel, feed, place, cancellation) as EntryJoined;
         return joined?.Stands ?? FeedSortKey.Of(place);
     }
 
     /// <summary>The name of a feed's stream in the event log.</summary>
-    public static string Stream(FeedId feed) => $"feed/{GrainAccess.Key('f', feed.Value)}";
+    public static string StreamNameOf(FeedId feed) => $"feed/{GrainAccess.Key('f', feed.Value)}";
 
     /// <summary>Entries that changed after a version of the feed, in the order of the changes, also those that left.</summary>
     public async Task<ImmutableArray<EntryRow>> ChangedSince(
@@ -259,12 +259,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             $"SELECT * FROM ({Entries} AND e.seq > @p1 ORDER BY e.seq LIMIT (SELECT @p2)) head LIMIT @p2", // as in Top
             [feed.Value, version, (long)limit]
         );
-        var changed = await Read(wanted, withBodies: false, cancellation);
+        var changed = await ReadEntryRows(wanted, withBodies: false, cancellation);
         return [.. changed.OrderBy(it => it.Entry.Seq)];
     }
 
     /// <summary>Every centre by id, with the newest entry of its feed if there is one.</summary>
-    public async Task<ImmutableArray<(OrganisationId Id, CentreProfile Profile, FeedEntry? Newest)>> NewestOfCentres(
+    public async Task<ImmutableArray<(OrganisationId Id, CentreProfile Profile, FeedEntry? Newest)>> CentresWithNewestEntry(
         CancellationToken cancellation
     )
     {
@@ -275,8 +275,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
                     Id: row.Text("centre"),
                     Profile: row.Text("profile"),
                     Variant: row.LongOrNull("variant"),
-                    Newest: row.TextOrNull("update_id") is null ? null : Entry(row),
-                    Text: TextOf(row)
+                    Newest: row.TextOrNull("update_id") is null ? null : ReadEntry(row),
+                    Text: ReadEntryText(row)
                 ),
             cancellation
         );
@@ -307,7 +307,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The current version of a feed, and the number of its entries.</summary>
-    public async Task<(long Version, long Count)> Version(FeedId feed, CancellationToken cancellation)
+    public async Task<(long Version, long Count)> ReadVersionAndCount(FeedId feed, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
             $"SELECT version, count FROM feed_row WHERE id = {feed.Value}",
@@ -318,7 +318,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The state of an update in the feed; null if it was never there.</summary>
-    public async Task<KnownEntry?> Known(FeedId feed, UpdateId update, CancellationToken cancellation)
+    public async Task<KnownEntry?> FindKnownEntry(FeedId feed, UpdateId update, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
             $"SELECT source, gone FROM feed_entry WHERE feed = {feed.Value} AND update_id = {update.Value}",
@@ -329,7 +329,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The state of the feed, with its pins.</summary>
-    public async Task<Feed> State(FeedId feed, CancellationToken cancellation) =>
+    public async Task<Feed> ReadState(FeedId feed, CancellationToken cancellation) =>
         new()
         {
             Pins = await readModel.Query(
@@ -340,10 +340,10 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         };
 
     /// <summary>The sort key in a feed for an imported update that was published elsewhere long ago.</summary>
-    public async Task<long> StandsSince(FeedId feed, DateTimeOffset published, CancellationToken cancellation) =>
+    public async Task<long> SortKeyForOldImport(FeedId feed, DateTimeOffset published, CancellationToken cancellation) =>
         FeedSortKey.Of(await VersionAt(feed, published, cancellation), published);
 
-    private static async Task<FeedEvent?> EventAt(
+    private static async Task<FeedEvent?> FeedEventAtPlace(
         IReadModel readModel,
         FeedId feed,
         long place,
@@ -351,7 +351,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     )
     {
         var recorded = await readModel.Query(
-            $"SELECT type, payload FROM journal WHERE stream = {Stream(feed)} AND version = {place}",
+            $"SELECT type, payload FROM journal WHERE stream = {StreamNameOf(feed)} AND version = {place}",
             row => EventJson<FeedEvent>.Read(row.Text("type"), row.Text("payload")),
             cancellation
         );
@@ -362,11 +362,11 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private async Task<long> VersionAt(FeedId feed, DateTimeOffset at, CancellationToken cancellation)
     {
         var earlier = 0L;
-        var later = (await Version(feed, cancellation)).Version + 1;
+        var later = (await ReadVersionAndCount(feed, cancellation)).Version + 1;
         for (var next = 1L; later - earlier > 1; next = (earlier + later) / 2) // starts at the first version, because most updates are older than the feed
         {
             var recorded = await readModel.Query(
-                $"SELECT at FROM journal WHERE stream = {Stream(feed)} AND version = {next}",
+                $"SELECT at FROM journal WHERE stream = {StreamNameOf(feed)} AND version = {next}",
                 row => row.Time("at"),
                 cancellation
             );
@@ -376,43 +376,43 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return earlier;
     }
 
-    private async Task<ImmutableArray<EntryRow>> Read(Statement wanted, bool withBodies, CancellationToken cancellation)
+    private async Task<ImmutableArray<EntryRow>> ReadEntryRows(Statement wanted, bool withBodies, CancellationToken cancellation)
     {
         var query = wanted with { Sql = $"{Columns}{(withBodies ? Bodies : "")} FROM ({wanted.Sql}) e {Texts}" };
-        var variants = await readModel.Query(query, row => VariantOf(row, withBodies), cancellation);
-        return await WithGalleries([.. Merged(variants)], cancellation);
+        var variants = await readModel.Query(query, row => ReadVariant(row, withBodies), cancellation);
+        return await AddGalleries([.. MergeLanguageVariants(variants)], cancellation);
     }
 
-    private async Task<ImmutableArray<EntryRow>> WithGalleries(
+    private async Task<ImmutableArray<EntryRow>> AddGalleries(
         ImmutableArray<EntryRow> rows,
         CancellationToken cancellation
     )
     {
         var pictured = rows.Where(it => it.Entry.Picture is not null).Select(it => it.Entry.Update);
-        var galleries = await GalleryRows.Read(readModel, pictured, cancellation);
+        var galleries = await GalleryRows.ReadGalleries(readModel, pictured, cancellation);
         return galleries.Count == 0
             ? rows
             : [.. rows.Select(it => it with { Entry = it.Entry with { Gallery = [.. galleries[it.Entry.Update]] } })];
     }
 
     /// <summary>The database has a row for each language of an entry.</summary>
-    private static IEnumerable<EntryRow> Merged(IEnumerable<EntryRow> variants) =>
-        variants.GroupBy(it => it.Entry.Update).Select(it => it.Aggregate(AddVariant));
+    private static IEnumerable<EntryRow> MergeLanguageVariants(IEnumerable<EntryRow> variants) =>
+        variants.GroupBy(it => it.Entry.Update).Select(it => it.Aggregate(AddLanguageVariant));
 
-    private static EntryRow AddVariant(EntryRow row, EntryRow variant)
+    private static EntryRow AddLanguageVariant(EntryRow row, EntryRow variant)
     {
         var entry = row.Entry with { Texts = row.Entry.Texts.AddRange(variant.Entry.Texts) };
-        var body = row.Body is null ? null : row.Body with { Texts = row.Body.Texts.AddRange(variant.Body!.Texts) };
-        return row with { Entry = entry, Body = body };
+        var body = row.DocumentBody is null ? null : row.DocumentBody with { MarkdownBodies = row.DocumentBody.MarkdownBodies.AddRange(variant.DocumentBody!.MarkdownBodies) };
+        return row with { Entry = entry, DocumentBody = body };
     }
 
-    private static EntryRow VariantOf(IRow row, bool withBodies)
+    private static EntryRow ReadVariant(IRow row, bool withBodies)
     {
-        var entry = Entry(row) with { Texts = TextOf(row) is { } text ? [text] : [] };
-        return new(entry, IsAway: row.Bool("away"), withBodies ? EntryBody.Of(row) : null);
+        var entry = ReadEntry(row) with { Texts = ReadEntryText(row) is { } text ? [text] : [] };
+        return new(entry, HasLeftFeed: row.Bool("away"), withBodies ? EntryBody.Of(row) : null);
     }
 
-    private static FeedEntry Entry(IRow row)
+    private static FeedEntry ReadEntry(IRow row)
     {
         OrganisationId owner = new(row.Text("owner"));
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
@@ -425,21 +425,21 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             Published: row.TimeOrNull("published") ?? default, // unpublished updates are marked as away and never shown
             Revised: row.TimeOrNull("revised"),
             Owner: owner,
-            Centres: [owner, .. others.Accepted],
+            Centres: [owner, .. others.AcceptedIds],
             Topics: JournalJson.Read<ImmutableArray<string>>(row.Text("topics")),
             Tags: JournalJson.Read<ImmutableArray<string>>(row.Text("tags")),
             PinnedUntil: row.TimeOrNull("pinned_until"),
             IsImported: row.TextOrNull("imported_from") is not null,
             Stands: row.Long("stands"),
-            Picture: StoredPictures.Of(row)
+            Picture: StoredPictures.ReadShownPicture(row)
         )
         {
-            Members = [.. others.Members],
-            Announces = AnnouncementSources.In(row),
+            Members = [.. others.ParticipatingMemberIds],
+            Announces = AnnouncementSources.ReadSource(row),
         };
     }
 
-    private static EntryText? TextOf(IRow row) =>
+    private static EntryText? ReadEntryText(IRow row) =>
         row.TextOrNull("language") is { } language && row.TextOrNull("title") is { } title
             ? new(language, title, row.TextOrNull("summary") ?? "")
             : null;

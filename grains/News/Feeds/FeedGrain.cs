@@ -16,7 +16,7 @@ internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHos
 {
     public TimeProvider Clock { get; } = clock;
 
-    public Diagnostics Signals { get; } = signals;
+    public Diagnostics Telemetry { get; } = signals;
 
     /// <summary>Cancelled when this process begins to stop.</summary>
     public CancellationToken Stopping => lifetime.ApplicationStopping;
@@ -73,14 +73,14 @@ internal sealed class FeedGrain(
     }
 
     public Task<FeedWindow> Window(CancellationToken cancellation) =>
-        entries.Window(Id, IFeedGrain.WindowSize, cancellation);
+        entries.ReadWindow(Id, IFeedGrain.WindowSize, cancellation);
 
-    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => Next(known, WatchFor, cancellation);
+    public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => WaitForNextVersion(known, WatchFor, cancellation);
 
     public Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation)
     {
         _followers.Renew(gateway, known);
-        return Next(known, FollowFor, cancellation);
+        return WaitForNextVersion(known, FollowFor, cancellation);
     }
 
     public Task Leave(string gateway, CancellationToken cancellation)
@@ -91,15 +91,15 @@ internal sealed class FeedGrain(
 
     public async Task Act(CancellationToken cancellation)
     {
-        var end = (await entries.State(Id, cancellation)).NextEnd;
+        var end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
         if (end <= services.Clock.GetUtcNow())
         {
-            await announcer.Announce(await pinning.End(Id, cancellation));
+            await announcer.Announce(await pinning.RemoveExpiredPins(Id, cancellation));
             await WakeWatchers(cancellation);
-            end = (await entries.State(Id, cancellation)).NextEnd;
+            end = (await entries.ReadState(Id, cancellation)).NextPinExpiry;
         }
 
-        SetTimer(end);
+        SetPinExpiryTimer(end);
     }
 
     private async Task<long> WakeWatchers(CancellationToken cancellation)
@@ -111,38 +111,38 @@ internal sealed class FeedGrain(
             return 0;
         }
 
-        var version = await Version(cancellation);
-        await _followers.HaveSeen(version).WaitAsync(cancellation);
+        var version = await ReadVersion(cancellation);
+        await _followers.WaitUntilAllServe(version).WaitAsync(cancellation);
         return version;
     }
 
     /// <summary>Waits for another version than the known one and returns the newest entries; null after the time-out.</summary>
-    private async Task<FeedWindow?> Next(long known, TimeSpan timeout, CancellationToken cancellation)
+    private async Task<FeedWindow?> WaitForNextVersion(long known, TimeSpan timeout, CancellationToken cancellation)
     {
         watched.Add(Id);
         var changed = _changed.Task;
-        if (await Version(cancellation) != known)
+        if (await ReadVersion(cancellation) != known)
         {
             return await Window(cancellation);
         }
 
         // Long polls end when the process stops, so that they do not delay it.
         using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, services.Stopping);
-        services.Signals.CountLongPoll(1);
+        services.Telemetry.CountLongPoll(1);
         await changed
             .WaitAsync(timeout, services.Clock, ends.Token)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-        services.Signals.CountLongPoll(-1);
+        services.Telemetry.CountLongPoll(-1);
 
         // Also after a time-out: the process that recorded a change may have crashed.
-        var version = await Version(cancellation);
+        var version = await ReadVersion(cancellation);
         return version == known ? null : await Window(cancellation);
     }
 
-    private async Task<long> Version(CancellationToken cancellation)
+    private async Task<long> ReadVersion(CancellationToken cancellation)
     {
-        var (version, _) = await entries.Version(Id, cancellation);
-        services.Signals.ReportFeedVersion(Id.Value, version);
+        var (version, _) = await entries.ReadVersionAndCount(Id, cancellation);
+        services.Telemetry.ReportFeedVersion(Id.Value, version);
         return version;
     }
 
@@ -153,14 +153,14 @@ internal sealed class FeedGrain(
         var mayRead = await GrainFactory.FeedQueries.MayRead(unscoped, Id, cancellation);
         if (!mayRead || Id.Network is not { } network)
         {
-            return new(by, Id, mayRead, Coordinates: false, IsClosed: false);
+            return new(by, Id, mayRead, IsCoordinator: false, IsNetworkClosed: false);
         }
 
         var coordinates =
             by.Organisation is { } organisation
             && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation);
         var found = await GrainFactory.Network(network).Get(cancellation);
-        return new(by, Id, mayRead, coordinates, IsClosed: found.Value?.IsClosed ?? false);
+        return new(by, Id, mayRead, coordinates, IsNetworkClosed: found.Value?.IsClosed ?? false);
     }
 
     private async Task<Outcome<T>> AnnounceChange<T>(Outcome<T> outcome, CancellationToken cancellation)
@@ -169,11 +169,11 @@ internal sealed class FeedGrain(
         {
             await announcer.Announce(outcome.Position);
             await WakeWatchers(cancellation);
-            SetTimer((await entries.State(Id, cancellation)).NextEnd);
+            SetPinExpiryTimer((await entries.ReadState(Id, cancellation)).NextPinExpiry);
         }
 
         return outcome;
     }
 
-    private void SetTimer(DateTimeOffset? end) => _timer = DeadlineTimer.Renewed(this, _timer, end, services.Clock);
+    private void SetPinExpiryTimer(DateTimeOffset? end) => _timer = DeadlineTimer.Reschedule(this, _timer, end, services.Clock);
 }

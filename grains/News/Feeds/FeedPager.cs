@@ -8,7 +8,7 @@ namespace NetworkBackend.Feeds;
 /// <summary>Finds the entries of a page, for every format. A whole feed has its own order, and a selection that of arrival.</summary>
 internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingleton
 {
-    public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> Page(
+    public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> ReadPage(
         FeedQuery query,
         bool withBodies,
         CancellationToken cancellation
@@ -16,16 +16,16 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
     {
         if (!query.Selection.IsAll)
         {
-            return await ByArrival(query, withBodies, cancellation);
+            return await ReadPageByArrival(query, withBodies, cancellation);
         }
 
         var limit = query.Limit;
-        var found = await entries.Below(query with { Limit = limit + 1 }, withBodies, cancellation);
+        var found = await entries.ListOlderEntries(query with { Limit = limit + 1 }, withBodies, cancellation);
         return found.Length > limit ? (found[..limit], new FeedCursor(found[limit - 1].Entry.Place)) : (found, null);
     }
 
     /// <summary>A page by when its entries entered the selection, also if that leaves nothing out.</summary>
-    public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> ByArrival(
+    public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> ReadPageByArrival(
         FeedQuery query,
         bool withBodies,
         CancellationToken cancellation
@@ -39,8 +39,8 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         }
 
         var selection = query.WithoutActivities ? query.Selection with { WithoutActivities = true } : query.Selection;
-        var selected = await news.Of(query.Feed, selection, cancellation);
-        var (arrivals, next) = await selected.Page(before, query.Limit, cancellation);
+        var selected = await news.PrepareQuery(query.Feed, selection, cancellation);
+        var (arrivals, next) = await selected.ReadPage(before, query.Limit, cancellation);
         var rows = await RowsOf(query.Feed, arrivals, withBodies, cancellation);
         return (rows, next is null ? null : new FeedCursor(Arrival: next));
     }
@@ -48,19 +48,19 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
     /// <summary>The entries of a selection, in the order of the arrivals.</summary>
     public async Task<ImmutableArray<EntryRow>> RowsOf(
         FeedId feed,
-        ImmutableArray<Arrival> arrivals,
+        ImmutableArray<SelectionArrival> arrivals,
         bool withBodies,
         CancellationToken cancellation
     )
     {
-        var rows = await entries.Of(feed, [.. arrivals.Select(it => it.Item.Id)], withBodies, cancellation);
+        var rows = await entries.ListByUpdates(feed, [.. arrivals.Select(it => it.Item.Id)], withBodies, cancellation);
         // What no centre stands behind is missing in the common feeds. The place in the index gives its entry an id of its own.
         var missing = arrivals
             .Select(it => it.Item)
-            .Where(it => it.IsOfMember)
+            .Where(it => it.IsOwnedByMember)
             .ExceptBy(rows.Select(it => it.Entry.Update), it => it.Id)
-            .ToDictionary(it => it.Id, it => it.Place);
-        var ofMembers = await entries.Of(FeedId.OwnedByMembers, [.. missing.Keys], withBodies, cancellation);
+            .ToDictionary(it => it.Id, it => it.FeedVersionAtJoining);
+        var ofMembers = await entries.ListByUpdates(FeedId.OwnedByMembers, [.. missing.Keys], withBodies, cancellation);
         rows = rows.AddRange(
             ofMembers.Select(it => it with { Entry = it.Entry with { Place = missing[it.Entry.Update] } })
         );
@@ -70,7 +70,7 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
                 rows,
                 it => it.Item.Id,
                 it => it.Entry.Update,
-                (arrival, row) => row with { Arrived = arrival.At }
+                (arrival, row) => row with { ArrivedAt = arrival.At }
             ),
         ];
     }
@@ -83,13 +83,13 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
         CancellationToken cancellation
     )
     {
-        if (await entries.JoinedAt(feed, place, cancellation) is not { } update)
+        if (await entries.UpdateJoinedAtPlace(feed, place, cancellation) is not { } update)
         {
             return null;
         }
 
-        var selected = await news.Of(feed, selection, cancellation);
-        return selected.CursorOf(update);
+        var selected = await news.PrepareQuery(feed, selection, cancellation);
+        return selected.CursorAfter(update);
     }
 
     /// <summary>Before 0.5.0, a selected file was read along the narrowest feed that it named.</summary>

@@ -22,7 +22,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         CancellationToken cancellation
     )
     {
-        var outcome = await Record(
+        var outcome = await DecideAndRecord(
             context.Feed,
             command,
             update,
@@ -43,14 +43,14 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         Command command,
         UpdateId update,
         CancellationToken cancellation
-    ) => Record(context.Feed, command, update, (feed, _, _) => feed.Unpin(context, update), cancellation);
+    ) => DecideAndRecord(context.Feed, command, update, (feed, _, _) => feed.Unpin(context, update), cancellation);
 
     /// <summary>Removes expired pins. The command id contains the version of the feed, so concurrent calls have the effect of one.</summary>
     /// <returns>The position in the event log.</returns>
-    public async Task<long> End(FeedId feed, CancellationToken cancellation)
+    public async Task<long> RemoveExpiredPins(FeedId feed, CancellationToken cancellation)
     {
-        Command command = new(Caller.System, $"{feed}:pins@{(await entries.Version(feed, cancellation)).Version}", "");
-        var outcome = await Record(feed, command, null, (it, _, now) => it.EndPins(now), cancellation);
+        Command command = new(Caller.System, $"{feed}:pins@{(await entries.ReadVersionAndCount(feed, cancellation)).Version}", "");
+        var outcome = await DecideAndRecord(feed, command, null, (it, _, now) => it.RemoveExpiredPins(now), cancellation);
         if (!outcome.Succeeded)
         {
             throw new StorageException(outcome.Refusal.Code, outcome.Refusal.Detail);
@@ -60,7 +60,7 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     }
 
     /// <summary>Decides on the current rows, records the result, and returns the new version of the feed.</summary>
-    private async Task<Outcome<long>> Record(
+    private async Task<Outcome<long>> DecideAndRecord(
         FeedId feed,
         Command command,
         UpdateId? update,
@@ -70,30 +70,30 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
     {
         for (var i = 0; i < Attempts; i++)
         {
-            var (version, _) = await entries.Version(feed, cancellation);
-            var state = await entries.State(feed, cancellation);
-            var known = update is { } one ? await entries.Known(feed, one, cancellation) : null;
+            var (version, _) = await entries.ReadVersionAndCount(feed, cancellation);
+            var state = await entries.ReadState(feed, cancellation);
+            var known = update is { } one ? await entries.FindKnownEntry(feed, one, cancellation) : null;
             var now = clock.Now();
             var decision = decide(state, known, now);
             var refusal = decision.Refusal ?? CommonRefusals.CheckExpectedVersion(command, version);
             if (refusal is not null)
             {
                 return await store.FindCommand(command.Id, cancellation) is { } before
-                    ? Repeated(feed, command, before)
+                    ? OutcomeOfRepeatedCommand(feed, command, before)
                     : refusal;
             }
 
-            switch (await store.Append(Request(feed, command, decision.Events, now), cancellation))
+            switch (await store.Append(BuildAppendRequest(feed, command, decision.Events, now), cancellation))
             {
                 case AppendResult.Appended appended:
                     return new(
-                        (await entries.Version(feed, cancellation)).Version,
+                        (await entries.ReadVersionAndCount(feed, cancellation)).Version,
                         Refusal: null,
                         appended.Position,
                         Replayed: false
                     );
                 case AppendResult.DuplicateCommand repeated:
-                    return Repeated(feed, command, repeated.OriginalCommand);
+                    return OutcomeOfRepeatedCommand(feed, command, repeated.OriginalCommand);
                 case AppendResult.ConstraintViolated { ConstraintName: not FeedDefinition.NoSuchEntry } broken:
                     return CommonRefusals.ConstraintViolation(broken.ConstraintName);
             }
@@ -102,14 +102,14 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         throw StorageException.Contended();
     }
 
-    private static AppendRequest Request(
+    private static AppendRequest BuildAppendRequest(
         FeedId feed,
         Command command,
         ImmutableArray<FeedEvent> changes,
         DateTimeOffset at
     ) =>
         new(
-            Stream: FeedEntries.Stream(feed),
+            Stream: FeedEntries.StreamNameOf(feed),
             ExpectedVersion: AppendRequest.AnyVersion,
             Events: [],
             Texts: [],
@@ -122,11 +122,11 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         {
             SharedEvents = changes.IsDefault
                 ? []
-                : [.. changes.Select(change => FeedChanges.Shared(feed, change, command.By, at))],
+                : [.. changes.Select(change => FeedChanges.ToSharedEvent(feed, change, command.By, at))],
         };
 
-    private static Outcome<long> Repeated(FeedId feed, Command command, RecordedCommand first) =>
-        first.Stream != FeedEntries.Stream(feed) || first.Fingerprint != command.Fingerprint
+    private static Outcome<long> OutcomeOfRepeatedCommand(FeedId feed, Command command, RecordedCommand first) =>
+        first.Stream != FeedEntries.StreamNameOf(feed) || first.Fingerprint != command.Fingerprint
             ? CommonRefusals.Mismatch
             : new Outcome<long>(first.Version, Refusal: null, first.Position, Replayed: true);
 }

@@ -24,19 +24,19 @@ internal sealed class FeedQueries(
     {
         if (query is { Selection.IsAll: true, After: null, WithoutActivities: false })
         {
-            var window = await entries.Window(query.Feed, query.Limit, cancellation);
+            var window = await entries.ReadWindow(query.Feed, query.Limit, cancellation);
             diagnostics.ReportFeedVersion(query.Feed.Value, window.Version);
             var older = window.IsWhole ? null : new FeedCursor(window.Entries[^1].Place);
             return new(window.Entries, older, window.Version, window.Pinned);
         }
 
         var version = await VersionWithinWindow(query, cancellation);
-        var (rows, next) = await pager.Page(query, withBodies: false, cancellation);
+        var (rows, next) = await pager.ReadPage(query, withBodies: false, cancellation);
         return new([.. rows.Select(it => it.Entry)], next, version, Pinned: []);
     }
 
     public Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
-        entries.Below(feed, before, limit, cancellation);
+        entries.ListOlderEntries(feed, before, limit, cancellation);
 
     public async Task<SelectedEntries> Select(
         FeedId feed,
@@ -47,7 +47,7 @@ internal sealed class FeedQueries(
     )
     {
         FeedQuery query = new(feed, selection, new(Arrival: before), limit);
-        var (rows, next) = await pager.ByArrival(query, withBodies: false, cancellation);
+        var (rows, next) = await pager.ReadPageByArrival(query, withBodies: false, cancellation);
         return new([.. rows.Select(it => it.Entry)], next?.Arrival);
     }
 
@@ -62,8 +62,8 @@ internal sealed class FeedQueries(
     ) =>
         [
             .. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(row => new FeedChange(
-                row.IsAway ? row.Entry with { Texts = [] } : row.Entry,
-                row.IsAway
+                row.HasLeftFeed ? row.Entry with { Texts = [] } : row.Entry,
+                row.HasLeftFeed
             )),
         ];
 
@@ -82,8 +82,8 @@ internal sealed class FeedQueries(
     public async Task<Wall> Wall(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        var joint = await entries.Below(FeedId.Joint, long.MaxValue, IFeedQueries.JointOnWall, cancellation);
-        var centres = await entries.NewestOfCentres(cancellation);
+        var joint = await entries.ListOlderEntries(FeedId.Joint, long.MaxValue, IFeedQueries.JointOnWall, cancellation);
+        var centres = await entries.CentresWithNewestEntry(cancellation);
         return new(
             joint,
             [
@@ -138,11 +138,11 @@ internal sealed class FeedQueries(
         (feed.MembersOf, feed.Value.Split('/')) switch
         {
             ({ } network, _) => by.MayReadUpdates()
-                && await Exists(network, cancellation)
+                && await NetworkExists(network, cancellation)
                 && (by.IsOperator || await IsMember(by, network, cancellation)),
             (_, ["centres", var centre]) => await GrainFactory.CentreQueries.Missing([new(centre)], cancellation) is [],
             (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
-            (_, ["networks", var network]) => await Exists(new(network), cancellation),
+            (_, ["networks", var network]) => await NetworkExists(new(network), cancellation),
             (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
             _ => true,
         };
@@ -155,15 +155,15 @@ internal sealed class FeedQueries(
             return null;
         }
 
-        var newest = await entries.NewestPlaces(query.Feed, IFeedGrain.WindowSize + 1, cancellation);
+        var newest = await entries.NewestEntryPlaces(query.Feed, IFeedGrain.WindowSize + 1, cancellation);
         var first = newest.IndexOf(place) + 1;
         var end = Math.Min(first + query.Limit, newest.Length);
         return first > 0 && end <= IFeedGrain.WindowSize
-            ? (await entries.Version(query.Feed, cancellation)).Version
+            ? (await entries.ReadVersionAndCount(query.Feed, cancellation)).Version
             : null;
     }
 
-    private async Task<bool> Exists(NetworkId network, CancellationToken cancellation) =>
+    private async Task<bool> NetworkExists(NetworkId network, CancellationToken cancellation) =>
         (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty;
 
     private async Task<bool> IsMember(Caller by, NetworkId network, CancellationToken cancellation) =>

@@ -22,7 +22,7 @@ internal static class FeedSortKey
     public static long Of(long version) => version << Between;
 
     /// <summary>True if an entry with this sort key and place is sorted by its publication date.</summary>
-    public static bool IsOld(long stands, long place) => stands != Of(place);
+    public static bool IsSortedByPublicationDate(long stands, long place) => stands != Of(place);
 
     /// <summary>The sort key of an imported update that was published when the feed had this version.</summary>
     public static long Of(long version, DateTimeOffset published) =>

@@ -49,17 +49,17 @@ internal sealed record CentreIntake
     /// <summary>The pairs that are no duplicates. They are not proposed again.</summary>
     public ImmutableArray<MergePair> Dismissed { get; init; } = [];
 
-    public static Decision<IntakeEvent> Take(
+    public static Decision<IntakeEvent> RecordImportedItem(
         UpdateId update,
         SourceId source,
         ImmutableArray<string> keys,
         bool isHeld
     ) => new ItemTaken(update, source, keys, isHeld);
 
-    public static Decision<IntakeEvent> Recognise(UpdateId update, SourceId source, ImmutableArray<string> keys) =>
+    public static Decision<IntakeEvent> RecordRecognisedItem(UpdateId update, SourceId source, ImmutableArray<string> keys) =>
         keys.IsEmpty ? Decision.AlreadySo : new ItemRecognised(update, source, keys);
 
-    public Decision<IntakeEvent> Propose(MergePair pair, SourceId source) =>
+    public Decision<IntakeEvent> ProposeMerge(MergePair pair, SourceId source) =>
         Proposed.Contains(pair) || Dismissed.Contains(pair) ? Decision.AlreadySo : new MergeProposed(pair, source);
 
     public Decision<IntakeEvent> Dismiss(Caller by, OrganisationId centre, MergePair pair)

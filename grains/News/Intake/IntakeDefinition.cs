@@ -44,8 +44,8 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
         {
             ItemTaken { IsHeld: true } taken =>
             [
-                .. Keys(applied.Id, taken.Update, taken.Keys),
-                SourceNotices.Of(
+                .. InsertKeyStatements(applied.Id, taken.Update, taken.Keys),
+                SourceNotices.InsertStatement(
                     "source.item_held",
                     new(applied.Id),
                     taken.Source.Value,
@@ -53,10 +53,10 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
                     applied.At
                 ),
             ],
-            ItemTaken taken => Keys(applied.Id, taken.Update, taken.Keys),
-            ItemRecognised recognised => Keys(applied.Id, recognised.Update, recognised.Keys),
-            AddressRecorded recorded => Keys(applied.Id, recorded.Update, recorded.Keys),
-            AliasRecorded recorded => Keys(applied.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),
+            ItemTaken taken => InsertKeyStatements(applied.Id, taken.Update, taken.Keys),
+            ItemRecognised recognised => InsertKeyStatements(applied.Id, recognised.Update, recognised.Keys),
+            AddressRecorded recorded => InsertKeyStatements(applied.Id, recorded.Update, recorded.Keys),
+            AliasRecorded recorded => InsertKeyStatements(applied.Id, recorded.Update, [StoredKeyPrefixes.Alias + recorded.Alias]),
             MergeProposed { Pair: var pair } proposed =>
             [
                 Statement.Of(
@@ -65,7 +65,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
                     VALUES ({applied.Id}, {EventPosition.OfThisEvent}, {pair.Imported.Value}, {pair.Into.Value}, {applied.At})
                     """
                 ),
-                SourceNotices.Of(
+                SourceNotices.InsertStatement(
                     "source.merge_proposed",
                     new(applied.Id),
                     proposed.Source.Value,
@@ -83,7 +83,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
         };
 
     /// <summary>An existing key stays with its update.</summary>
-    private static ImmutableArray<Statement> Keys(string centre, UpdateId update, ImmutableArray<string> keys) =>
+    private static ImmutableArray<Statement> InsertKeyStatements(string centre, UpdateId update, ImmutableArray<string> keys) =>
         [
             .. keys.Select(key =>
                 Statement.Of(

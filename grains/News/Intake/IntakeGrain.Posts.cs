@@ -16,32 +16,32 @@ internal sealed partial class IntakeGrain
         CancellationToken cancellation
     )
     {
-        if (Update.CheckMirroring(command.By, Centre) is { } refusal)
+        if (Update.CheckCanMirror(command.By, Centre) is { } refusal)
         {
             return refusal;
         }
 
-        var original = OriginalOf(update, post.Draft.Content);
-        var match = await posts.Find(Centre, original, PostWriter.Mirror, cancellation);
+        var original = OriginalPostOf(update, post.Draft.Content);
+        var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, cancellation);
         var target = update;
-        if (match.Copy is { Writer: PostWriter.Staff } written)
+        if (match.MatchedCopy is { Writer: PostWriter.Staff } written)
         {
             // The mirror gets a stand-in, so that neither its corrections nor its deletion reach what staff wrote.
             await GrainFactory.Update(update).Suppress(Centre, post.ExternalId, written.Id, cancellation);
         }
-        else if (match.Copy is { IsLive: true } twin && twin.Id != update && twin.WasMirroredAs(update))
+        else if (match.MatchedCopy is { IsLive: true } twin && twin.Id != update && twin.WasMirroredAs(update))
         {
             // Both ids are in use. This one gets its own update once their words differ.
-            if (twin.History.Update.IsLocked || await posts.HasText(twin, original, cancellation))
+            if (twin.History.Update.IsLockedAgainstMirroring || await posts.HasTextOfPost(twin, original, cancellation))
             {
-                return Ignored(twin);
+                return IgnoredResult(twin);
             }
         }
-        else if (match.Copy is { } copy)
+        else if (match.MatchedCopy is { } copy)
         {
-            if (!await TryClaim(command.By, match, post, original, cancellation))
+            if (!await TryAssignExternalId(command.By, match, post, original, cancellation))
             {
-                return Ignored(copy);
+                return IgnoredResult(copy);
             }
 
             target = copy.Id;
@@ -51,8 +51,8 @@ internal sealed partial class IntakeGrain
         if (outcome.Value is { Result: not MirrorResult.Unchanged })
         {
             // Not the caller's token: a program that leaves must not leave an update without its address.
-            match = await posts.Find(Centre, original, PostWriter.Mirror, CancellationToken.None);
-            await Remember(match, update, command.By, CancellationToken.None);
+            match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
+            await RecordMatchAndReconcile(match, update, command.By, CancellationToken.None);
         }
 
         return outcome;
@@ -60,17 +60,17 @@ internal sealed partial class IntakeGrain
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, UpdateId update, CancellationToken cancellation)
     {
-        if (Update.CheckMirroring(by, Centre) is { } refusal)
+        if (Update.CheckCanMirror(by, Centre) is { } refusal)
         {
             return refusal;
         }
 
-        if (await posts.ById(Centre, update, cancellation) is not [var copy, ..])
+        if (await posts.CopiesByDerivedId(Centre, update, cancellation) is not [var copy, ..])
         {
             return UpdateRefusals.NotFound;
         }
 
-        return new ExternalUpdate(copy.View, copy.History.Update.IsLocked, Result: null);
+        return new ExternalUpdate(copy.View, copy.History.Update.IsLockedAgainstMirroring, Result: null);
     }
 
     public async Task<Outcome<UpdateView>> WithdrawAtSource(
@@ -79,17 +79,17 @@ internal sealed partial class IntakeGrain
         CancellationToken cancellation
     )
     {
-        if (Update.CheckMirroring(command.By, Centre) is { } refusal)
+        if (Update.CheckCanMirror(command.By, Centre) is { } refusal)
         {
             return refusal;
         }
 
-        if (await posts.ById(Centre, update, cancellation) is not [var copy, ..])
+        if (await posts.CopiesByDerivedId(Centre, update, cancellation) is not [var copy, ..])
         {
             return UpdateRefusals.NotFound;
         }
 
-        var isIgnored = copy.IsMirrored && !copy.WasMirroredAs(update) && copy.BlocksAddress(isPostListed: false);
+        var isIgnored = copy.IsMirrored && !copy.WasMirroredAs(update) && copy.BlocksNewPostAtAddress(isPostListed: false);
         if (!copy.IsMirroredAs(update) && !isIgnored)
         {
             // The post lives on under a new id, or was erased before the mirror came.
@@ -99,9 +99,9 @@ internal sealed partial class IntakeGrain
         var outcome = await GrainFactory.Update(copy.Id).WithdrawAtSource(command, cancellation);
         if (outcome.Succeeded)
         {
-            var original = OriginalOf(update, outcome.Value.Content);
-            var match = await posts.Find(Centre, original, PostWriter.Mirror, CancellationToken.None);
-            await Remember(match, update, command.By, CancellationToken.None);
+            var original = OriginalPostOf(update, outcome.Value.Content);
+            var match = await posts.FindMatchingUpdate(Centre, original, PostWriter.Mirror, CancellationToken.None);
+            await RecordMatchAndReconcile(match, update, command.By, CancellationToken.None);
         }
 
         return outcome;
@@ -109,22 +109,22 @@ internal sealed partial class IntakeGrain
 
     public async Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation)
     {
-        var match = await posts.Find(Centre, post, PostWriter.Export, cancellation);
-        await Remember(match, post.Update, SystemEditor, cancellation);
-        return (await posts.ById(Centre, post.Update, cancellation)).LastOrDefault()?.Id ?? post.Update;
+        var match = await posts.FindMatchingUpdate(Centre, post, PostWriter.Export, cancellation);
+        await RecordMatchAndReconcile(match, post.Update, SystemEditor, cancellation);
+        return (await posts.CopiesByDerivedId(Centre, post.Update, cancellation)).LastOrDefault()?.Id ?? post.Update;
     }
 
-    private static OriginalPost OriginalOf(UpdateId update, UpdateContent content) =>
+    private static OriginalPost OriginalPostOf(UpdateId update, UpdateContent content) =>
         new(update, content.OriginalUrl, content.Texts.FirstOrDefault()?.Title ?? "", content.OriginalDate)
         {
             Texts = content.Texts,
         };
 
-    private static ExternalUpdate Ignored(PostCopy copy) =>
-        new(copy.View, copy.History.Update.IsLocked, MirrorResult.Ignored);
+    private static ExternalUpdate IgnoredResult(PostCopy copy) =>
+        new(copy.View, copy.History.Update.IsLockedAgainstMirroring, MirrorResult.Ignored);
 
     /// <summary>Gives the matched update the post's external id. False if the post must be ignored instead.</summary>
-    private async Task<bool> TryClaim(
+    private async Task<bool> TryAssignExternalId(
         Caller by,
         PostMatch match,
         ExternalPost post,
@@ -132,16 +132,16 @@ internal sealed partial class IntakeGrain
         CancellationToken cancellation
     )
     {
-        var copy = match.Copy!;
+        var copy = match.MatchedCopy!;
         var hasOtherId = copy.IsMirrored && !copy.IsMirroredAs(original.Update);
-        var isReleasedByOtherId = hasOtherId && copy.History.IsReleased && copy.Writer == PostWriter.Mirror;
+        var isReleasedByOtherId = hasOtherId && copy.History.IsPublishedOrScheduled && copy.Writer == PostWriter.Mirror;
         if (isReleasedByOtherId && !post.Draft.Publish)
         {
             // With the id, the next draft would count as a correction.
             return false;
         }
 
-        var isBlocked = hasOtherId && copy.BlocksAddress(isPostListed: false);
+        var isBlocked = hasOtherId && copy.BlocksNewPostAtAddress(isPostListed: false);
         if (isBlocked && !copy.HasDateOf(original))
         {
             // It may be another post. An alias would block it at every address, and let its deletion hit this one.
@@ -149,7 +149,7 @@ internal sealed partial class IntakeGrain
         }
 
         // Before the post can be corrected or reinstated, since staff may have acted on another stored copy.
-        await Remember(match, original.Update, by, cancellation);
+        await RecordMatchAndReconcile(match, original.Update, by, cancellation);
         if (copy.IsMirroredAs(original.Update))
         {
             return true;
@@ -165,23 +165,23 @@ internal sealed partial class IntakeGrain
 
         // What staff have edited follows the new id too, so that deleting the old one does not withdraw it.
         async Task<bool> HasMoved() =>
-            copy.IsLive && await posts.HasNewId(copy, original, PostWriter.Mirror, cancellation);
+            copy.IsLive && await posts.IsSamePostWithNewId(copy, original, PostWriter.Mirror, cancellation);
     }
 
     /// <summary>Records the post's id and address for its update, and reconciles stored copies.</summary>
-    private async Task Remember(PostMatch match, UpdateId derived, Caller by, CancellationToken cancellation)
+    private async Task RecordMatchAndReconcile(PostMatch match, UpdateId derived, Caller by, CancellationToken cancellation)
     {
         // A source would create the update that a key names, so the key comes after the update.
-        if (match.Copy is not { } copy)
+        if (match.MatchedCopy is not { } copy)
         {
             return;
         }
 
-        if (copy.Id != derived && await known.Aliased(Centre, derived, cancellation) is null)
+        if (copy.Id != derived && await known.FindByAlias(Centre, derived, cancellation) is null)
         {
-            var logged = RemovalRows.Log($"update/u:{copy.Id}", LostItems.KnownAs(derived.Value), clock.Now());
+            var logged = RemovalRows.LogRemoval($"update/u:{copy.Id}", LostItems.AliasStep(derived.Value), clock.Now());
             await journal.Record(
-                Command($"alias:{derived}", Caller.System),
+                CommandWithNewId($"alias:{derived}", Caller.System),
                 _ => new AliasRecorded(copy.Id, derived),
                 AppendExtras.SkipIfNoEvents with
                 {
@@ -191,14 +191,14 @@ internal sealed partial class IntakeGrain
             );
         }
 
-        if (!match.Keys.IsEmpty)
+        if (!match.NewKeys.IsEmpty)
         {
-            await Record($"address:{copy.Id}", _ => new AddressRecorded(copy.Id, match.Keys), cancellation);
+            await RecordAsSystem($"address:{copy.Id}", _ => new AddressRecorded(copy.Id, match.NewKeys), cancellation);
         }
 
         if (by.MayPublishUpdates())
         {
-            await copies.Reconcile(Centre, match.Stored, cancellation);
+            await copies.LeaveAtMostOneListed(Centre, match.StoredCopies, cancellation);
         }
     }
 }

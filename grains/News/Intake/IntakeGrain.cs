@@ -47,22 +47,22 @@ internal sealed partial class IntakeGrain(
     public async Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation)
     {
         var at = item.Published ?? clock.Now();
-        var recognised = await _recognition.Find(Centre, item, at, cancellation);
-        if (recognised.Update is { } update)
+        var recognised = await _recognition.FindMatchingUpdate(Centre, item, at, cancellation);
+        if (recognised.MatchedUpdateId is { } update)
         {
-            return await ImportKnown(update, item, recognised.Keys, cancellation);
+            return await ImportIntoKnownUpdate(update, item, recognised.NewKeys, cancellation);
         }
 
         // If the first key belongs to another item, the id is derived from all keys.
-        var id = DeriveId(recognised.IsNamed ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
-        await Record($"take:{id}", _ => CentreIntake.Take(id, item.Source, recognised.Keys, item.IsHeld), cancellation);
+        var id = DeriveUpdateId(recognised.HasUniqueFirstKey ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
+        await RecordAsSystem($"take:{id}", _ => CentreIntake.RecordImportedItem(id, item.Source, recognised.NewKeys, item.IsHeld), cancellation);
         FailurePoint.TriggerIfSelected("before-import");
-        await Import(id, item, cancellation);
-        await Propose(
+        await ImportIntoUpdate(id, item, cancellation);
+        await ProposeMergeIfSimilar(
             id,
             item.Source,
-            KnownItems.Saying(item.Text.Title, item.Text.Body).Whole,
-            await known.Around(Centre, at, cancellation),
+            KnownItems.ToComparableText(item.Text.Title, item.Text.Body).TitleAndText,
+            await known.ListAroundTime(Centre, at, cancellation),
             cancellation
         );
         return TakenAs.New;
@@ -71,22 +71,22 @@ internal sealed partial class IntakeGrain(
     public async Task LookForTwins(CancellationToken cancellation)
     {
         var now = clock.Now();
-        var own = await known.OwnSince(Centre, _readUntil ?? now - KnownItems.Window, cancellation);
+        var own = await known.ListOwnPublishedSince(Centre, _readUntil ?? now - KnownItems.Window, cancellation);
         if (!own.IsEmpty)
         {
-            var imported = (await known.Around(Centre, now, cancellation))
-                .Where(it => it is { IsOwn: false, State: UpdateState.Draft or UpdateState.Published })
+            var imported = (await known.ListAroundTime(Centre, now, cancellation))
+                .Where(it => it is { IsWrittenHere: false, State: UpdateState.Draft or UpdateState.Published })
                 .ToList();
             foreach (var item in imported)
             {
-                if (await Twin(item, own, cancellation) is { } twin)
+                if (await FindOwnDuplicate(item, own, cancellation) is { } twin)
                 {
-                    var command = Command($"merge:{item.Update}", SystemEditor);
+                    var command = CommandWithNewId($"merge:{item.Update}", SystemEditor);
                     await GrainFactory.Update(item.Update).Merge(command, twin.Update, cancellation);
                 }
                 else
                 {
-                    await Propose(item.Update, item.Source!.Value, item.Whole, own, cancellation);
+                    await ProposeMergeIfSimilar(item.Update, item.Source!.Value, item.TitleAndText, own, cancellation);
                 }
             }
         }
@@ -114,7 +114,7 @@ internal sealed partial class IntakeGrain(
     private Caller SystemEditor => new(Person: null, Centre, Role.Editor, Scopes: [], Key: null);
 
     /// <summary>Adds the item's new keys to a known update, and imports its changes.</summary>
-    private async Task<TakenAs> ImportKnown(
+    private async Task<TakenAs> ImportIntoKnownUpdate(
         UpdateId update,
         IncomingItem item,
         ImmutableArray<string> keys,
@@ -123,24 +123,24 @@ internal sealed partial class IntakeGrain(
     {
         if (!keys.IsEmpty)
         {
-            await Record($"know:{update}", _ => CentreIntake.Recognise(update, item.Source, keys), cancellation);
+            await RecordAsSystem($"know:{update}", _ => CentreIntake.RecordRecognisedItem(update, item.Source, keys), cancellation);
         }
 
-        var abandoned = await known.Abandoned(update, item.Source, cancellation);
+        var abandoned = await known.FindAbandonedSource(update, item.Source, cancellation);
         if (abandoned is null && item.Words is { } words)
         {
-            var texts = await known.Of(update, cancellation);
-            if (texts.Any(it => it.Source == item.Source && ItemMatcher.Says(it, words)))
+            var texts = await known.CurrentTextsOf(update, cancellation);
+            if (texts.Any(it => it.Source == item.Source && ItemMatcher.HasSameWords(it, words)))
             {
                 return TakenAs.Known;
             }
         }
 
-        return await Import(update, item, cancellation, abandoned);
+        return await ImportIntoUpdate(update, item, cancellation, abandoned);
     }
 
     /// <summary>Passes the item to the update, which decides whether to create a draft, add a revision, or change nothing.</summary>
-    private async Task<TakenAs> Import(
+    private async Task<TakenAs> ImportIntoUpdate(
         UpdateId update,
         IncomingItem item,
         CancellationToken cancellation,
@@ -150,7 +150,7 @@ internal sealed partial class IntakeGrain(
         var outcome = await GrainFactory
             .Update(update)
             .Import(
-                Command($"import:{update}", SystemEditor),
+                CommandWithNewId($"import:{update}", SystemEditor),
                 new(Centre, item.Source, item.Text, item.Link, item.Published, item.IsHeld, abandoned, item.Picture)
                 {
                     Media = item.Media,
@@ -167,7 +167,7 @@ internal sealed partial class IntakeGrain(
     }
 
     /// <summary>Proposes to merge an imported update into the centre's most similar own update, if it is similar enough. A person decides.</summary>
-    private async Task Propose(
+    private async Task ProposeMergeIfSimilar(
         UpdateId imported,
         SourceId source,
         string text,
@@ -176,33 +176,33 @@ internal sealed partial class IntakeGrain(
     )
     {
         var likeliest = among
-            .Where(it => it is { IsOwn: true, State: UpdateState.Published })
-            .Select(it => (it.Update, Likeness: TextSimilarity.OfEvents(it.Whole, text)))
+            .Where(it => it is { IsWrittenHere: true, State: UpdateState.Published })
+            .Select(it => (it.Update, Likeness: TextSimilarity.RareWordOverlap(it.TitleAndText, text)))
             .OrderByDescending(it => it.Likeness)
             .FirstOrDefault();
         if (likeliest.Likeness >= TextSimilarity.Asked)
         {
             MergePair pair = new(imported, likeliest.Update);
-            await Record($"propose:{imported}", it => it.Propose(pair, source), cancellation);
+            await RecordAsSystem($"propose:{imported}", it => it.ProposeMerge(pair, source), cancellation);
         }
     }
 
     /// <summary>The centre's own update with the same text as an imported one; null if there is none.</summary>
-    private async Task<KnownItem?> Twin(
+    private async Task<KnownItem?> FindOwnDuplicate(
         KnownItem imported,
         ImmutableArray<KnownItem> own,
         CancellationToken cancellation
     )
     {
         var candidates = own.Where(knownItem =>
-            DuplicateRules.AreNear(knownItem.Saying, imported.Dated, knownItem.Dated, isOfOneSource: false)
-            && DuplicateRules.SayTheSame(knownItem.Saying, imported.Saying)
+            DuplicateRules.AreCloseInTime(knownItem.ComparableText, imported.PublishedAt, knownItem.PublishedAt, isOfOneSource: false)
+            && DuplicateRules.AreSameNews(knownItem.ComparableText, imported.ComparableText)
         );
         foreach (var item in candidates)
         {
-            var importedKeys = await known.Keys(Centre, imported.Update, cancellation);
-            var ownKeys = await known.Keys(Centre, item.Update, cancellation);
-            if (!DuplicateRules.AreTwo(imported.Source!.Value, importedKeys, null, ownKeys))
+            var importedKeys = await known.KeysOf(Centre, imported.Update, cancellation);
+            var ownKeys = await known.KeysOf(Centre, item.Update, cancellation);
+            if (!DuplicateRules.AreDistinctByKeys(imported.Source!.Value, importedKeys, null, ownKeys))
             {
                 return item;
             }
@@ -211,18 +211,18 @@ internal sealed partial class IntakeGrain(
         return null;
     }
 
-    private Task<Outcome<Versioned<CentreIntake>>> Record(
+    private Task<Outcome<Versioned<CentreIntake>>> RecordAsSystem(
         string operation,
         Func<CentreIntake, Decision<IntakeEvent>> decide,
         CancellationToken cancellation
-    ) => journal.Record(Command(operation, Caller.System), decide, AppendExtras.SkipIfNoEvents, cancellation);
+    ) => journal.Record(CommandWithNewId(operation, Caller.System), decide, AppendExtras.SkipIfNoEvents, cancellation);
 
     /// <summary>A command with a new id each time, because the state decides what it does. The same text can appear, disappear and appear again.</summary>
-    private Command Command(string operation, Caller by) =>
+    private Command CommandWithNewId(string operation, Caller by) =>
         new(by, $"{PostCopies.IntakeCommands}{Centre}:{operation}:{Guid.CreateVersion7()}", "");
 
     /// <summary>Derives the update's id from the key, so that a repetition after a crash does not create a second update.</summary>
-    private UpdateId DeriveId(string key)
+    private UpdateId DeriveUpdateId(string key)
     {
         const string letters = "abcdefghijklmnopqrstuvwxyz234567";
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"imported\n{Centre}\n{key}"));

@@ -12,27 +12,27 @@ namespace NetworkBackend.Intake;
 /// <param name="Update">The update's id.</param>
 /// <param name="Source">The source from which it was imported; null if it was written here.</param>
 /// <param name="State">The update's state.</param>
-/// <param name="Dated">The date of publication, here or at its source.</param>
-/// <param name="Saying">The text; empty if it was redacted.</param>
+/// <param name="PublishedAt">The date of publication, here or at its source.</param>
+/// <param name="ComparableText">The text; empty if it was redacted.</param>
 internal sealed record KnownItem(
     UpdateId Update,
     SourceId? Source,
     UpdateState State,
-    DateTimeOffset Dated,
-    NewsText Saying
+    DateTimeOffset PublishedAt,
+    NewsText ComparableText
 )
 {
     /// <summary>The title and text, without repetition if they are equal.</summary>
-    public string Whole => Saying.Title == Saying.Text ? Saying.Text : Saying.Whole;
+    public string TitleAndText => ComparableText.Title == ComparableText.Text ? ComparableText.Text : ComparableText.TitleAndText;
 
     /// <summary>True if it was written here.</summary>
-    public bool IsOwn => Source is null;
+    public bool IsWrittenHere => Source is null;
 
-    public bool HasTitle(string title) => Fingerprint.Normal(title) == Fingerprint.Normal(Saying.Title);
+    public bool HasTitle(string title) => Fingerprint.Normalise(title) == Fingerprint.Normalise(ComparableText.Title);
 
     /// <summary>True if title and text have the same letters and digits, whatever their markup.</summary>
     public bool HasWordsOf(UpdateText text) =>
-        Fingerprint.Normal(KnownItems.Saying(text.Title, text.Body).Whole) == Fingerprint.Normal(Saying.Whole);
+        Fingerprint.Normalise(KnownItems.ToComparableText(text.Title, text.Body).TitleAndText) == Fingerprint.Normalise(ComparableText.TitleAndText);
 }
 
 /// <summary>Looks up a centre's updates, and the keys of the imported ones.</summary>
@@ -48,14 +48,14 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     private const long MaxTexts = 4 * MaxCandidates;
 
     /// <summary>A title and text in the form used for comparisons.</summary>
-    public static NewsText Saying(string title, string body)
+    public static NewsText ToComparableText(string title, string body)
     {
-        var text = WrittenText.Plain(body);
+        var text = WrittenText.ToPlainText(body);
         return new(title, string.IsNullOrWhiteSpace(text) ? title : text);
     }
 
     /// <summary>The updates with the given keys. Unknown keys are not included.</summary>
-    public async Task<ImmutableDictionary<string, UpdateId>> Updates(
+    public async Task<ImmutableDictionary<string, UpdateId>> UpdateIdsByKey(
         OrganisationId centre,
         ImmutableArray<string> keys,
         CancellationToken cancellation
@@ -70,14 +70,14 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The update that a post with this derived id was recognised as; null if there is none.</summary>
-    public async Task<UpdateId?> Aliased(OrganisationId centre, UpdateId derived, CancellationToken cancellation)
+    public async Task<UpdateId?> FindByAlias(OrganisationId centre, UpdateId derived, CancellationToken cancellation)
     {
-        var found = await Updates(centre, [KeyNames.Alias + derived], cancellation);
+        var found = await UpdateIdsByKey(centre, [StoredKeyPrefixes.Alias + derived], cancellation);
         return found.IsEmpty ? null : found.Values.Single();
     }
 
     /// <summary>The centre's locked mirrored updates that have ever had a text, also if it is erased.</summary>
-    public Task<ImmutableArray<UpdateId>> LockedWith(
+    public Task<ImmutableArray<UpdateId>> LockedUpdatesWithTextHash(
         OrganisationId centre,
         string hash,
         CancellationToken cancellation
@@ -92,7 +92,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         );
 
     /// <summary>All texts with this title that the centre's locked mirrored updates have had.</summary>
-    public Task<ImmutableArray<KnownItem>> LockedWithTitle(
+    public Task<ImmutableArray<KnownItem>> LockedItemsWithTitle(
         OrganisationId centre,
         string title,
         CancellationToken cancellation
@@ -105,12 +105,12 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             JOIN content c ON c.stream = 'update/u:' || e.id AND NOT c.redacted
             WHERE e.owner = {centre.Value} AND e.locked AND c.title = {title}
             """,
-            Read,
+            ReadKnownItem,
             cancellation
         );
 
     /// <summary>What staff wrote and published around a time, with one entry for each language.</summary>
-    public Task<ImmutableArray<(KnownItem Item, string? OriginalUrl)>> WrittenAround(
+    public Task<ImmutableArray<(KnownItem Item, string? OriginalUrl)>> WrittenByStaffAround(
         OrganisationId centre,
         DateTimeOffset at,
         CancellationToken cancellation
@@ -132,7 +132,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
                 WHERE j.stream = c.stream AND j.command LIKE {PostHistory.ExportCommands + "%"})
             ORDER BY l.dated DESC LIMIT {MaxCandidates}
             """,
-            row => (Read(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl),
+            row => (ReadKnownItem(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl),
             cancellation
         );
 
@@ -140,7 +140,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     /// Every text, also erased ones, of the updates that were imported before a time. Published ones must be dated within a day of
     /// <paramref name="published"/>, if that is known. Drafts lack the original date, and what staff have removed must stay away whatever its date.
     /// </summary>
-    public Task<ImmutableArray<(KnownItem Item, string Hash, bool IsErased)>> ImportedBefore(
+    public Task<ImmutableArray<(KnownItem Item, string Hash, bool IsErased)>> TextsImportedBefore(
         OrganisationId centre,
         DateTimeOffset time,
         DateTimeOffset? published,
@@ -158,13 +158,13 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
               AND EXISTS (SELECT 1 FROM imported_key k WHERE k.centre = u.owner AND k.update_id = u.id)
             ORDER BY c.redacted DESC, u.dated DESC LIMIT {MaxTexts}
             """,
-            row => (Read(row), row.Text("hash"), row.Bool("redacted")),
+            row => (ReadKnownItem(row), row.Text("hash"), row.Bool("redacted")),
             cancellation
         );
     }
 
     /// <summary>An imported update with this time of publication that was withdrawn, deleted or erased; null if there is none.</summary>
-    public async Task<UpdateId?> RemovedWithDate(
+    public async Task<UpdateId?> FindRemovedByPublicationTime(
         OrganisationId centre,
         DateTimeOffset published,
         CancellationToken cancellation
@@ -183,7 +183,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
                 WHERE v.update_id = u.id AND v.revision = u.revision))
             ORDER BY u.id
             """,
-            row => (Id: new UpdateId(row.Text("id")), Published: FirstPublished(row)),
+            row => (Id: new UpdateId(row.Text("id")), Published: ReadFirstPublishedAt(row)),
             cancellation
         );
 
@@ -195,7 +195,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     }
 
     /// <summary>All keys of an update.</summary>
-    public Task<ImmutableArray<string>> Keys(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>
+    public Task<ImmutableArray<string>> KeysOf(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT key FROM imported_key WHERE centre = {centre.Value} AND update_id = {update.Value} ORDER BY key",
             row => row.Text("key"),
@@ -203,7 +203,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         );
 
     /// <summary>The source of an update, if it differs from the given one and is no longer read; otherwise null.</summary>
-    public async Task<SourceId?> Abandoned(UpdateId update, SourceId by, CancellationToken cancellation)
+    public async Task<SourceId?> FindAbandonedSource(UpdateId update, SourceId by, CancellationToken cancellation)
     {
         var sources = await readModel.Query(
             $"""
@@ -213,7 +213,7 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             row =>
                 (
                     Source: new SourceId(row.Text("source")),
-                    IsRead: row.TextOrNull("data") is { } data && JournalJson.Read<Source>(data).IsRead
+                    IsRead: row.TextOrNull("data") is { } data && JournalJson.Read<Source>(data).IsPolled
                 ),
             cancellation
         );
@@ -221,37 +221,37 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The centre's updates around a time, newest first, with one entry for each language.</summary>
-    public Task<ImmutableArray<KnownItem>> Around(
+    public Task<ImmutableArray<KnownItem>> ListAroundTime(
         OrganisationId centre,
         DateTimeOffset at,
         CancellationToken cancellation
-    ) => Between(centre, at - Window, at + Window, cancellation);
+    ) => ListBetweenTimes(centre, at - Window, at + Window, cancellation);
 
     /// <summary>The centre's own updates published since a time.</summary>
-    public async Task<ImmutableArray<KnownItem>> OwnSince(
+    public async Task<ImmutableArray<KnownItem>> ListOwnPublishedSince(
         OrganisationId centre,
         DateTimeOffset since,
         CancellationToken cancellation
     ) =>
         [
-            .. (await Between(centre, since, DateTimeOffset.MaxValue, cancellation)).Where(it =>
-                it is { IsOwn: true, State: UpdateState.Published }
+            .. (await ListBetweenTimes(centre, since, DateTimeOffset.MaxValue, cancellation)).Where(it =>
+                it is { IsWrittenHere: true, State: UpdateState.Published }
             ),
         ];
 
     /// <summary>An update with all texts that it ever had, including the source's before staff edited them; empty if the update was never created.</summary>
-    public Task<ImmutableArray<KnownItem>> Ever(UpdateId update, CancellationToken cancellation) =>
+    public Task<ImmutableArray<KnownItem>> AllTextsEverOf(UpdateId update, CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
             JOIN content c ON c.stream = 'update/u:' || u.id WHERE u.id = {update.Value}
             """,
-            Read,
+            ReadKnownItem,
             cancellation
         );
 
     /// <summary>The current texts of an update, in all languages.</summary>
-    public Task<ImmutableArray<KnownItem>> Of(UpdateId update, CancellationToken cancellation) =>
+    public Task<ImmutableArray<KnownItem>> CurrentTextsOf(UpdateId update, CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
@@ -259,11 +259,11 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
             WHERE u.id = {update.Value} ORDER BY v.place
             """,
-            Read,
+            ReadKnownItem,
             cancellation
         );
 
-    private Task<ImmutableArray<KnownItem>> Between(
+    private Task<ImmutableArray<KnownItem>> ListBetweenTimes(
         OrganisationId centre,
         DateTimeOffset from,
         DateTimeOffset to,
@@ -278,22 +278,22 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
             JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
             ORDER BY l.dated DESC, u.id DESC, v.place
             """,
-            Read,
+            ReadKnownItem,
             cancellation
         );
 
-    private static DateTimeOffset FirstPublished(IRow row)
+    private static DateTimeOffset ReadFirstPublishedAt(IRow row)
     {
         var first = EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"));
         return first is UpdateDrafted { FirstPublished: { } published } ? published : row.Time("dated");
     }
 
-    private static KnownItem Read(IRow row) =>
+    private static KnownItem ReadKnownItem(IRow row) =>
         new(
             new UpdateId(row.Text("id")),
             row.TextOrNull("imported_from") is { } source ? new(source) : null,
             row.ReadEnum<UpdateState>("state"),
             row.Time("dated"),
-            Saying(row.Text("title"), row.Text("body"))
+            ToComparableText(row.Text("title"), row.Text("body"))
         );
 }

@@ -35,13 +35,13 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
     }
 
     /// <summary>Each step follows from the stored states, so the next run completes an interrupted one.</summary>
-    public async Task Reconcile(OrganisationId owner, List<PostCopy> copies, CancellationToken cancellation)
+    public async Task LeaveAtMostOneListed(OrganisationId owner, List<PostCopy> copies, CancellationToken cancellation)
     {
         Caller editor = new(Person: null, owner, Role.Editor, Scopes: [], Key: null);
         foreach (var copy in copies.Where(it => it.Writer != PostWriter.Staff && it.View.Owner == owner))
         {
             Command command = new(editor, $"{IntakeCommands}{owner}:reconcile:{Guid.CreateVersion7()}", "");
-            var outcome = await Follow(command with { Expected = copy.View.Version }, copy, copies, cancellation);
+            var outcome = await ReconcileCopy(command with { Expected = copy.View.Version }, copy, copies, cancellation);
             if (outcome is { Refusal.Kind: RefusalKind.Stale })
             {
                 throw StorageException.Contended();
@@ -50,7 +50,7 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
     }
 
     /// <returns>Null if the copy stays as it is.</returns>
-    private async Task<Outcome<UpdateView>?> Follow(
+    private async Task<Outcome<UpdateView>?> ReconcileCopy(
         Command command,
         PostCopy copy,
         List<PostCopy> copies,
@@ -58,17 +58,17 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
     )
     {
         var update = grains.Update(copy.Id);
-        var removed = copies.FindAll(it => it.Id != copy.Id && it.TakesOthersAlong);
+        var removed = copies.FindAll(it => it.Id != copy.Id && it.RemovalAppliesToAllCopies);
         var isMerged = copy.View.MergedInto is not null;
 
         // Staff erase the copy that they see, and the others have the same words.
-        var isSpare = isMerged || !copy.IsEdited || copy.View.Reason == WithdrawalReasons.OfCopy;
+        var isSpare = isMerged || !copy.IsEditedByStaff || copy.View.Reason == WithdrawalReasons.OfCopy;
         if (isSpare && !copy.IsErased && removed.Exists(it => it.IsErased && !it.IsLive))
         {
             return await update.Erase(command with { Expected = null }, WithdrawalReasons.OfCopy, cancellation);
         }
 
-        if (removed.Count > 0 && !isMerged && !copy.IsEdited && !copy.IsRemovedByStaff)
+        if (removed.Count > 0 && !isMerged && !copy.IsEditedByStaff && !copy.IsRemovedByStaff)
         {
             return await update.Withdraw(command, WithdrawalReasons.OfCopy, cancellation);
         }
@@ -79,8 +79,8 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
         }
 
         // A mirror's draft waits for staff, and takes over when they publish it.
-        var mayMerge = !copy.IsEdited && (copy.IsListed || (copy.IsLive && copy.Writer == PostWriter.Source));
-        var kept = copies.Where(it => it.IsListed).MaxBy(it => (it.IsEdited, it.Writer));
+        var mayMerge = !copy.IsEditedByStaff && (copy.IsListed || (copy.IsLive && copy.Writer == PostWriter.Source));
+        var kept = copies.Where(it => it.IsListed).MaxBy(it => (it.IsEditedByStaff, it.Writer));
         return mayMerge && kept is not null && kept.Id != copy.Id
             ? await update.MergeCopy(command, kept.Id, cancellation)
             : null;
@@ -88,7 +88,7 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
 
     private async Task<PostCopy?> Read(UpdateId id, CancellationToken cancellation)
     {
-        var history = await lookup.History(id, cancellation);
+        var history = await lookup.LoadPostHistory(id, cancellation);
         if (history.Update.State == UpdateState.Unknown)
         {
             return null;

@@ -14,16 +14,16 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     public bool IsMirrored => History.Update.External is not null;
 
     /// <summary>True if it holds work of staff, which merging it away would lose.</summary>
-    public bool IsEdited =>
+    public bool IsEditedByStaff =>
         Writer switch
         {
-            PostWriter.Mirror => History.Update.IsLocked || History.Update.Accepted.Any(),
-            _ => History.IsEdited || History.HasErasures || View.Centres.Length > 1,
+            PostWriter.Mirror => History.Update.IsLockedAgainstMirroring || History.Update.AcceptedCentres.Any(),
+            _ => History.IsEditedByStaff || History.HasErasures || View.Centres.Length > 1,
         };
 
     public bool IsErased => View.Content.Texts.IsEmpty;
 
-    public bool IsLive => History.IsLive;
+    public bool IsLive => History.IsDraftInvitingOrPublished;
 
     public bool IsListed => View is { State: UpdateState.Published, Content.Audience: Audience.Public } && !IsErased;
 
@@ -34,30 +34,30 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     public bool IsRemovedByStaff => View.MergedInto is null && (IsErased || (!IsLive && !IsDeletedAtSource));
 
     /// <summary>Staff may have discarded a draft only because another copy is published.</summary>
-    public bool TakesOthersAlong =>
-        IsRemovedByStaff && (View.Published is not null || View.Reason == RemovalContext.Reason.Body);
+    public bool RemovalAppliesToAllCopies =>
+        IsRemovedByStaff && (View.Published is not null || View.Reason == RemovalContext.PlaceholderReason.Body);
 
     /// <summary>True if a mirror knows it by the external id from which this id is derived.</summary>
     public bool IsMirroredAs(UpdateId derived) => IsMirrored && (History.Update.External!.Alias ?? Id) == derived;
 
     /// <summary>True if a mirror knew it by that external id, until another id took it over.</summary>
     public bool WasMirroredAs(UpdateId derived) =>
-        IsMirrored && !IsMirroredAs(derived) && (Id == derived || History.Aliases.Contains(derived));
+        IsMirrored && !IsMirroredAs(derived) && (Id == derived || History.AliasUpdateIds.Contains(derived));
 
     /// <summary>True if no new post may come in at its address: that could bring back what staff took away.</summary>
-    public bool BlocksAddress(bool isPostListed) =>
-        TakesOthersAlong
+    public bool BlocksNewPostAtAddress(bool isPostListed) =>
+        RemovalAppliesToAllCopies
         || (IsRemovedByStaff && !isPostListed)
-        || (History.IsEdited && (History.HasErasures || IsDeletedAtSource));
+        || (History.IsEditedByStaff && (History.HasErasures || IsDeletedAtSource));
 
     public bool HasDateOf(OriginalPost post) =>
-        DuplicateRules.HaveOneDate(post.Published, View.Content.OriginalDate ?? History.Update.Dated);
+        DuplicateRules.MayHaveSameDate(post.Published, View.Content.OriginalDate ?? History.Update.SortDate);
 
     /// <summary>True if the address is a page that has shown one post after the other.</summary>
-    public bool IsOtherThan(OriginalPost post) =>
+    public bool IsDifferentPostFrom(OriginalPost post) =>
         IsListed
-        && !IsEdited
+        && !IsEditedByStaff
         && View.Content.Texts.All(it =>
-            DuplicateRules.IsNextOnPage(post.Title, post.Published, it.Title, View.Published!.Value)
+            DuplicateRules.IsNewItemOnSamePage(post.Title, post.Published, it.Title, View.Published!.Value)
         );
 }

@@ -9,19 +9,19 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Intake;
 
 /// <summary>The result of looking up a post of a mirror or an export.</summary>
-/// <param name="Copy">The update that stands for it; null for a new post.</param>
-/// <param name="Stored">All updates that are stored for it.</param>
-/// <param name="Keys">The keys of its address that are not stored yet.</param>
-internal sealed record PostMatch(PostCopy? Copy, List<PostCopy> Stored, ImmutableArray<string> Keys);
+/// <param name="MatchedCopy">The update that stands for it; null for a new post.</param>
+/// <param name="StoredCopies">All updates that are stored for it.</param>
+/// <param name="NewKeys">The keys of its address that are not stored yet.</param>
+internal sealed record PostMatch(PostCopy? MatchedCopy, List<PostCopy> StoredCopies, ImmutableArray<string> NewKeys);
 
 /// <summary>Finds a post's update: by its id, by its address, then among what staff removed or wrote.</summary>
 internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems lost, TimeProvider clock) : ISingleton
 {
     /// <summary>The update with a derived id or alias, if any, and then those that it was merged into.</summary>
-    public async Task<List<PostCopy>> ById(OrganisationId owner, UpdateId derived, CancellationToken cancellation)
+    public async Task<List<PostCopy>> CopiesByDerivedId(OrganisationId owner, UpdateId derived, CancellationToken cancellation)
     {
         var found = await copies.Read([derived], cancellation);
-        if (found.Count == 0 && await known.Aliased(owner, derived, cancellation) is { } aliased)
+        if (found.Count == 0 && await known.FindByAlias(owner, derived, cancellation) is { } aliased)
         {
             return await copies.Read([aliased], cancellation);
         }
@@ -29,78 +29,78 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         return found;
     }
 
-    public async Task<PostMatch> Find(
+    public async Task<PostMatch> FindMatchingUpdate(
         OrganisationId owner,
         OriginalPost post,
         PostWriter by,
         CancellationToken cancellation
     )
     {
-        var own = await ById(owner, post.Update, cancellation);
-        var match = await ByAddress(owner, post, by, own, cancellation);
-        if (own.Count > 0 || match.Copy is { IsRemovedByStaff: true })
+        var own = await CopiesByDerivedId(owner, post.Update, cancellation);
+        var match = await MatchByAddress(owner, post, by, own, cancellation);
+        if (own.Count > 0 || match.MatchedCopy is { IsRemovedByStaff: true })
         {
             return match;
         }
 
-        if (by == PostWriter.Mirror && await IsLostAndRemoved(post, UpdateRemovals.Endings, cancellation))
+        if (by == PostWriter.Mirror && await WasRemovedBeforeRestore(post, UpdateRemovals.EndingSteps, cancellation))
         {
             // Its own grain records that removal, which then reaches what a source has brought since the restore.
-            return match with { Copy = null };
+            return match with { MatchedCopy = null };
         }
 
-        var found = match.Copy
-            ?? await RemovedWithItsText(owner, post, cancellation)
-            ?? await WrittenByStaff(owner, post, cancellation);
-        return match with { Copy = found };
+        var found = match.MatchedCopy
+            ?? await FindRemovedCopyByText(owner, post, cancellation)
+            ?? await FindCopyWrittenByStaff(owner, post, cancellation);
+        return match with { MatchedCopy = found };
     }
 
     /// <summary>True if a restore has lost the post's update, after one of these steps or an erasure.</summary>
-    public Task<bool> IsLostAndRemoved(
+    public Task<bool> WasRemovedBeforeRestore(
         OriginalPost post,
         ImmutableArray<string> steps,
         CancellationToken cancellation
-    ) => lost.IsRemoved($"update/u:{post.Update}", steps, HashesOf(post), cancellation);
+    ) => lost.WasRemovedOrErased($"update/u:{post.Update}", steps, TextHashesOf(post), cancellation);
 
     /// <summary>True if a second id at an address is the same post, as after a move to another system.</summary>
-    public async Task<bool> HasNewId(PostCopy holder, OriginalPost post, PostWriter by, CancellationToken cancellation)
+    public async Task<bool> IsSamePostWithNewId(PostCopy holder, OriginalPost post, PostWriter by, CancellationToken cancellation)
     {
         if (!holder.HasDateOf(post))
         {
             return false;
         }
 
-        if (await HasText(holder, post, cancellation))
+        if (await HasTextOfPost(holder, post, cancellation))
         {
             return true;
         }
 
         // A post that is still there must not be overwritten by its namesake.
         var isReplaced = !holder.IsLive && post.Published is not null;
-        var isWrittenByOthers = holder.History.IsEdited || holder.Writer != by;
-        var versions = await known.Ever(holder.Id, cancellation);
+        var isWrittenByOthers = holder.History.IsEditedByStaff || holder.Writer != by;
+        var versions = await known.AllTextsEverOf(holder.Id, cancellation);
         return (isReplaced || isWrittenByOthers) && versions.Any(it => it.HasTitle(post.Title));
     }
 
-    /// <summary>True if an update has the post's words now, or if the post's text was erased from it.</summary>
-    public async Task<bool> HasText(PostCopy copy, OriginalPost post, CancellationToken cancellation)
+    /// <summary>True if an update has the post's text now, or if the post's text was erased from it.</summary>
+    public async Task<bool> HasTextOfPost(PostCopy copy, OriginalPost post, CancellationToken cancellation)
     {
-        var current = await known.Of(copy.Id, cancellation);
-        return current.Any(it => TextsOf(post).Any(it.HasWordsOf))
-            || HashesOf(post).Any(copy.History.Update.IsRedacted);
+        var current = await known.CurrentTextsOf(copy.Id, cancellation);
+        return current.Any(it => SentAndStoredTextsOf(post).Any(it.HasWordsOf))
+            || TextHashesOf(post).Any(copy.History.Update.IsRedacted);
     }
 
-    private static IEnumerable<string> HashesOf(OriginalPost post) =>
-        TextsOf(post).Hashes().Select(it => it.Hash).Distinct();
+    private static IEnumerable<string> TextHashesOf(OriginalPost post) =>
+        SentAndStoredTextsOf(post).ToTextHashes().Select(it => it.Hash).Distinct();
 
     /// <summary>The texts as they were sent, and as they would be stored.</summary>
-    private static ImmutableArray<UpdateText> TextsOf(OriginalPost post)
+    private static ImmutableArray<UpdateText> SentAndStoredTextsOf(OriginalPost post)
     {
-        var stored = post.Texts.Select(it => it with { Body = RelativeLinks.Resolve(it.Body, post.Address) });
+        var stored = post.Texts.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, post.Address) });
         return post.Texts.AddRange(stored);
     }
 
-    private async Task<PostMatch> ByAddress(
+    private async Task<PostMatch> MatchByAddress(
         OrganisationId owner,
         OriginalPost post,
         PostWriter by,
@@ -108,18 +108,18 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         CancellationToken cancellation
     )
     {
-        PostMatch alone = new(own.FirstOrDefault(), own, Keys: []);
+        PostMatch alone = new(own.FirstOrDefault(), own, NewKeys: []);
         if (ItemKeys.DigestOfAddress(post.Address) is not { } digest)
         {
             return alone;
         }
 
-        var address = KeyNames.Address + digest;
-        var page = KeyNames.Page + digest;
-        var ownKey = (by == PostWriter.Mirror ? KeyNames.Mirror : KeyNames.Export) + digest;
-        var holders = await known.Updates(
+        var address = StoredKeyPrefixes.Address + digest;
+        var page = StoredKeyPrefixes.Page + digest;
+        var ownKey = (by == PostWriter.Mirror ? StoredKeyPrefixes.Mirror : StoredKeyPrefixes.Export) + digest;
+        var holders = await known.UpdateIdsByKey(
             owner,
-            [address, page, KeyNames.Mirror + digest, KeyNames.Export + digest],
+            [address, page, StoredKeyPrefixes.Mirror + digest, StoredKeyPrefixes.Export + digest],
             cancellation
         );
         if (holders.ContainsKey(page))
@@ -132,26 +132,26 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         var standing = others.FindAll(it => it.View.MergedInto is null);
         var keys = ImmutableArray.Create(address, ownKey).RemoveAll(holders.ContainsKey);
         var isPostListed = standing.Exists(it => it.IsListed);
-        if (own.Count == 0 && standing.Find(it => it.BlocksAddress(isPostListed)) is { } blocking)
+        if (own.Count == 0 && standing.Find(it => it.BlocksNewPostAtAddress(isPostListed)) is { } blocking)
         {
             return new(blocking, others, keys);
         }
 
-        var holder = standing.MaxBy(it => (it.IsListed, it.IsEdited, it.Writer));
+        var holder = standing.MaxBy(it => (it.IsListed, it.IsEditedByStaff, it.Writer));
         var hasOtherId = holder is not null && others.Exists(IsOfThisWriter);
-        var hasMoved = hasOtherId && own.Count == 0 && await HasNewId(holder!, post, by, cancellation);
-        if ((hasOtherId && !hasMoved) || standing.Exists(it => it.IsOtherThan(post)))
+        var hasMoved = hasOtherId && own.Count == 0 && await IsSamePostWithNewId(holder!, post, by, cancellation);
+        if ((hasOtherId && !hasMoved) || standing.Exists(it => it.IsDifferentPostFrom(post)))
         {
-            return alone with { Keys = [page] };
+            return alone with { NewKeys = [page] };
         }
 
-        return new(alone.Copy ?? holder, [.. own, .. others], keys);
+        return new(alone.MatchedCopy ?? holder, [.. own, .. others], keys);
 
         bool IsOfThisWriter(PostCopy copy) => copy.Writer == by || holders.GetValueOrDefault(ownKey) == copy.Id;
     }
 
-    /// <summary>Where the address says nothing, a removed post is known by its date and its words or hash.</summary>
-    private async Task<PostCopy?> RemovedWithItsText(
+    /// <summary>Where the address identifies nothing, a removed post is known by its date and its text or hash.</summary>
+    private async Task<PostCopy?> FindRemovedCopyByText(
         OrganisationId owner,
         OriginalPost post,
         CancellationToken cancellation
@@ -162,18 +162,18 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
             return null;
         }
 
-        var namesakes = await known.LockedWithTitle(owner, post.Title, cancellation);
-        var locked = namesakes.Where(it => TextsOf(post).Any(it.HasWordsOf)).Select(it => it.Update).ToList();
-        foreach (var hash in HashesOf(post))
+        var namesakes = await known.LockedItemsWithTitle(owner, post.Title, cancellation);
+        var locked = namesakes.Where(it => SentAndStoredTextsOf(post).Any(it.HasWordsOf)).Select(it => it.Update).ToList();
+        foreach (var hash in TextHashesOf(post))
         {
-            locked.AddRange(await known.LockedWith(owner, hash, cancellation));
+            locked.AddRange(await known.LockedUpdatesWithTextHash(owner, hash, cancellation));
         }
 
         var candidates = await copies.Read(locked, cancellation);
-        return candidates.Find(it => it.BlocksAddress(isPostListed: false) && it.HasDateOf(post));
+        return candidates.Find(it => it.BlocksNewPostAtAddress(isPostListed: false) && it.HasDateOf(post));
     }
 
-    private async Task<PostCopy?> WrittenByStaff(
+    private async Task<PostCopy?> FindCopyWrittenByStaff(
         OrganisationId owner,
         OriginalPost post,
         CancellationToken cancellation
@@ -187,20 +187,20 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         }
 
         var address = ItemKeys.DigestOfAddress(post.Address);
-        var holders = await known.Updates(owner, [KeyNames.Address + address, KeyNames.Page + address], cancellation);
+        var holders = await known.UpdateIdsByKey(owner, [StoredKeyPrefixes.Address + address, StoredKeyPrefixes.Page + address], cancellation);
         var isOwnAddress = address is not null && holders.IsEmpty;
-        var written = await known.WrittenAround(owner, at, cancellation);
-        var sayings = post.Texts.Select(it => KnownItems.Saying(it.Title, it.Body)).ToList();
+        var written = await known.WrittenByStaffAround(owner, at, cancellation);
+        var sayings = post.Texts.Select(it => KnownItems.ToComparableText(it.Title, it.Body)).ToList();
         var twins = written
             .Where(it => (isOwnAddress && ItemKeys.DigestOfAddress(it.OriginalUrl) == address) || IsAlike(it.Item))
-            .OrderBy(it => (it.Item.Dated - at).Duration());
+            .OrderBy(it => (it.Item.PublishedAt - at).Duration());
         var candidates = await copies.Read(twins.Select(it => it.Item.Update), cancellation);
         return candidates.Find(it => it.Writer == PostWriter.Staff && it.View.Content.Audience == Audience.Public);
 
         bool IsAlike(KnownItem item) =>
             sayings.Exists(text =>
-                DuplicateRules.AreNear(text, at, item.Dated, isOfOneSource: false)
-                && DuplicateRules.SayTheSame(text, item.Saying)
+                DuplicateRules.AreCloseInTime(text, at, item.PublishedAt, isOfOneSource: false)
+                && DuplicateRules.AreSameNews(text, item.ComparableText)
             );
     }
 }

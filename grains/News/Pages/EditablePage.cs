@@ -49,10 +49,10 @@ internal sealed record EditablePage
         CheckEditor(context) ?? SetContent(context, requested, now);
 
     public Decision<PageEvent> Remove(PageContext context) =>
-        CheckAccess(context) is { } refusal ? refusal : new PageRemoved();
+        CheckEditorOfExistingPage(context) is { } refusal ? refusal : new PageRemoved();
 
     /// <summary>Why the caller cannot remove the page or read its earlier versions; null if they can.</summary>
-    public Refusal? CheckAccess(PageContext context) => CheckEditor(context) ?? (Exists ? null : PageRefusals.NotFound);
+    public Refusal? CheckEditorOfExistingPage(PageContext context) => CheckEditor(context) ?? (Exists ? null : PageRefusals.NotFound);
 
     public EditablePage With(PageEvent change) =>
         change switch
@@ -114,7 +114,7 @@ internal sealed record EditablePage
     private static Refusal? CheckFiles(PageContext context) =>
         context switch
         {
-            { LacksFile: true } => PageRefusals.NoSuchFile,
+            { HasUnavailableFile: true } => PageRefusals.NoSuchFile,
             { HasFileTwice: true } => PageRefusals.FileTwice,
             _ => null,
         };

@@ -15,7 +15,7 @@ internal sealed record PageContext(Caller By, bool MayEditAllPages)
     public ImmutableArray<UpdateText> StoredTexts { get; init; } = [];
 
     /// <summary>True if a requested file does not exist, or is new on the page and belongs to a centre that the caller does not edit for.</summary>
-    public bool LacksFile { get; init; }
+    public bool HasUnavailableFile { get; init; }
 
     /// <summary>True if two requested files are versions of the same one.</summary>
     public bool HasFileTwice { get; init; }

@@ -42,8 +42,8 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<EditablePage, PageEvent> applied) =>
         [
-            .. TextRows(applied),
-            PublicChanges.Of(
+            .. TextStatements(applied),
+            PublicChanges.InsertPublic(
                 applied.Change is PageRemoved ? "page.removed" : "page.written",
                 "page",
                 applied.Id,
@@ -51,8 +51,8 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
                 applied.At,
                 applied.Change is PageRemoved
             ),
-            .. FileRows(applied),
-            .. SearchDocument.Rows(
+            .. FileUseStatements(applied),
+            .. SearchDocument.RowsForChange(
                 $"page/g:{applied.Id}",
                 applied.Id,
                 SearchDocumentOf(applied.Before),
@@ -60,14 +60,14 @@ internal sealed class PageDefinition : IAggregateDefinition<EditablePage, PageEv
             ),
         ];
 
-    public static ImmutableArray<Statement> FileRows(AppliedEvent<EditablePage, PageEvent> applied)
+    public static ImmutableArray<Statement> FileUseStatements(AppliedEvent<EditablePage, PageEvent> applied)
     {
         var before = (applied.Before.Files, PictureAudience.Everybody);
         var after = (applied.After.Files, PictureAudience.Everybody);
-        return FileUses.Rows("page", applied.Id, before, after, areEarlierPublic: false);
+        return FileUses.StatementsFor("page", applied.Id, before, after, areEarlierPublic: false);
     }
 
-    private static IEnumerable<Statement> TextRows(AppliedEvent<EditablePage, PageEvent> applied)
+    private static IEnumerable<Statement> TextStatements(AppliedEvent<EditablePage, PageEvent> applied)
     {
         var page = applied.After;
         var files = page.Files.IsEmpty ? null : JournalJson.Write(page.Files);

@@ -9,28 +9,28 @@ namespace NetworkBackend.Pages;
 /// <summary>The fields of a page: its title and text in each language.</summary>
 internal sealed class PageEdits : IEditedTexts<EditablePage, PageEvent>
 {
-    public bool KeepsVersions => true;
+    public bool KeepsEarlierVersions => true;
 
-    public Statement AddTask(EditablePage state, RemovalContext context, string field) =>
-        RemovalRows.AddTask(state.Centre, RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement AddEmptiedFieldTask(EditablePage state, RemovalContext context, string field) =>
+        RemovalRows.AddStaffTask(state.Centre, RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<string> Hashes(EditablePage state) => state.Texts.Select(it => it.Hash);
+    public IEnumerable<string> TextHashesOf(EditablePage state) => state.Texts.Select(it => it.Hash);
 
-    public IEnumerable<FieldText> Fields(
+    public IEnumerable<FieldText> FieldTextsOf(
         EditablePage state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
-    ) => FieldText.Of(state.Texts.In(texts));
+    ) => FieldText.ListFrom(state.Texts.ResolveTexts(texts));
 
-    public (PageEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    public (PageEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         EditablePage state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
         DateTimeOffset now
     )
     {
-        var remaining = FieldText.Without(field, state.Texts.In(texts));
-        PageWritten written = new(remaining.Hashes(), now, Files: state.Files.IsEmpty ? null : state.Files);
-        return (written, [.. remaining.Select(it => WrittenText.Searched(it.Title, it.Body))]);
+        var remaining = FieldText.WithFieldEmptied(field, state.Texts.ResolveTexts(texts));
+        PageWritten written = new(remaining.ToTextHashes(), now, Files: state.Files.IsEmpty ? null : state.Files);
+        return (written, [.. remaining.Select(it => WrittenText.ToSearchable(it.Title, it.Body))]);
     }
 }

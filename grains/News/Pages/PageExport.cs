@@ -4,13 +4,13 @@ namespace NetworkBackend.Pages;
 
 /// <summary>The pages in exports, with their current texts, because earlier ones are erased.</summary>
 internal sealed class PageExport(HistoricalStates<EditablePage, PageEvent> pages, PageLookup lookup)
-    : IExported<PageView>
+    : IExportSource<PageView>
 {
-    public Task<ExportSlice<PageView>> Read(ExportRange range, CancellationToken cancellation) =>
-        pages.Slice(
+    public Task<ExportSlice<PageView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        pages.ReadPublicSlice(
             range,
             it => it.Exists,
-            it => lookup.View(it.Stream, new(it.Id), new(it.Then, it.Version), cancellation),
+            it => lookup.BuildView(it.Stream, new(it.Id), new(it.StateAtPosition, it.Version), cancellation),
             it => it.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation
         );

@@ -28,17 +28,17 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         Command command,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
-    ) => Save(command, new(texts, ErasesEarlier: true), centre: null, cancellation);
+    ) => WritePageContent(command, new(texts, ErasesEarlier: true), centre: null, cancellation);
 
     public Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation) =>
-        Save(command, change, centre: null, cancellation);
+        WritePageContent(command, change, centre: null, cancellation);
 
     public async Task<Outcome<PageView>> Create(Command command, NewPage page, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
         var texts = page.Content.Texts;
-        RequestedPage requested = new(texts, texts.Hashes(), page.Centre, ChangedFiles(page.Content));
-        var context = await ContextOf(command.By, requested, cancellation);
+        RequestedPage requested = new(texts, texts.ToTextHashes(), page.Centre, ChangedFiles(page.Content));
+        var context = await LoadContext(command.By, requested, cancellation);
         if (page.Centre is { } centre)
         {
             var found = await GrainFactory.Centre(centre).Get(cancellation);
@@ -47,7 +47,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
 
         var extras = AppendExtras.None with
         {
-            Texts = [.. texts.Select(it => WrittenText.Searched(it.Title, it.Body))],
+            Texts = [.. texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))],
         };
         var outcome = await Record(
             command,
@@ -55,7 +55,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
             extras,
             cancellation
         );
-        return await outcome.Then(it => lookup.View(Id, it, texts, cancellation));
+        return await outcome.Then(it => lookup.BuildView(Id, it, texts, cancellation));
     }
 
     public Task<Outcome<PageView>> Bring(
@@ -63,7 +63,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         OrganisationId? centre,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
-    ) => Save(command, new(texts), centre, cancellation);
+    ) => WritePageContent(command, new(texts), centre, cancellation);
 
     public async Task<Outcome<ImmutableArray<TextVersion>>> Versions(
         Caller by,
@@ -76,18 +76,18 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         DeactivateSoonIfUnknown();
 
         // Editors of the page's own centre need no look-up.
-        var context = Page.IsCentreEditor(by) ? new(by, MayEditAllPages: false) : await ContextOf(by, cancellation);
-        if (Page.CheckAccess(context) is { } refusal)
+        var context = Page.IsCentreEditor(by) ? new(by, MayEditAllPages: false) : await LoadContext(by, cancellation);
+        if (Page.CheckEditorOfExistingPage(context) is { } refusal)
         {
             return refusal;
         }
 
-        return await lookup.Versions(Journal.Stream, before, limit, cancellation);
+        return await lookup.ListVersions(Journal.Stream, before, limit, cancellation);
     }
 
     public async Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation)
     {
-        var context = await ContextOf(command.By, cancellation);
+        var context = await LoadContext(command.By, cancellation);
         var extras = AppendExtras.None with { ExtraStatements = EraseAllExcept(texts: [], files: []) };
         var outcome = await Record(command, page => page.Remove(context), extras, cancellation);
         return outcome.Select(_ => Id);
@@ -100,7 +100,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
             return PageRefusals.NotFound;
         }
 
-        return await lookup.View(Journal.Stream, Id, current, cancellation);
+        return await lookup.BuildView(Journal.Stream, Id, current, cancellation);
     }
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
@@ -112,7 +112,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         }
     }
 
-    private async Task<Outcome<PageView>> Save(
+    private async Task<Outcome<PageView>> WritePageContent(
         Command command,
         PageChange change,
         OrganisationId? centre,
@@ -120,10 +120,10 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
     )
     {
         await Journal.WaitUntilSettled(cancellation);
-        RequestedPage requested = new(change.Texts, change.Texts.Hashes(), centre, ChangedFiles(change));
-        var context = await ContextOf(command.By, requested, cancellation);
+        RequestedPage requested = new(change.Texts, change.Texts.ToTextHashes(), centre, ChangedFiles(change));
+        var context = await LoadContext(command.By, requested, cancellation);
         AppendExtras extras = new(
-            Texts: [.. change.Texts.Select(it => WrittenText.Searched(it.Title, it.Body))],
+            Texts: [.. change.Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))],
             ExtraStatements: change.ErasesEarlier ? EraseAllExcept(requested.Hashes, requested.Files ?? Page.Files) : []
         );
 
@@ -133,18 +133,18 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
             extras,
             cancellation
         );
-        return await outcome.Then(page => lookup.View(Id, page, change.Texts, cancellation));
+        return await outcome.Then(page => lookup.BuildView(Id, page, change.Texts, cancellation));
     }
 
-    private async Task<PageContext> ContextOf(Caller by, CancellationToken cancellation) =>
+    private async Task<PageContext> LoadContext(Caller by, CancellationToken cancellation) =>
         new(by, await GrainFactory.MayEditForAll(by, cancellation));
 
-    private async Task<PageContext> ContextOf(Caller by, RequestedPage requested, CancellationToken cancellation)
+    private async Task<PageContext> LoadContext(Caller by, RequestedPage requested, CancellationToken cancellation)
     {
-        var context = await ContextOf(by, cancellation);
+        var context = await LoadContext(by, cancellation);
         if (requested.Files is { } files)
         {
-            context = await lookup.WithFiles(context, Page, files, cancellation);
+            context = await lookup.AddFileFacts(context, Page, files, cancellation);
         }
 
         var stored = await Get(cancellation);
@@ -156,5 +156,5 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         change.Files is { } files && !files.SequenceEqual(Page.Files) ? [.. files.Distinct()] : null;
 
     private ImmutableArray<Statement> EraseAllExcept(ImmutableArray<TextHash> texts, ImmutableArray<FileId> files) =>
-        [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash)), .. FileTables.EraseWith(Id, files)];
+        [ErasedTexts.EraseAllExcept(Journal.Stream, texts.Select(it => it.Hash)), .. FileTables.EraseUnlessUsedElsewhere(Id, files)];
 }

@@ -12,7 +12,7 @@ namespace NetworkBackend.Pages;
 internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISingleton
 {
     /// <summary>The page with its stored texts.</summary>
-    public async Task<PageView> View(
+    public async Task<PageView> BuildView(
         string stream,
         PageId id,
         Versioned<EditablePage> page,
@@ -20,11 +20,11 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
     )
     {
         var stored = await store.ReadTexts(stream, [.. page.State.Texts.Select(it => it.Hash)], cancellation);
-        return await View(id, page, page.State.Texts.In(stored), cancellation);
+        return await BuildView(id, page, page.State.Texts.ResolveTexts(stored), cancellation);
     }
 
     /// <summary>The page with texts that are known already.</summary>
-    public async Task<PageView> View(
+    public async Task<PageView> BuildView(
         PageId id,
         Versioned<EditablePage> page,
         ImmutableArray<UpdateText> texts,
@@ -36,13 +36,13 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
     }
 
     /// <summary>The versions before a number, newest first.</summary>
-    public Task<ImmutableArray<TextVersion>> Versions(
+    public Task<ImmutableArray<TextVersion>> ListVersions(
         string stream,
         long before,
         int limit,
         CancellationToken cancellation
     ) =>
-        new TextHistory(readModel, store).Before(
+        new TextHistory(readModel, store).ReadVersionsBefore(
             stream,
             ["page.written"],
             (_, payload) => JournalJson.Read<PageWritten>(payload).Texts,
@@ -52,7 +52,7 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
         );
 
     /// <summary>Adds the facts about the requested files to a context.</summary>
-    public async Task<PageContext> WithFiles(
+    public async Task<PageContext> AddFileFacts(
         PageContext context,
         EditablePage page,
         ImmutableArray<FileId> requested,
@@ -68,7 +68,7 @@ internal sealed class PageLookup(IEventStore store, IReadModel readModel) : ISin
         );
         return context with
         {
-            LacksFile = found.Length < requested.Length || !owners.All(context.By.MayEditFor),
+            HasUnavailableFile = found.Length < requested.Length || !owners.All(context.By.MayEditFor),
             HasFileTwice = found.DistinctBy(it => it.Address).Count() < found.Length,
         };
     }

@@ -49,7 +49,7 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
                     page.First().Centre is { } centre ? new(centre) : null
                 )
                 {
-                    Files = FileTables.In(files, page.First().Files),
+                    Files = FileTables.SelectByIds(files, page.First().Files),
                 }),
         ];
     }
@@ -87,11 +87,11 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
     public async Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation)
     {
         var redirects = await readModel.Query(
-            Statements.WithInList("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.PathsOf(address)),
+            Statements.WithInList("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.CandidatePathsOf(address)),
             row => (row.Text("path"), row.Text("host"), row.Text("target")),
             cancellation
         );
-        return OldAddresses.Choose(address, host, isOnlyOfHost, redirects);
+        return OldAddresses.ChooseTarget(address, host, isOnlyOfHost, redirects);
     }
 
     public Task<bool> MayEditAll(Caller by, CancellationToken cancellation) =>

@@ -8,9 +8,9 @@ internal sealed class PageRemovals : IRemovals<EditablePage, PageEvent>
 {
     private const string Removed = "removed";
 
-    public IEnumerable<Removal> In(Transition<EditablePage, PageEvent> change) =>
-        Removal.When(Removed, change.Before.Texts.IsEmpty, change.After.Texts.IsEmpty);
+    public IEnumerable<Removal> RemovalsIn(Transition<EditablePage, PageEvent> change) =>
+        Removal.ForFlagChange(Removed, change.Before.Texts.IsEmpty, change.After.Texts.IsEmpty);
 
-    public Decision<PageEvent> Repeat(EditablePage state, Removal removal, RemovalContext context) =>
+    public Decision<PageEvent> RepeatRemoval(EditablePage state, Removal removal, RemovalContext context) =>
         state.Exists ? new PageRemoved() : Decision.AlreadySo;
 }

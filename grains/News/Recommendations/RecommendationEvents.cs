@@ -24,10 +24,10 @@ internal sealed record RecommendationsChanged(
 
 /// <param name="Entry">The answer.</param>
 /// <param name="IsPublic">True if everybody may read the report.</param>
-internal sealed record RecommendationAnswered(int Number, StoredEntry Entry, bool IsPublic) : RecommendationEvent;
+internal sealed record RecommendationAnswered(int Number, RecommendationHistoryEntry Entry, bool IsPublic) : RecommendationEvent;
 
 /// <inheritdoc cref="RecommendationAnswered"/>
-internal sealed record RecommendationSeen(int Number, StoredEntry Entry, bool IsPublic) : RecommendationEvent;
+internal sealed record RecommendationSeen(int Number, RecommendationHistoryEntry Entry, bool IsPublic) : RecommendationEvent;
 
 /// <summary>Texts were erased.</summary>
 internal sealed record RecommendationsRedacted(ImmutableArray<string> Hashes) : RecommendationEvent;
@@ -37,7 +37,7 @@ internal sealed record RecommendationsRedacted(ImmutableArray<string> Hashes) : 
 internal sealed record ListedRecommendation(int Number, OrganisationId? Service, string Hash);
 
 /// <summary>A step in the history of a recommendation, with the hash of its text; null if that was erased.</summary>
-internal sealed record StoredEntry(
+internal sealed record RecommendationHistoryEntry(
     RecommendationStep Step,
     DateTimeOffset At,
     OrganisationId By,

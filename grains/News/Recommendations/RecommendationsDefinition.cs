@@ -53,19 +53,19 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             return [];
         }
 
-        var waiting = applied.After.Items.Where(it => !it.IsAnswered || it.Again is not null);
+        var waiting = applied.After.Items.Where(it => !it.IsAnswered || it.FollowUpDate is not null);
         return
         [
             Statement.Of($"DELETE FROM recommendation WHERE report = {applied.Id}"),
-            .. waiting.Select(it => Row(applied.Id, applied.After.Owner, it)),
-            .. Change(applied),
+            .. waiting.Select(it => RecommendationRowStatement(applied.Id, applied.After.Owner, it)),
+            .. PublicChangeStatements(applied),
         ];
     }
 
-    private static Statement Row(string report, OrganisationId owner, Recommendation item)
+    private static Statement RecommendationRowStatement(string report, OrganisationId owner, Recommendation item)
     {
         long number = item.Number;
-        var again = item.Again?.ToString("O", CultureInfo.InvariantCulture);
+        var again = item.FollowUpDate?.ToString("O", CultureInfo.InvariantCulture);
         return Statement.Of(
             $"""
             INSERT INTO recommendation (report, number, owner, service, again)
@@ -74,16 +74,16 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
         );
     }
 
-    private static IEnumerable<Statement> Change(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
+    private static IEnumerable<Statement> PublicChangeStatements(AppliedEvent<ReportRecommendations, RecommendationEvent> applied) =>
         applied.Change switch
         {
             RecommendationsChanged { IsPublic: true } =>
             [
-                PublicChanges.Of("recommendations.changed", "recommendations", applied.Id, applied.Version, applied.At),
+                PublicChanges.InsertPublic("recommendations.changed", "recommendations", applied.Id, applied.Version, applied.At),
             ],
             RecommendationAnswered { IsPublic: true } =>
             [
-                PublicChanges.Of(
+                PublicChanges.InsertPublic(
                     "recommendations.answered",
                     "recommendations",
                     applied.Id,
@@ -93,7 +93,7 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
             ],
             RecommendationSeen { IsPublic: true } =>
             [
-                PublicChanges.Of("recommendations.seen", "recommendations", applied.Id, applied.Version, applied.At),
+                PublicChanges.InsertPublic("recommendations.seen", "recommendations", applied.Id, applied.Version, applied.At),
             ],
             _ => [],
         };

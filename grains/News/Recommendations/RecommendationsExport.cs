@@ -8,14 +8,14 @@ internal sealed class RecommendationsExport(
     HistoricalStates<ReportRecommendations, RecommendationEvent> recommendations,
     IEventStore store,
     IReadModel readModel
-) : IExported<RecommendationsView>
+) : IExportSource<RecommendationsView>
 {
-    public async Task<ExportSlice<RecommendationsView>> Read(ExportRange range, CancellationToken cancellation)
+    public async Task<ExportSlice<RecommendationsView>> ReadSlice(ExportRange range, CancellationToken cancellation)
     {
-        var slice = await recommendations.Slice(
+        var slice = await recommendations.ReadPublicSlice(
             range,
             it => !it.Items.IsEmpty,
-            it => RecommendationsGrain.View(store, it.Stream, new(it.Id), it.Version, it.Then, cancellation),
+            it => RecommendationsGrain.BuildView(store, it.Stream, new(it.Id), it.Version, it.StateAtPosition, cancellation),
             it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),
             cancellation
         );

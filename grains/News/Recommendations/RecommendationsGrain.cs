@@ -23,7 +23,7 @@ internal sealed class RecommendationsGrain(
     public async Task<Outcome<RecommendationsView>> Get(Caller by, CancellationToken cancellation)
     {
         var report = await GrainFactory.Update(Id).Get(by, cancellation);
-        if (ReportRecommendations.CheckReading(report) is { } refusal)
+        if (ReportRecommendations.CheckCanRead(report) is { } refusal)
         {
             return refusal;
         }
@@ -33,7 +33,7 @@ internal sealed class RecommendationsGrain(
             return RecommendationRefusals.NotFound;
         }
 
-        return await View(store, Journal.Stream, Id, current.Version, current.State, cancellation);
+        return await BuildView(store, Journal.Stream, Id, current.Version, current.State, cancellation);
     }
 
     public async Task<Outcome<RecommendationsView>> Write(
@@ -42,7 +42,7 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await Report(
+        var report = await ReadReportFacts(
             command.By,
             [.. items.Select(it => it.Service).OfType<OrganisationId>().Distinct()],
             cancellation
@@ -52,9 +52,9 @@ internal sealed class RecommendationsGrain(
             return report.Refusal;
         }
 
-        return await RecordTexts(
+        return await RecordAndStoreTexts(
             command,
-            it => it.TextsOf(items),
+            it => it.TextsToStore(items),
             (recommendations, texts) => recommendations.Write(command.By, report.Value, items, texts, clock.Now()),
             cancellation
         );
@@ -65,7 +65,7 @@ internal sealed class RecommendationsGrain(
         WrittenRecommendation item,
         CancellationToken cancellation
     ) =>
-        Rewrite(
+        RewriteList(
             command,
             all =>
                 all.FirstOrDefault(it => it.Number == item.Number) is { } old ? all.Replace(old, item) : all.Add(item),
@@ -73,7 +73,7 @@ internal sealed class RecommendationsGrain(
         );
 
     public Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation) =>
-        Rewrite(command, all => all.RemoveAll(it => it.Number == number), cancellation);
+        RewriteList(command, all => all.RemoveAll(it => it.Number == number), cancellation);
 
     public async Task<Outcome<RecommendationsView>> Answer(
         Command command,
@@ -83,15 +83,15 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await Report(command.By, named: [], cancellation);
+        var report = await ReadReportFacts(command.By, named: [], cancellation);
         if (!report.Succeeded)
         {
             return report.Refusal;
         }
 
-        return await RecordTexts(
+        return await RecordAndStoreTexts(
             command,
-            it => Text(it, number, RecommendationStep.Answered, answer.Text),
+            it => TextsToStore(it, number, RecommendationStep.Answered, answer.Text),
             (recommendations, texts) =>
                 recommendations.Answer(
                     command.By,
@@ -116,15 +116,15 @@ internal sealed class RecommendationsGrain(
         CancellationToken cancellation
     )
     {
-        var report = await Report(command.By, named: [], cancellation);
+        var report = await ReadReportFacts(command.By, named: [], cancellation);
         if (!report.Succeeded)
         {
             return report.Refusal;
         }
 
-        return await RecordTexts(
+        return await RecordAndStoreTexts(
             command,
-            it => Text(it, number, RecommendationStep.Seen, text),
+            it => TextsToStore(it, number, RecommendationStep.Seen, text),
             (recommendations, texts) =>
                 recommendations.See(
                     command.By,
@@ -145,12 +145,12 @@ internal sealed class RecommendationsGrain(
     {
         if (await LoadCurrent(cancellation) is { State.Items.IsEmpty: false })
         {
-            await RecordTexts(command, _ => [], (it, _) => it.Erase(clock.Now()), cancellation);
+            await RecordAndStoreTexts(command, _ => [], (it, _) => it.EraseAll(clock.Now()), cancellation);
         }
     }
 
     /// <summary>The recommendations with their texts.</summary>
-    public static async Task<RecommendationsView> View(
+    public static async Task<RecommendationsView> BuildView(
         IEventStore store,
         string stream,
         UpdateId id,
@@ -169,16 +169,16 @@ internal sealed class RecommendationsGrain(
         RecommendationView ViewOf(Recommendation item) =>
             new(item.Number, item.Service, ServiceNameOf(item), [.. item.Entries.Select(EntryOf)]);
 
-        RecommendationEntry EntryOf(StoredEntry entry) =>
+        RecommendationEntry EntryOf(RecommendationHistoryEntry entry) =>
             new(entry.Step, entry.At, entry.By, TextOf(entry), entry.Answer, entry.Again);
 
         string? ServiceNameOf(Recommendation item) =>
-            item.Service is null && Body(item.Written)?.Split('\n')[0] is { Length: > 0 } name ? name : null;
+            item.Service is null && Body(item.LastWrittenEntry)?.Split('\n')[0] is { Length: > 0 } name ? name : null;
 
-        string? Body(StoredEntry entry) => entry.Hash is { } hash ? texts.GetValueOrDefault(hash)?.Body : null;
+        string? Body(RecommendationHistoryEntry entry) => entry.Hash is { } hash ? texts.GetValueOrDefault(hash)?.Body : null;
 
         // The first line of what the centre writes is the name of the service.
-        string? TextOf(StoredEntry entry)
+        string? TextOf(RecommendationHistoryEntry entry)
         {
             var body = Body(entry);
             if (body is null || entry.Step != RecommendationStep.Written)
@@ -191,7 +191,7 @@ internal sealed class RecommendationsGrain(
     }
 
     /// <summary>The grain is not reentrant, so no other command comes between reading the list and writing it.</summary>
-    private async Task<Outcome<RecommendationsView>> Rewrite(
+    private async Task<Outcome<RecommendationsView>> RewriteList(
         Command command,
         Func<ImmutableArray<WrittenRecommendation>, ImmutableArray<WrittenRecommendation>> change,
         CancellationToken cancellation
@@ -208,15 +208,15 @@ internal sealed class RecommendationsGrain(
         return await Write(conditional, change([.. items]), cancellation);
     }
 
-    private static ImmutableArray<StoredText> Text(
+    private static ImmutableArray<StoredText> TextsToStore(
         ReportRecommendations recommendations,
         int number,
         RecommendationStep step,
         string text
-    ) => recommendations.TextOf(number, step, text) is { } stored ? [stored] : [];
+    ) => recommendations.TextToStore(number, step, text) is { } stored ? [stored] : [];
 
     /// <summary>Records a decision with its texts, and erases those that it lists. Both are fixed before it, so they must still be right with it.</summary>
-    private async Task<Outcome<RecommendationsView>> RecordTexts(
+    private async Task<Outcome<RecommendationsView>> RecordAndStoreTexts(
         Command command,
         Func<ReportRecommendations, ImmutableArray<StoredText>> textsOf,
         Func<ReportRecommendations, ImmutableArray<StoredText>, Decision<RecommendationEvent>> decide,
@@ -224,7 +224,7 @@ internal sealed class RecommendationsGrain(
     )
     {
         var outcome = await OptimisticWrite.RetryWhileOutdated(TryRecord);
-        return await outcome.Then(it => View(store, Journal.Stream, Id, it.Version, it.State, cancellation));
+        return await outcome.Then(it => BuildView(store, Journal.Stream, Id, it.Version, it.State, cancellation));
 
         async Task<WriteAttempt<Versioned<ReportRecommendations>>> TryRecord()
         {
@@ -232,7 +232,7 @@ internal sealed class RecommendationsGrain(
             var (before, version) = Journal.DurableState;
             var texts = textsOf(before);
             var erased = decide(before, texts).Events is [.., RecommendationsRedacted redacted] ? redacted.Hashes : [];
-            AppendExtras extras = new(texts, erased.IsEmpty ? [] : [ErasedTexts.Erase(Journal.Stream, erased)]);
+            AppendExtras extras = new(texts, erased.IsEmpty ? [] : [ErasedTexts.EraseStatement(Journal.Stream, erased)]);
             var recorded = await Record(
                 command,
                 it => IsOutdated(it) ? CommonRefusals.StaleVersion(version) : decide(it, texts),
@@ -245,7 +245,7 @@ internal sealed class RecommendationsGrain(
         }
     }
 
-    private async Task<Outcome<ReportFacts>> Report(
+    private async Task<Outcome<ReportFacts>> ReadReportFacts(
         Caller by,
         ImmutableArray<OrganisationId> named,
         CancellationToken cancellation

@@ -13,10 +13,10 @@ namespace NetworkBackend.Recommendations;
 
 /// <param name="Service">The service; null if it is no member.</param>
 /// <param name="Entries">Its history, oldest first.</param>
-internal sealed record Recommendation(int Number, OrganisationId? Service, ImmutableArray<StoredEntry> Entries)
+internal sealed record Recommendation(int Number, OrganisationId? Service, ImmutableArray<RecommendationHistoryEntry> Entries)
 {
     [JsonIgnore]
-    public StoredEntry Written => Entries.Last(it => it.Step == RecommendationStep.Written);
+    public RecommendationHistoryEntry LastWrittenEntry => Entries.Last(it => it.Step == RecommendationStep.Written);
 
     /// <summary>True if the service has answered the current text.</summary>
     [JsonIgnore]
@@ -25,22 +25,22 @@ internal sealed record Recommendation(int Number, OrganisationId? Service, Immut
 
     /// <summary>When both look again.</summary>
     [JsonIgnore]
-    public DateOnly? Again => Entries[^1].Again;
+    public DateOnly? FollowUpDate => Entries[^1].Again;
 }
 
 /// <summary>What the decisions have to know about the report.</summary>
 /// <param name="Owner">The centre that owns it.</param>
 /// <param name="IsMaterial">True if it is marked as material.</param>
 /// <param name="IsPublic">True if everybody may read it.</param>
-/// <param name="Unknown">The named services that are neither centres nor members.</param>
-/// <param name="Unattended">The services where nobody can answer.</param>
+/// <param name="UnknownServices">The named services that are neither centres nor members.</param>
+/// <param name="ServicesWithoutStaff">The services where nobody can answer.</param>
 internal sealed record ReportFacts(
     OrganisationId Owner,
     UpdateState State,
     bool IsMaterial,
     bool IsPublic,
-    ImmutableArray<OrganisationId> Unknown,
-    ImmutableArray<OrganisationId> Unattended
+    ImmutableArray<OrganisationId> UnknownServices,
+    ImmutableArray<OrganisationId> ServicesWithoutStaff
 );
 
 /// <summary>The recommendations of a report. Holds hashes of texts, not the texts.</summary>
@@ -58,14 +58,14 @@ internal sealed record ReportRecommendations
     public int Last { get; init; }
 
     /// <summary>The texts of a new list, as they are stored. One that did not change keeps its hash.</summary>
-    public ImmutableArray<StoredText> TextsOf(ImmutableArray<WrittenRecommendation> items)
+    public ImmutableArray<StoredText> TextsToStore(ImmutableArray<WrittenRecommendation> items)
     {
         var last = Last;
-        return [.. items.Select(it => TextOf(it.Number ?? ++last, it))];
+        return [.. items.Select(it => TextToStore(it.Number ?? ++last, it))];
     }
 
     /// <summary>The text of a new answer or observation, as it is stored. One that repeats the last keeps its hash.</summary>
-    public StoredText? TextOf(int number, RecommendationStep step, string text)
+    public StoredText? TextToStore(int number, RecommendationStep step, string text)
     {
         if (Find(number) is not { Entries: var entries })
         {
@@ -74,12 +74,12 @@ internal sealed record ReportRecommendations
 
         var unchanged =
             entries[^1].Step == step ? TextIfUnchanged(number, entries.Length - 1, entries[^1], text.Trim()) : null;
-        return unchanged ?? TextOf(number, entries.Length, text.Trim());
+        return unchanged ?? TextToStore(number, entries.Length, text.Trim());
     }
 
     /// <summary>Recommendations can be read with their report, until it is withdrawn.</summary>
     /// <param name="report">The report as the caller sees it.</param>
-    public static Refusal? CheckReading(Outcome<UpdateView> report)
+    public static Refusal? CheckCanRead(Outcome<UpdateView> report)
     {
         if (!report.Succeeded)
         {
@@ -90,7 +90,7 @@ internal sealed record ReportRecommendations
     }
 
     /// <param name="items">All recommendations, in their order.</param>
-    /// <param name="texts">Their texts, from <see cref="TextsOf"/>.</param>
+    /// <param name="texts">Their texts, from <see cref="TextsToStore"/>.</param>
     public Decision<RecommendationEvent> Write(
         Caller by,
         ReportFacts report,
@@ -109,9 +109,9 @@ internal sealed record ReportRecommendations
             return RecommendationRefusals.NotTheOwner;
         }
 
-        var refusal = CannotChange(report)
-            ?? CheckItems(report, items)
-            ?? CheckNumbers(items, listed)
+        var refusal = CheckCanChange(report)
+            ?? CheckWrittenRecommendations(report, items)
+            ?? CheckRecommendationNumbers(items, listed)
             ?? WrittenRecommendationFields.All.CheckEach(items, stored: []);
         if (refusal is not null)
         {
@@ -119,10 +119,10 @@ internal sealed record ReportRecommendations
         }
 
         var isSame = listed.SequenceEqual(
-            Items.Select(it => new ListedRecommendation(it.Number, it.Service, it.Written.Hash ?? ""))
+            Items.Select(it => new ListedRecommendation(it.Number, it.Service, it.LastWrittenEntry.Hash ?? ""))
         );
         RecommendationsChanged changed = new(report.Owner, listed, now, report.IsPublic);
-        return Erasing(
+        return AppendErasureEvent(
             isSame ? [] : [changed],
             isSame ? this : With(changed),
             RecommendationStep.Written,
@@ -130,21 +130,21 @@ internal sealed record ReportRecommendations
         );
     }
 
-    private static Refusal? CheckItems(ReportFacts report, ImmutableArray<WrittenRecommendation> items) =>
+    private static Refusal? CheckWrittenRecommendations(ReportFacts report, ImmutableArray<WrittenRecommendation> items) =>
         items switch
         {
             { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
             { Length: > Most } => RecommendationRefusals.TooMany,
             _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
             _ when !items.All(HasServiceByIdOrByName) => RecommendationRefusals.NoService,
-            _ when !report.Unknown.IsEmpty => RecommendationRefusals.NoSuchService(string.Join(", ", report.Unknown)),
+            _ when !report.UnknownServices.IsEmpty => RecommendationRefusals.NoSuchService(string.Join(", ", report.UnknownServices)),
             _ => null,
         };
 
     private static bool HasServiceByIdOrByName(WrittenRecommendation item) =>
-        (item.Service is not null) ^ OneLine.Is(item.Name ?? "");
+        (item.Service is not null) ^ OneLine.IsValid(item.Name ?? "");
 
-    private Refusal? CheckNumbers(
+    private Refusal? CheckRecommendationNumbers(
         ImmutableArray<WrittenRecommendation> items,
         ImmutableArray<ListedRecommendation> listed
     )
@@ -183,14 +183,14 @@ internal sealed record ReportRecommendations
         }
 
         var answering =
-            recommendation.Service is { } service && !report.Unattended.Contains(service) ? service : report.Owner;
+            recommendation.Service is { } service && !report.ServicesWithoutStaff.Contains(service) ? service : report.Owner;
         if (!by.MayEditFor(answering))
         {
             return RecommendationRefusals.NotTheService;
         }
 
         var lacksDate = answer is { Again: null, Answer: not ServiceAnswer.WillNot };
-        var refusal = CannotAnswer(report, answer.Text, answer.Again, today)
+        var refusal = CheckCanAnswer(report, answer.Text, answer.Again, today)
             ?? (lacksDate ? RecommendationRefusals.NoDate : null)
             ?? RecommendationAnswerFields.All.Check(answer);
         if (refusal is not null)
@@ -198,8 +198,8 @@ internal sealed record ReportRecommendations
             return refusal;
         }
 
-        StoredEntry entry = new(RecommendationStep.Answered, now, answering, hash, answer.Answer, answer.Again);
-        return Follow(recommendation, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
+        RecommendationHistoryEntry entry = new(RecommendationStep.Answered, now, answering, hash, answer.Answer, answer.Again);
+        return RecordStepUnlessRepeated(recommendation, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Records what was seen when both looked again. The parameters are those of <see cref="Answer"/>.</summary>
@@ -227,7 +227,7 @@ internal sealed record ReportRecommendations
             return RecommendationRefusals.NotTheService;
         }
 
-        var refusal = CannotAnswer(report, text, again, today)
+        var refusal = CheckCanAnswer(report, text, again, today)
             ?? (recommendation.IsAnswered ? null : RecommendationRefusals.NotAnswered)
             ?? CommandTextFields.Observation.Check(text);
         if (refusal is not null)
@@ -235,15 +235,15 @@ internal sealed record ReportRecommendations
             return refusal;
         }
 
-        StoredEntry entry = new(RecommendationStep.Seen, now, observer, hash, Again: again);
-        return Follow(recommendation, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
+        RecommendationHistoryEntry entry = new(RecommendationStep.Seen, now, observer, hash, Again: again);
+        return RecordStepUnlessRepeated(recommendation, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Erases all of them with the report.</summary>
-    public Decision<RecommendationEvent> Erase(DateTimeOffset now) =>
+    public Decision<RecommendationEvent> EraseAll(DateTimeOffset now) =>
         Items.IsEmpty
             ? Decision.AlreadySo
-            : Erasing([new RecommendationsChanged(Owner, [], now, IsPublic: false)], None, default, []);
+            : AppendErasureEvent([new RecommendationsChanged(Owner, [], now, IsPublic: false)], None, default, []);
 
     public Recommendation? Find(int number) => Items.FirstOrDefault(it => it.Number == number);
 
@@ -254,48 +254,48 @@ internal sealed record ReportRecommendations
             {
                 Owner = changed.Owner,
                 Last = Math.Max(Last, changed.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
-                Items = [.. changed.Items.Select(item => After(item, changed))],
+                Items = [.. changed.Items.Select(item => RecommendationAfter(item, changed))],
             },
             RecommendationAnswered answered => With(answered.Number, answered.Entry),
             RecommendationSeen seen => With(seen.Number, seen.Entry),
-            RecommendationsRedacted redacted => this with { Items = [.. Items.Select(it => After(it, redacted))] },
+            RecommendationsRedacted redacted => this with { Items = [.. Items.Select(it => RecommendationAfter(it, redacted))] },
             _ => this,
         };
 
-    private static Recommendation After(Recommendation item, RecommendationsRedacted redacted)
+    private static Recommendation RecommendationAfter(Recommendation item, RecommendationsRedacted redacted)
     {
         var entries = item.Entries.Select(it => redacted.Hashes.Contains(it.Hash!) ? it with { Hash = null } : it);
         return item with { Entries = [.. entries] };
     }
 
-    private Recommendation After(ListedRecommendation listed, RecommendationsChanged change)
+    private Recommendation RecommendationAfter(ListedRecommendation listed, RecommendationsChanged change)
     {
         var before = Find(listed.Number);
-        if (before is not null && (before.Service, before.Written.Hash) == (listed.Service, listed.Hash))
+        if (before is not null && (before.Service, before.LastWrittenEntry.Hash) == (listed.Service, listed.Hash))
         {
             return before;
         }
 
-        StoredEntry written = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
+        RecommendationHistoryEntry written = new(RecommendationStep.Written, change.At, change.Owner, listed.Hash);
         return new(listed.Number, listed.Service, [.. before?.Entries ?? [], written]);
     }
 
-    private ReportRecommendations With(int number, StoredEntry entry) =>
+    private ReportRecommendations With(int number, RecommendationHistoryEntry entry) =>
         this with
         {
             Items = [.. Items.Select(it => it.Number == number ? it with { Entries = it.Entries.Add(entry) } : it)],
         };
 
     /// <summary>Records a step, unless it repeats the last one.</summary>
-    private Decision<RecommendationEvent> Follow(
+    private Decision<RecommendationEvent> RecordStepUnlessRepeated(
         Recommendation recommendation,
-        StoredEntry entry,
+        RecommendationHistoryEntry entry,
         RecommendationEvent change,
         bool erasesEarlier
     )
     {
         var isSame = recommendation.Entries[^1] with { At = entry.At } == entry;
-        return Erasing(
+        return AppendErasureEvent(
             isSame ? [] : [change],
             isSame ? this : With(change),
             entry.Step,
@@ -308,7 +308,7 @@ internal sealed record ReportRecommendations
     /// <param name="after">The state after them.</param>
     /// <param name="step">The kind of steps whose earlier texts are erased.</param>
     /// <param name="numbers">The recommendations with these steps.</param>
-    private Decision<RecommendationEvent> Erasing(
+    private Decision<RecommendationEvent> AppendErasureEvent(
         ImmutableArray<RecommendationEvent> changes,
         ReportRecommendations after,
         RecommendationStep step,
@@ -332,9 +332,9 @@ internal sealed record ReportRecommendations
         return hashes.IsEmpty ? changes : changes.Add(new RecommendationsRedacted(hashes));
     }
 
-    private static Refusal? CannotAnswer(ReportFacts report, string text, DateOnly? again, DateOnly today)
+    private static Refusal? CheckCanAnswer(ReportFacts report, string text, DateOnly? again, DateOnly today)
     {
-        if (CannotChange(report) is { } refusal)
+        if (CheckCanChange(report) is { } refusal)
         {
             return refusal;
         }
@@ -352,28 +352,28 @@ internal sealed record ReportRecommendations
         return again <= today ? RecommendationRefusals.DateToCome : null;
     }
 
-    private static Refusal? CannotChange(ReportFacts report) =>
+    private static Refusal? CheckCanChange(ReportFacts report) =>
         report.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published
             ? null
             : UpdateRefusals.IsWithdrawn;
 
-    private StoredText TextOf(int number, WrittenRecommendation item)
+    private StoredText TextToStore(int number, WrittenRecommendation item)
     {
         var serviceName = item.Service is null ? item.Name?.Trim() : "";
         var text = $"{serviceName}\n{item.Text.Trim()}";
         var entries = Find(number)?.Entries ?? [];
         var (place, current) = entries.Index().LastOrDefault(it => it.Item.Step == RecommendationStep.Written);
         var unchanged = current is null ? null : TextIfUnchanged(number, place, current, text);
-        return unchanged ?? TextOf(number, entries.Length, text);
+        return unchanged ?? TextToStore(number, entries.Length, text);
     }
 
-    private static StoredText? TextIfUnchanged(int number, int place, StoredEntry entry, string text)
+    private static StoredText? TextIfUnchanged(int number, int place, RecommendationHistoryEntry entry, string text)
     {
-        var stored = TextOf(number, place, text);
+        var stored = TextToStore(number, place, text);
         return stored.Hash == entry.Hash ? stored : null;
     }
 
     /// <summary>The place makes the hash of each text its own, so that erasing one leaves the others.</summary>
-    private static StoredText TextOf(int number, int place, string text) =>
-        WrittenText.Of(string.Create(CultureInfo.InvariantCulture, $"{number}.{place}"), text);
+    private static StoredText TextToStore(int number, int place, string text) =>
+        WrittenText.ToStored(string.Create(CultureInfo.InvariantCulture, $"{number}.{place}"), text);
 }

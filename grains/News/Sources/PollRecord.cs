@@ -39,16 +39,16 @@ internal sealed record PollRecord
     public ImmutableArray<DateTimeOffset> Times { get; init; } = [];
 
     /// <summary>The subscription at its hub; null if it has none.</summary>
-    public PushRecord? Push { get; init; }
+    public HubSubscriptionRecord? Push { get; init; }
 
-    /// <summary>Digests of the items at the last poll, by first key (<see cref="Recognising.ReadItems"/>); null if none were stored yet.</summary>
+    /// <summary>Digests of the items at the last poll, by first key (<see cref="Recognising.PolledItemDigests"/>); null if none were stored yet.</summary>
     public ImmutableDictionary<string, string>? Items { get; init; }
 
     public ImmutableArray<SourceFlaw> Flaws { get; init; } = [];
     public ImmutableArray<DroppedItem> Dropped { get; init; } = [];
 
     /// <summary>Adds the results of the import. Duplicates of other sources are listed, and compared again at the next poll, because that may change.</summary>
-    public PollRecord With(IEnumerable<(IncomingItem Item, TakenAs As)> outcomes)
+    public PollRecord WithImportResults(IEnumerable<(IncomingItem Item, TakenAs As)> outcomes)
     {
         var notTaken = outcomes.Where(it => it.As is TakenAs.Twin or TakenAs.Elsewhere).ToList();
         var dropped = notTaken.Select(it => new DroppedItem(it.Item.Link, CodeOf(it.As)));
@@ -77,7 +77,7 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
     }
 
     /// <summary>Replaces the record; returns false if the source was changed in the meantime, because the record is based on its old settings.</summary>
-    public async Task<bool> Write<T>(
+    public async Task<bool> TryWrite<T>(
         SourceId source,
         IJournal<Source, T> journal,
         long version,
@@ -91,7 +91,7 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
                 ExpectedVersion: version,
                 Events: [],
                 Texts: [],
-                ExtraStatements: [Put(source, record)],
+                ExtraStatements: [SaveStatement(source, record)],
                 OutboxJson: null,
                 CommandToRemember: null,
                 By: Caller.System,
@@ -101,7 +101,7 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
         ) is AppendResult.Appended;
 
     /// <summary>The statement to write a record in the transaction of an event.</summary>
-    public static Statement Put(SourceId source, PollRecord record)
+    public static Statement SaveStatement(SourceId source, PollRecord record)
     {
         var data = JournalJson.Write(record);
         return Statement.Of(
@@ -113,6 +113,6 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
     }
 
     /// <summary>The statement to delete a record in the transaction that removes the source.</summary>
-    public static Statement Forget(SourceId source) =>
+    public static Statement DeleteStatement(SourceId source) =>
         Statement.Of($"DELETE FROM source_poll WHERE source = {source.Value}");
 }

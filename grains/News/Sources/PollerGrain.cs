@@ -33,13 +33,13 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
         {
             while (
                 SideBySide - _reading.Count is > 0 and var free
-                && await Due(free, cancellation) is { IsEmpty: false } due
+                && await ListDueSources(free, cancellation) is { IsEmpty: false } due
             )
             {
                 foreach (var source in due)
                 {
                     _reading.Add(source);
-                    _ = Read(source);
+                    _ = PollSource(source);
                 }
             }
         }
@@ -54,7 +54,7 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     }
 
     /// <summary>The sources that have been due longest, without those that are being polled.</summary>
-    private async Task<ImmutableArray<string>> Due(int free, CancellationToken cancellation)
+    private async Task<ImmutableArray<string>> ListDueSources(int free, CancellationToken cancellation)
     {
         var due = await readModel.Query(
             $"SELECT source FROM source_poll WHERE next <= {Clock.Now()} ORDER BY next, source LIMIT {(long)(SideBySide + _reading.Count)}",
@@ -65,7 +65,7 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     }
 
     /// <summary>Polls a source. An error does not affect the others.</summary>
-    private async Task Read(string source)
+    private async Task PollSource(string source)
     {
         try
         {

@@ -4,16 +4,16 @@ namespace NetworkBackend.Sources;
 internal sealed class SerialQueue
 {
     /// <summary>Completes when all tasks so far have ended. Never fails.</summary>
-    public Task All { get; private set; } = Task.CompletedTask;
+    public Task Completion { get; private set; } = Task.CompletedTask;
 
     /// <summary>The number of tasks that have not ended.</summary>
     public int Count { get; private set; }
 
-    public async Task<T> Do<T>(Func<Task<T>> work)
+    public async Task<T> Enqueue<T>(Func<Task<T>> work)
     {
-        var before = All;
+        var before = Completion;
         var done = new TaskCompletionSource();
-        All = done.Task;
+        Completion = done.Task;
         Count++;
         await before;
         try

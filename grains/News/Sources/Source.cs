@@ -15,7 +15,7 @@ internal sealed record Source
 {
     public static Source None { get; } = new();
 
-    public static ImmutableArray<string> Languages { get; } = ["nb", "nn", "se", "en"];
+    public static ImmutableArray<string> SupportedLanguages { get; } = ["nb", "nn", "se", "en"];
 
     public SourceState State { get; init; }
     public OrganisationId Centre { get; init; }
@@ -25,11 +25,11 @@ internal sealed record Source
 
     /// <summary>True if the source is polled.</summary>
     [JsonIgnore]
-    public bool IsRead =>
+    public bool IsPolled =>
         State is SourceState.Unread or SourceState.Healthy or SourceState.Failing or SourceState.Silent;
 
     /// <summary>Why the caller may not see the source; null for its centre's staff.</summary>
-    public Refusal? Hidden(Caller by) =>
+    public Refusal? CheckVisible(Caller by) =>
         State == SourceState.Unknown || !by.MayReadFor(Centre) ? SourceRefusals.NotFound : null;
 
     /// <summary>A closed centre registers no source. The grain asks this first, so a repeated command is refused too.</summary>
@@ -40,7 +40,7 @@ internal sealed record Source
     {
         if (Settings is not null)
         {
-            return Hidden(by) ?? SourceRefusals.Exists;
+            return CheckVisible(by) ?? SourceRefusals.Exists;
         }
 
         if (!by.MayEditFor(draft.Centre))
@@ -55,14 +55,14 @@ internal sealed record Source
 
         var isHeld = draft.IsHeld || !by.MayPublishUpdates();
         SourceSettings settings = new(draft.Address, draft.Label, draft.Language, isHeld);
-        var refusal = Check(settings) ?? SourceDraftFields.All.Check(draft);
-        return refusal is not null ? refusal : new SourceRegistered(draft.Centre, Clean(settings), now);
+        var refusal = CheckSettings(settings) ?? SourceDraftFields.All.Check(draft);
+        return refusal is not null ? refusal : new SourceRegistered(draft.Centre, NormaliseSettings(settings), now);
     }
 
     /// <param name="closedCentres">The source's centre, if it has closed down. It cannot resume the source then.</param>
     public Decision<SourceEvent> Change(Caller by, SourceChange change, ImmutableArray<OrganisationId> closedCentres)
     {
-        if (ForEditors(by) is { } forbidden)
+        if (CheckEditor(by) is { } forbidden)
         {
             return forbidden;
         }
@@ -73,12 +73,12 @@ internal sealed record Source
             change.Language ?? Settings!.Language,
             change.IsHeld ?? Settings!.IsHeld
         );
-        if (Check(requested) is { } refusal)
+        if (CheckSettings(requested) is { } refusal)
         {
             return refusal;
         }
 
-        var settings = Clean(requested);
+        var settings = NormaliseSettings(requested);
         var startsPublishing = !settings.IsHeld && (Settings!.IsHeld || settings.Address != Settings.Address);
         if (startsPublishing && !by.MayPublishUpdates())
         {
@@ -98,20 +98,20 @@ internal sealed record Source
             (false, SourceState.Stopped) => changed.Add(new SourceResumed()),
             _ => changed,
         };
-        return decision.UnlessClosed(closedCentres, it => it is SourceResumed ? closedCentres : []);
+        return decision.RefuseIfCentreClosed(closedCentres, it => it is SourceResumed ? closedCentres : []);
     }
 
-    public Decision<SourceEvent> Remove(Caller by) => ForEditors(by) is { } refusal ? refusal : new SourceRemoved();
+    public Decision<SourceEvent> Remove(Caller by) => CheckEditor(by) is { } refusal ? refusal : new SourceRemoved();
 
     /// <summary>Why the caller may not have it polled now; null if they may.</summary>
-    public Refusal? MayPoll(Caller by) =>
-        ForEditors(by) ?? (State == SourceState.Stopped ? SourceRefusals.IsStopped : null);
+    public Refusal? CheckCanPoll(Caller by) =>
+        CheckEditor(by) ?? (State == SourceState.Stopped ? SourceRefusals.IsStopped : null);
 
     /// <summary>Decides what follows from the result of a poll.</summary>
     /// <param name="attempt">The result.</param>
-    public Decision<SourceEvent> Judge(SourceAttempt attempt)
+    public Decision<SourceEvent> RecordPollResult(PollAttempt attempt)
     {
-        if (!IsRead)
+        if (!IsPolled)
         {
             return Decision.AlreadySo;
         }
@@ -121,12 +121,12 @@ internal sealed record Source
         return HealthChangeAfter(attempt) is { } change ? moved.Add(change) : moved;
     }
 
-    private SourceEvent? HealthChangeAfter(SourceAttempt attempt) =>
+    private SourceEvent? HealthChangeAfter(PollAttempt attempt) =>
         attempt switch
         {
             { IsGone: true } => new SourceStopped(SourceRefusals.GoneCode),
-            { Failure: not null, Failures: < SourceAttempt.FailuresThatCount } => null,
-            { Failure: { } code } => State == SourceState.Failing && Reason == code ? null : new SourceFailing(code),
+            { FailureCode: not null, ConsecutiveFailures: < PollAttempt.FailuresThatCount } => null,
+            { FailureCode: { } code } => State == SourceState.Failing && Reason == code ? null : new SourceFailing(code),
             { SilentSince: { } last } => State == SourceState.Silent ? null : new SourceSilent(last),
             _ => State == SourceState.Healthy ? null : new SourceHealthy(),
         };
@@ -152,7 +152,7 @@ internal sealed record Source
             _ => this,
         };
 
-    public SourceView View(SourceId id, long version) =>
+    public SourceView ToView(SourceId id, long version) =>
         new(
             Id: id,
             Version: version,
@@ -166,16 +166,16 @@ internal sealed record Source
             Registered: Registered
         );
 
-    private Refusal? ForEditors(Caller by) => Hidden(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
+    private Refusal? CheckEditor(Caller by) => CheckVisible(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
 
-    private static SourceSettings Clean(SourceSettings settings) =>
+    private static SourceSettings NormaliseSettings(SourceSettings settings) =>
         settings with
         {
             Address = new Uri(settings.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
             Label = settings.Label.Trim(),
         };
 
-    private static Refusal? Check(SourceSettings settings)
+    private static Refusal? CheckSettings(SourceSettings settings)
     {
         if (
             !Uri.TryCreate(settings.Address, UriKind.Absolute, out var address)
@@ -195,19 +195,19 @@ internal sealed record Source
             return SourceRefusals.NoLabel;
         }
 
-        return Languages.Contains(settings.Language) ? null : SourceRefusals.UnknownLanguage;
+        return SupportedLanguages.Contains(settings.Language) ? null : SourceRefusals.UnknownLanguage;
     }
 }
 
 /// <summary>The result of a poll.</summary>
-/// <param name="Failure">The error code; null after a success.</param>
-/// <param name="Failures">The number of failures in a row, including this one.</param>
+/// <param name="FailureCode">The error code; null after a success.</param>
+/// <param name="ConsecutiveFailures">The number of failures in a row, including this one.</param>
 /// <param name="IsGone">True if the server says that it is permanently gone.</param>
 /// <param name="MovedTo">The new URL, if it has moved permanently.</param>
 /// <param name="SilentSince">When its newest item was published, if that is much longer ago than usual.</param>
-internal sealed record SourceAttempt(
-    string? Failure,
-    int Failures,
+internal sealed record PollAttempt(
+    string? FailureCode,
+    int ConsecutiveFailures,
     bool IsGone,
     string? MovedTo,
     DateTimeOffset? SilentSince

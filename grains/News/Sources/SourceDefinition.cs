@@ -41,9 +41,9 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Source, SourceEvent> applied) => [applied.After.Centre];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Source, SourceEvent> applied) =>
-        [Row(applied), .. Address(applied), .. Notice(applied)];
+        [SourceRowStatement(applied), .. AddressStatements(applied), .. NoticeStatements(applied)];
 
-    private static Statement Row(AppliedEvent<Source, SourceEvent> applied)
+    private static Statement SourceRowStatement(AppliedEvent<Source, SourceEvent> applied)
     {
         if (applied.Change is SourceRemoved)
         {
@@ -59,7 +59,7 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
         );
     }
 
-    private static IEnumerable<Statement> Address(AppliedEvent<Source, SourceEvent> applied)
+    private static IEnumerable<Statement> AddressStatements(AppliedEvent<Source, SourceEvent> applied)
     {
         var before = AddressOf(applied.Before);
         var after = AddressOf(applied.After);
@@ -87,18 +87,18 @@ internal sealed class SourceDefinition : IAggregateDefinition<Source, SourceEven
     private static string? AddressOf(Source source) =>
         source.State == SourceState.Unknown ? null : source.Settings!.Address;
 
-    private static IEnumerable<Statement> Notice(AppliedEvent<Source, SourceEvent> applied) =>
+    private static IEnumerable<Statement> NoticeStatements(AppliedEvent<Source, SourceEvent> applied) =>
         applied.Change switch
         {
             SourceStopped { Code: not null } =>
             [
-                SourceNotices.Of("source.stopped", applied.After.Centre, applied.Id, null, applied.At),
+                SourceNotices.InsertStatement("source.stopped", applied.After.Centre, applied.Id, null, applied.At),
             ],
             SourceFailing when applied.Before.State != SourceState.Failing =>
             [
-                SourceNotices.Of("source.failing", applied.After.Centre, applied.Id, null, applied.At),
+                SourceNotices.InsertStatement("source.failing", applied.After.Centre, applied.Id, null, applied.At),
             ],
-            SourceSilent => [SourceNotices.Of("source.silent", applied.After.Centre, applied.Id, null, applied.At)],
+            SourceSilent => [SourceNotices.InsertStatement("source.silent", applied.After.Centre, applied.Id, null, applied.At)],
             _ => [],
         };
 }
@@ -108,7 +108,7 @@ internal static class SourceNotices
 {
     public const string Table = "source_notice";
 
-    public static Statement Of(string type, OrganisationId centre, string source, string? update, DateTimeOffset at) =>
+    public static Statement InsertStatement(string type, OrganisationId centre, string source, string? update, DateTimeOffset at) =>
         Statement.Of(
             $"""
             INSERT INTO source_notice (centre, seq, type, source, update_id, at) VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {source}, {update}, {at})

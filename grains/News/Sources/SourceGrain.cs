@@ -54,38 +54,38 @@ internal sealed partial class SourceGrain(
         return await Record(
             command,
             it => it.Register(command.By, draft, isCentre, now),
-            PollRecords.Put(Id, new() { Next = PollSchedule.First(Id.Value, now) }),
+            PollRecords.SaveStatement(Id, new() { Next = PollSchedule.FirstPollTime(Id.Value, now) }),
             cancellation
         );
     }
 
     public Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation) =>
         Task.FromResult<Outcome<SourceView>>(
-            Hidden(by) is { } hidden ? hidden : Journal.DurableState.State.View(Id, Journal.DurableState.Version)
+            CheckVisible(by) is { } hidden ? hidden : Journal.DurableState.State.ToView(Id, Journal.DurableState.Version)
         );
 
     public async Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation) =>
-        Hidden(by) is { } hidden ? hidden : Health(Journal.DurableState.State, await records.Read(Id, cancellation));
+        CheckVisible(by) is { } hidden ? hidden : Health(Journal.DurableState.State, await records.Read(Id, cancellation));
 
     public async Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation)
     {
-        var poll = await ResetPolling(change, cancellation);
+        var poll = await ResetPollingStatement(change, cancellation);
         var closed = await GrainFactory.ClosedAmong([Journal.DurableState.State.Centre], command.By, cancellation);
         return await Record(command, it => it.Change(command.By, change, closed), poll, cancellation);
     }
 
     public Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation) =>
-        Record(command, it => it.Remove(command.By), PollRecords.Forget(Id), cancellation);
+        Record(command, it => it.Remove(command.By), PollRecords.DeleteStatement(Id), cancellation);
 
     public async Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation)
     {
-        if (Journal.DurableState.State.MayPoll(by) is { } refusal)
+        if (Journal.DurableState.State.CheckCanPoll(by) is { } refusal)
         {
             DeactivateSoonIfUnknown();
             return refusal;
         }
 
-        await PollOnce().WaitAsync(cancellation);
+        await StartOrJoinPoll().WaitAsync(cancellation);
         return await Health(by, cancellation);
     }
 
@@ -95,9 +95,9 @@ internal sealed partial class SourceGrain(
         await Journal.ReadNewEvents(cancellation);
         var wait = (await records.Read(Id, cancellation)).Next - clock.Now();
         var isFromWrongClock = wait > PollSchedule.Longest + ClockWatch.Tolerance;
-        if (Journal.DurableState.State.IsRead && (wait <= TimeSpan.Zero || isFromWrongClock))
+        if (Journal.DurableState.State.IsPolled && (wait <= TimeSpan.Zero || isFromWrongClock))
         {
-            await PollOnce().WaitAsync(cancellation);
+            await StartOrJoinPoll().WaitAsync(cancellation);
         }
 
         // With thousands of sources, only those that are being polled stay in memory.
@@ -107,7 +107,7 @@ internal sealed partial class SourceGrain(
     public async Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        return await _recording.Do(async () =>
+        return await _recording.Enqueue(async () =>
         {
             // The source may be changed in the meantime; then this is tried again.
             for (var i = 0; i < MaxAttempts; i++)
@@ -115,13 +115,13 @@ internal sealed partial class SourceGrain(
                 await Journal.ReadNewEvents(cancellation);
                 var record = await records.Read(Id, cancellation);
                 var now = clock.Now();
-                if (!Journal.DurableState.State.IsRead || pushes.Answered(Id, record.Push, question, now) is not { } push)
+                if (!Journal.DurableState.State.IsPolled || pushes.RecordAfterHubRequest(Id, record.Push, question, now) is not { } push)
                 {
                     return false;
                 }
 
                 var answered = record with { Push = push };
-                if (await records.Write(Id, Journal, Journal.DurableState.Version, answered, now, cancellation))
+                if (await records.TryWrite(Id, Journal, Journal.DurableState.Version, answered, now, cancellation))
                 {
                     return true;
                 }
@@ -134,9 +134,9 @@ internal sealed partial class SourceGrain(
     public async Task<bool> Awaits(string token, CancellationToken cancellation)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.IsRead
+        return Journal.DurableState.State.IsPolled
             && (await records.Read(Id, cancellation)).Push is { } push
-            && pushes.IsOurs(Id, push, token);
+            && pushes.IsValidToken(Id, push, token);
     }
 
     public async Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation)
@@ -144,23 +144,23 @@ internal sealed partial class SourceGrain(
         DeactivateSoonIfUnknown();
         await Journal.ReadNewEvents(cancellation);
         if (
-            !Journal.DurableState.State.IsRead
+            !Journal.DurableState.State.IsPolled
             || (await records.Read(Id, cancellation)).Push is not { } push
-            || !pushes.IsOurs(Id, push, delivery.Token)
+            || !pushes.IsValidToken(Id, push, delivery.Token)
         )
         {
             return Heard.Unasked;
         }
 
-        if (await pushes.Open(Id, push, delivery, cancellation) is not { } document)
+        if (await pushes.VerifyAndDecompress(Id, push, delivery, cancellation) is not { } document)
         {
             return Heard.NotSigned;
         }
 
-        await ReadSoon(cancellation);
+        await SchedulePollSoon(cancellation);
         if (_readings.Count < MaxPendingDeliveries)
         {
-            _ = ImportDelivery(document, delivery.MediaType);
+            _ = ImportHubDelivery(document, delivery.MediaType);
         }
 
         return Heard.TakenIn;
@@ -169,11 +169,11 @@ internal sealed partial class SourceGrain(
     /// <summary>Imports pending deliveries of a hub before the deactivation, as far as time allows.</summary>
     public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
         await _readings
-            .All.WaitAsync(cancellationToken)
+            .Completion.WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>After a change of the URL, or a restart, the next poll follows soon. Null if the change does not affect polling.</summary>
-    private async Task<Statement?> ResetPolling(SourceChange change, CancellationToken cancellation)
+    private async Task<Statement?> ResetPollingStatement(SourceChange change, CancellationToken cancellation)
     {
         if (change is { Address: null, IsStopped: null })
         {
@@ -181,13 +181,13 @@ internal sealed partial class SourceGrain(
         }
 
         var record = await records.Read(Id, cancellation);
-        DateTimeOffset? next = change.IsStopped == true ? null : PollSchedule.First(Id.Value, clock.Now());
-        return PollRecords.Put(Id, record with { Next = next, Failures = 0, Push = null });
+        DateTimeOffset? next = change.IsStopped == true ? null : PollSchedule.FirstPollTime(Id.Value, clock.Now());
+        return PollRecords.SaveStatement(Id, record with { Next = next, Failures = 0, Push = null });
     }
 
     /// <summary>Schedules a poll before a delivery is acknowledged: the hub does not repeat it, so the poll finds what could not be imported.</summary>
-    private Task<bool> ReadSoon(CancellationToken cancellation) =>
-        _recording.Do(async () =>
+    private Task<bool> SchedulePollSoon(CancellationToken cancellation) =>
+        _recording.Enqueue(async () =>
         {
             var record = await records.Read(Id, cancellation);
             var soon = clock.Now() + pollDelayAfterDelivery;
@@ -197,36 +197,36 @@ internal sealed partial class SourceGrain(
             }
 
             var rescheduled = record with { Next = soon };
-            return await records.Write(Id, Journal, Journal.DurableState.Version, rescheduled, clock.Now(), cancellation);
+            return await records.TryWrite(Id, Journal, Journal.DurableState.Version, rescheduled, clock.Now(), cancellation);
         });
 
     /// <summary>Imports a delivery in the background. Never throws, because nobody awaits it.</summary>
-    private async Task ImportDelivery(ReadOnlyMemory<byte> document, string? mediaType)
+    private async Task ImportHubDelivery(ReadOnlyMemory<byte> document, string? mediaType)
     {
         try
         {
-            await _readings.Do(() => ReadAndImport(Parse, isPushed: true));
+            await _readings.Enqueue(() => ReadAndImport(Parse, isPushed: true));
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             NotTakenIn(e, Id);
         }
 
-        Task<SourceReading> Parse(PollRecord before, string centre, DateTimeOffset now)
+        Task<SourcePollResult> Parse(PollRecord before, string centre, DateTimeOffset now)
         {
             var settings = Journal.DurableState.State.Settings!;
-            return Task.FromResult(SourceReader.Delivered(Id, settings, centre, before, document, mediaType, now));
+            return Task.FromResult(SourceReader.ReadHubDelivery(Id, settings, centre, before, document, mediaType, now));
         }
     }
 
-    private Task PollOnce()
+    private Task StartOrJoinPoll()
     {
         if (_polling.IsCompleted)
         {
-            _polling = _readings.Do(() =>
+            _polling = _readings.Enqueue(() =>
                 ReadAndImport(
                     (before, centre, now) =>
-                        reader.Read(Id, Journal.DurableState.State.Settings!, centre, before, now, CancellationToken.None),
+                        reader.Poll(Id, Journal.DurableState.State.Settings!, centre, before, now, CancellationToken.None),
                     isPushed: false
                 )
             );
@@ -239,7 +239,7 @@ internal sealed partial class SourceGrain(
     /// Polls and imports. The record is written after the import: after a crash in between, the items are imported again, which changes nothing.
     /// </summary>
     private async Task<bool> ReadAndImport(
-        Func<PollRecord, string, DateTimeOffset, Task<SourceReading>> read,
+        Func<PollRecord, string, DateTimeOffset, Task<SourcePollResult>> read,
         bool isPushed
     )
     {
@@ -248,70 +248,70 @@ internal sealed partial class SourceGrain(
         var before = await records.Read(Id, CancellationToken.None);
         var centre = await GrainFactory.Centre(state.Centre).Get(CancellationToken.None);
         var reading = await read(before, centre.Value?.Profile.Name ?? state.Centre.Value, clock.Now());
-        if (isPushed && reading.Attempt.Failure is not null)
+        if (isPushed && reading.Attempt.FailureCode is not null)
         {
             return false; // a faulty delivery of a hub says nothing about the source
         }
 
         var intake = GrainFactory.Intake(state.Centre);
-        var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.Items.Length);
-        var items = await pictures.Add(state.Centre, new(state.Settings!.Address), reading.Items, reading.Pictures);
+        var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.NewOrChangedItems.Length);
+        var items = await pictures.Add(state.Centre, new(state.Settings!.Address), reading.NewOrChangedItems, reading.PictureUrlsByKey);
         foreach (var item in items)
         {
-            var takenAs = await intake.Take(item with { SourceMoved = reading.Record.Moved }, CancellationToken.None);
+            var takenAs = await intake.Take(item with { SourceMoved = reading.NextPollRecord.Moved }, CancellationToken.None);
             outcomes.Add((item, takenAs));
         }
 
         await intake.LookForTwins(CancellationToken.None);
         var taken = outcomes.Count(it => it.As == TakenAs.New);
         var revised = outcomes.Count(it => it.As == TakenAs.Revision);
-        var after = reading.Record;
-        if (!reading.Items.IsEmpty)
+        var after = reading.NextPollRecord;
+        if (!reading.NewOrChangedItems.IsEmpty)
         {
-            after = after.With(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
+            after = after.WithImportResults(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
         }
 
         FailurePoint.TriggerIfSelected("before-poll-recorded");
         if (await Record(after, reading, isPushed, taken + revised, version))
         {
-            await Judge(reading.Attempt);
-            Polled(Id, reading.Attempt.Failure ?? "ok", reading.Items.Length, taken);
+            await RecordPollResult(reading.Attempt);
+            Polled(Id, reading.Attempt.FailureCode ?? "ok", reading.NewOrChangedItems.Length, taken);
         }
 
         return true;
     }
 
     /// <summary>Writes the poll record, and subscribes at the hub if that is due. The record comes first, because the hub may respond immediately.</summary>
-    private async Task<bool> Record(PollRecord after, SourceReading reading, bool isPushed, int found, long version)
+    private async Task<bool> Record(PollRecord after, SourcePollResult reading, bool isPushed, int found, long version)
     {
-        var (push, asked, isWritten) = await _recording.Do(async () =>
+        var (push, asked, isWritten) = await _recording.Enqueue(async () =>
         {
             var now = clock.Now();
             var known = (await records.Read(Id, CancellationToken.None)).Push;
-            var next = reading.Attempt.Failure is null ? pushes.Next(known, reading.Offer, Id, now) : known;
+            var next = reading.Attempt.FailureCode is null ? pushes.RecordForNextRequest(known, reading.NamedHub, Id, now) : known;
             next = next is null ? null : next with { IsProven = isPushed || (next.IsProven && found == 0) };
-            var record = after with { Push = next, Next = PushPlan.When(after.Next, next, now) };
-            return (next, known, await records.Write(Id, Journal, version, record, now, CancellationToken.None));
+            var record = after with { Push = next, Next = PushPlan.NextPollTime(after.Next, next, now) };
+            return (next, known, await records.TryWrite(Id, Journal, version, record, now, CancellationToken.None));
         });
         if (isWritten && push is not null && push.Asked != asked?.Asked)
         {
-            await hubs.Ask(push.Offer, pushes.CallbackOf(Id, push), pushes.SecretOf(Id, push)!, CancellationToken.None);
+            await hubs.RequestSubscription(push.Offer, pushes.CallbackUrlOf(Id, push), pushes.DecryptSecret(Id, push)!, CancellationToken.None);
         }
 
         return isWritten;
     }
 
     /// <summary>Records what follows from the poll. If another source of the centre already has the new URL, this one keeps its old one.</summary>
-    private async Task Judge(SourceAttempt attempt)
+    private async Task RecordPollResult(PollAttempt attempt)
     {
         Command command = new(Caller.System, $"source:{Id}:judged@{Journal.DurableState.Version}", "");
-        var outcome = await Record(command, it => it.Judge(attempt), AppendExtras.SkipIfNoEvents, CancellationToken.None);
+        var outcome = await Record(command, it => it.RecordPollResult(attempt), AppendExtras.SkipIfNoEvents, CancellationToken.None);
         if (!outcome.Succeeded && attempt.MovedTo is not null)
         {
             var retry = command with { Id = $"{command.Id}:here" };
             await Record(
                 retry,
-                it => it.Judge(attempt with { MovedTo = null }),
+                it => it.RecordPollResult(attempt with { MovedTo = null }),
                 AppendExtras.SkipIfNoEvents,
                 CancellationToken.None
             );
@@ -325,12 +325,12 @@ internal sealed partial class SourceGrain(
             LastSuccess: record.Succeeded,
             LastError: record.Error,
             Failures: record.Failures,
-            NextPoll: state.IsRead ? record.Next : null,
+            NextPoll: state.IsPolled ? record.Next : null,
             Format: record.Format,
             ItemsSeen: record.ItemsSeen,
             ItemsNew: record.ItemsNew,
             LastItem: record.Times.IsEmpty ? null : record.Times[0],
-            UsualInterval: UsualInterval.Of(record.Times),
+            UsualInterval: UsualInterval.MedianOf(record.Times),
             Flaws: record.Flaws,
             Dropped: record.Dropped
         );
@@ -344,13 +344,13 @@ internal sealed partial class SourceGrain(
     {
         var extras = AppendExtras.None with { ExtraStatements = poll is null ? [] : [poll] };
         var outcome = await Record(command, decide, extras, cancellation);
-        return outcome.Select(it => it.State.View(Id, it.Version));
+        return outcome.Select(it => it.State.ToView(Id, it.Version));
     }
 
-    private Refusal? Hidden(Caller by)
+    private Refusal? CheckVisible(Caller by)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.Hidden(by);
+        return Journal.DurableState.State.CheckVisible(by);
     }
 
     [LoggerMessage(

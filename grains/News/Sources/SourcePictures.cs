@@ -56,12 +56,12 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
                 return item;
             }
 
-            var picture = await Copied(centre, source, item.Keys[0], candidates, deadline.Token);
+            var picture = await CopyLeadingPicture(centre, source, item.Keys[0], candidates, deadline.Token);
             return picture is null ? item : item with { Picture = picture };
         }
     }
 
-    private async Task<PictureId?> Copied(
+    private async Task<PictureId?> CopyLeadingPicture(
         OrganisationId centre,
         Uri source,
         string key,
@@ -82,7 +82,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
             var candidates = addresses.Select(it => new Uri(it)).Where(it => it.IsLoopback || !source.IsLoopback);
             foreach (var address in candidates.Take(MaxCandidates))
             {
-                if (await Files(address, deadline) is [.., { Width: >= MinWidth }] files)
+                if (await DownloadPictureFiles(address, deadline) is [.., { Width: >= MinWidth }] files)
                 {
                     Command command = new(Caller.System, $"source:picture:{id}", "");
                     var stored = await grains
@@ -100,11 +100,11 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         return null;
     }
 
-    private async Task<ImmutableArray<PictureFile>> Files(Uri address, CancellationToken deadline)
+    private async Task<ImmutableArray<PictureFile>> DownloadPictureFiles(Uri address, CancellationToken deadline)
     {
         const string Accept = "image/jpeg, image/png, image/webp, image/gif";
         var fetched = await fetcher.Fetch(
-            new(address, ETag: null, LastModified: null, Accept) { Largest = Largest },
+            new(address, ETag: null, LastModified: null, Accept) { MaxBytes = Largest },
             deadline
         );
         return fetched is FetchResult.Content content ? await encode!(content.Body.ToArray(), deadline) : [];

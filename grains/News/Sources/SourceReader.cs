@@ -29,7 +29,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     /// <param name="centre">The name of its centre.</param>
     /// <param name="before">The result of the last poll.</param>
     /// <param name="cancellation">Cancels the poll.</param>
-    public async Task<SourceReading> Read(
+    public async Task<SourcePollResult> Poll(
         SourceId id,
         SourceSettings settings,
         string centre,
@@ -38,7 +38,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         CancellationToken cancellation
     )
     {
-        var known = Known(settings, before);
+        var known = DropStaleValidators(settings, before);
         var result = await fetcher.Fetch(
             new(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
             cancellation
@@ -54,8 +54,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         );
         return result switch
         {
-            FetchResult.Content content => Content(id, settings, centre, known, content, now),
-            FetchResult.NotModified unchanged => Succeeded(
+            FetchResult.Content content => ParseContent(id, settings, centre, known, content, now),
+            FetchResult.NotModified unchanged => SuccessfulReading(
                 id,
                 known with
                 {
@@ -69,10 +69,10 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 []
             ) with
             {
-                Offer = known.Push?.Offer,
+                NamedHub = known.Push?.Offer,
             },
             FetchResult.Gone => new(
-                new SourceAttempt(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
+                new PollAttempt(SourceRefusals.GoneCode, 0, IsGone: true, MovedTo: null, SilentSince: null),
                 before with
                 {
                     Attempted = now,
@@ -82,7 +82,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 },
                 []
             ),
-            FetchResult.Failed failed => Failed(
+            FetchResult.Failed failed => FailedReading(
                 id,
                 known,
                 failed.Failure.Code,
@@ -95,11 +95,11 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     }
 
     /// <summary>The last result without its validators, if they belong to another URL.</summary>
-    private static PollRecord Known(SourceSettings settings, PollRecord before) =>
+    private static PollRecord DropStaleValidators(SourceSettings settings, PollRecord before) =>
         before.Address == settings.Address ? before : before with { ETag = null, LastModified = null, Digest = null };
 
     /// <summary>Reads a document that a hub has delivered. The validators of the source itself stay unchanged.</summary>
-    public static SourceReading Delivered(
+    public static SourcePollResult ReadHubDelivery(
         SourceId id,
         SourceSettings settings,
         string centre,
@@ -109,19 +109,19 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         DateTimeOffset now
     )
     {
-        var known = Known(settings, before);
+        var known = DropStaleValidators(settings, before);
         FetchResult.Content content = new(
             body,
             contentType,
             known.ETag,
             known.LastModified,
             new(settings.Address),
-            Links: [],
+            LinkHeaderTargets: [],
             MovedTo: null,
-            MayRest: null
+            FreshFor: null
         );
-        var reading = Content(id, settings, centre, known, content, now, isWhole: false);
-        return reading with { Offer = before.Push?.Offer };
+        var reading = ParseContent(id, settings, centre, known, content, now, isWhole: false);
+        return reading with { NamedHub = before.Push?.Offer };
     }
 
     /// <summary>Parses and cleans a response.</summary>
@@ -130,7 +130,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     /// <param name="before">The result of the last poll.</param>
     /// <param name="content">The response.</param>
     /// <param name="isWhole">False if it may contain only the new items.</param>
-    public static SourceReading Content(
+    public static SourcePollResult ParseContent(
         SourceId id,
         SourceSettings settings,
         string centre,
@@ -140,7 +140,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         bool isWhole = true
     )
     {
-        var offer = Offer(content, null);
+        var offer = FindAdvertisedHub(content, null);
         var digest = Convert.ToHexStringLower(SHA256.HashData(content.Body.Span));
         var hasMoved = before.Address is not null && before.Address != settings.Address;
         var after = before with
@@ -157,17 +157,17 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         };
         if (digest == before.Digest)
         {
-            return Succeeded(id, after, content, now, []) with { Offer = offer ?? before.Push?.Offer };
+            return SuccessfulReading(id, after, content, now, []) with { NamedHub = offer ?? before.Push?.Offer };
         }
 
-        var document = FeedReader.Read(content.Body, content.ContentType, content.At, now, settings.Language);
+        var document = FeedReader.Read(content.Body, content.ContentType, content.FinalAddress, now, settings.Language);
         if (document.Format is SourceFormat.None or SourceFormat.Page)
         {
             var flaw = document.Flaws.FirstOrDefault(it =>
                 it.Code is FlawCodes.IsAPage or FlawCodes.NotAFeed or FlawCodes.Empty
             ) ?? new(FlawCodes.NotAFeed, "The document is not a feed.", 1);
-            var feeds = string.Join(", ", document.Feeds.Select(it => it.Address));
-            return Failed(
+            var feeds = string.Join(", ", document.DiscoveredFeeds.Select(it => it.Address));
+            return FailedReading(
                 id,
                 before,
                 flaw.Code,
@@ -178,41 +178,41 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         }
 
         var clean = FeedCleaner.Clean(document, centre, settings.Language);
-        var items = DocumentItems.Of(id, settings, clean.Items, before, isWhole, now);
+        var items = SourceDocumentChanges.Compare(id, settings, clean.Items, before, isWhole, now);
         var flaws = document.Flaws.Select(it => new SourceFlaw(it.Code, it.Detail));
-        if (clean.DatesShared)
+        if (clean.HasSharedDates)
         {
             const string Detail = "Several items have one date, which is when a program wrote them; they have none.";
             flaws = flaws.Append(new(FlawCodes.DateShared, Detail));
         }
 
-        var dropped = clean.Dropped.Concat(items.Repeated).Select(it => new DroppedItem(it.Link, it.Code));
+        var dropped = clean.DroppedItems.Concat(items.RepeatedItems).Select(it => new DroppedItem(it.Link, it.Code));
         var record = after with
         {
-            Format = FormatName(document),
-            Rhythm = document.Rhythm,
+            Format = FormatAndVersionOf(document),
+            Rhythm = document.PollingRhythm,
             Flaws = [.. flaws.Take(MostListed)],
             Dropped = [.. dropped.Take(MostListed)],
-            Items = items.Known,
+            Items = items.DigestsByKey,
         };
         var dates = clean.Items.Select(it => it.Published).OfType<DateTimeOffset>();
-        return Succeeded(id, record, content, now, [.. dates]) with
+        return SuccessfulReading(id, record, content, now, [.. dates]) with
         {
-            Offer = Offer(content, document),
-            Items = items.Changed,
-            Pictures = items.Pictures,
+            NamedHub = FindAdvertisedHub(content, document),
+            NewOrChangedItems = items.NewOrChangedItems,
+            PictureUrlsByKey = items.PictureUrlsByKey,
         };
     }
 
     /// <summary>The WebSub hub. Headers take precedence over the document (WebSub, 4).</summary>
-    private static PushOffer? Offer(FetchResult.Content content, ParsedFeed? document)
+    private static AdvertisedHub? FindAdvertisedHub(FetchResult.Content content, ParsedFeed? document)
     {
-        var hub = content.Links.FirstOrDefault(it => it.Relation == "hub").Address ?? document?.Hubs.FirstOrDefault();
-        var self = content.Links.FirstOrDefault(it => it.Relation == "self").Address ?? document?.Self;
+        var hub = content.LinkHeaderTargets.FirstOrDefault(it => it.Relation == "hub").Address ?? document?.WebSubHubUrls.FirstOrDefault();
+        var self = content.LinkHeaderTargets.FirstOrDefault(it => it.Relation == "self").Address ?? document?.SelfUrl;
         return hub is not null && self is not null ? new(hub, self) : null;
     }
 
-    private static SourceReading Succeeded(
+    private static SourcePollResult SuccessfulReading(
         SourceId id,
         PollRecord after,
         FetchResult result,
@@ -221,22 +221,22 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     )
     {
         var times = after.Times.Concat(dated).Distinct().OrderDescending().Take(TimesKept).ToImmutableArray();
-        var usual = UsualInterval.Of(times);
+        var usual = UsualInterval.MedianOf(times);
         var record = after with
         {
             Times = times,
-            Next = PollSchedule.Next(new(id.Value, 0, null, result.MayRest, after.Rhythm, usual), now),
+            Next = PollSchedule.NextPollTime(new(id.Value, 0, null, result.FreshFor, after.Rhythm, usual), now),
         };
         var silentSince =
-            times.Length > 0 && UsualInterval.IsSilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
+            times.Length > 0 && UsualInterval.IsUnusuallySilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
         return new(
-            new SourceAttempt(Failure: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
+            new PollAttempt(FailureCode: null, 0, IsGone: false, result.MovedTo?.AbsoluteUri, silentSince),
             record,
             []
         );
     }
 
-    private static SourceReading Failed(
+    private static SourcePollResult FailedReading(
         SourceId id,
         PollRecord before,
         string code,
@@ -247,14 +247,14 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var failures = before.Failures + 1;
         return new(
-            new SourceAttempt(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
+            new PollAttempt(code, failures, IsGone: false, MovedTo: null, SilentSince: null),
             before with
             {
                 Attempted = now,
                 Failures = failures,
                 Error = new(code, detail, now),
-                Next = PollSchedule.Next(
-                    new(id.Value, failures, retryAfter, MayRest: null, before.Rhythm, Usual: null),
+                Next = PollSchedule.NextPollTime(
+                    new(id.Value, failures, retryAfter, FreshFor: null, before.Rhythm, UsualItemInterval: null),
                     now
                 ),
             },
@@ -262,20 +262,20 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         );
     }
 
-    private static string FormatName(ParsedFeed document) =>
+    private static string FormatAndVersionOf(ParsedFeed document) =>
         $"{document.Format switch { SourceFormat.JsonFeed => "json-feed", SourceFormat.Atom => "atom", SourceFormat.Rdf => "rdf", _ => "rss" }}{(document.Version is { Length: < 20 } version ? $"-{version}" : "")}";
 }
 
 /// <summary>The result of polling a source once.</summary>
 /// <param name="Attempt">Success or failure.</param>
-/// <param name="Record">The record for the next poll.</param>
-/// <param name="Items">New and changed items, oldest first.</param>
-internal sealed record SourceReading(SourceAttempt Attempt, PollRecord Record, ImmutableArray<IncomingItem> Items)
+/// <param name="NextPollRecord">The record for the next poll.</param>
+/// <param name="NewOrChangedItems">New and changed items, oldest first.</param>
+internal sealed record SourcePollResult(PollAttempt Attempt, PollRecord NextPollRecord, ImmutableArray<IncomingItem> NewOrChangedItems)
 {
     /// <summary>The picture URLs of new items, by first key.</summary>
-    public ImmutableDictionary<string, ImmutableArray<string>> Pictures { get; init; } =
+    public ImmutableDictionary<string, ImmutableArray<string>> PictureUrlsByKey { get; init; } =
         ImmutableDictionary<string, ImmutableArray<string>>.Empty;
 
     /// <summary>The WebSub hub that the source names; null for none.</summary>
-    public PushOffer? Offer { get; init; }
+    public AdvertisedHub? NamedHub { get; init; }
 }

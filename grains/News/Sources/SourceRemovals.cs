@@ -9,9 +9,9 @@ internal sealed class SourceRemovals : IRemovals<Source, SourceEvent>
     private const string Stopped = "stopped";
     private const string Removed = "removed";
 
-    public IEnumerable<Removal> In(Transition<Source, SourceEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<Source, SourceEvent> change) =>
         [
-            .. Removal.When(
+            .. Removal.ForFlagChange(
                 Stopped,
                 change.Before.State == SourceState.Stopped,
                 change.After.State == SourceState.Stopped
@@ -19,14 +19,14 @@ internal sealed class SourceRemovals : IRemovals<Source, SourceEvent>
             .. change.Events.OfType<SourceRemoved>().Select(_ => new Removal(Removed)),
         ];
 
-    public Decision<SourceEvent> Repeat(Source state, Removal removal, RemovalContext context)
+    public Decision<SourceEvent> RepeatRemoval(Source state, Removal removal, RemovalContext context)
     {
         Decision<SourceEvent> decision = removal.Kind switch
         {
-            Stopped when state.IsRead => new SourceStopped(Code: null),
+            Stopped when state.IsPolled => new SourceStopped(Code: null),
             Removed when state.State != SourceState.Unknown => new SourceRemoved(),
             _ => Decision.AlreadySo,
         };
-        return decision with { ExtraStatements = [PollRecords.Forget(new(context.Id))] };
+        return decision with { ExtraStatements = [PollRecords.DeleteStatement(new(context.ResourceId))] };
     }
 }

@@ -14,7 +14,7 @@ internal sealed class ActiveUpdates : ISingleton
 
     /// <summary>Notes that an activation is used, and deactivates the one that was unused for longest if there are too many.</summary>
     /// <param name="activation">The same node each time; its value deactivates it.</param>
-    public void Use(LinkedListNode<Action> activation)
+    public void MarkUsed(LinkedListNode<Action> activation)
     {
         Action? deactivate = null;
         lock (_gate)
@@ -32,7 +32,7 @@ internal sealed class ActiveUpdates : ISingleton
     }
 
     /// <summary>Notes that an activation has ended.</summary>
-    public void Forget(LinkedListNode<Action> activation)
+    public void Remove(LinkedListNode<Action> activation)
     {
         lock (_gate)
         {
@@ -48,7 +48,7 @@ internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : I
         context.Deactivate(new(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory"))
     );
 
-    public void Use() => all.Use(_node);
+    public void MarkUsed() => all.MarkUsed(_node);
 
-    public void Dispose() => all.Forget(_node);
+    public void Dispose() => all.Remove(_node);
 }

@@ -15,12 +15,12 @@ internal sealed class AnnouncementDecision(
 )
 {
     /// <summary>The reason, in case the announcement is withdrawn.</summary>
-    private readonly StoredText _reason = WrittenText.Of("", wanted.Reason ?? "Nettverket har tatt ut saken.");
+    private readonly StoredText _reason = WrittenText.ToStored("", wanted.Reason ?? "Nettverket har tatt ut saken.");
 
     public ImmutableArray<UpdateEvent> Decide(Update update)
     {
-        Func<Update, IEnumerable<UpdateEvent>>[] steps = [RemoveNetworks, Withdraw, Write, Consent, Publish];
-        ImmutableArray<UpdateEvent> events = [.. Create(update)];
+        Func<Update, IEnumerable<UpdateEvent>>[] steps = [NetworkRemovalEvents, WithdrawalEvents, ContentChangeEvents, ConsentEvents, PublicationEvents];
+        ImmutableArray<UpdateEvent> events = [.. CreationEvents(update)];
         foreach (var step in steps)
         {
             var current = update.With(events);
@@ -36,22 +36,22 @@ internal sealed class AnnouncementDecision(
     }
 
     /// <summary>The texts to store. One that no event names could never be erased.</summary>
-    public ImmutableArray<StoredText> TextsOf(Update after)
+    public ImmutableArray<StoredText> TextsToStore(Update after)
     {
-        ImmutableArray<StoredText> texts = [TextFor(after), _reason];
+        ImmutableArray<StoredText> texts = [WantedTextToStore(after), _reason];
         return texts.RemoveAll(text =>
             text.Hash != after.ReasonHash && after.Hashes.Texts.All(it => it.Hash != text.Hash)
         );
     }
 
-    private IEnumerable<UpdateEvent> Create(Update update)
+    private IEnumerable<UpdateEvent> CreationEvents(Update update)
     {
         if (update.State != UpdateState.Unknown || wanted.State is not (UpdateState.Draft or UpdateState.Published))
         {
             yield break;
         }
 
-        var content = Labelled(update) with { Texts = [HashFor(update)] };
+        var content = ContentWithMergedLabels(update) with { Texts = [WantedTextHashFor(update)] };
         var isOfMember = wanted.Members.Contains(wanted.Owner);
         if (!isOfMember || !content.Networks.IsEmpty)
         {
@@ -60,23 +60,23 @@ internal sealed class AnnouncementDecision(
         }
     }
 
-    private IEnumerable<UpdateEvent> RemoveNetworks(Update update) =>
+    private IEnumerable<UpdateEvent> NetworkRemovalEvents(Update update) =>
         update
             .Hashes.Networks.Intersect(wanted.RemovedFrom)
             .Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
 
-    private IEnumerable<UpdateEvent> Withdraw(Update update)
+    private IEnumerable<UpdateEvent> WithdrawalEvents(Update update)
     {
         var needsNetwork = update.IsOfMember || update.IsForMembers;
-        if (wanted.State == UpdateState.Withdrawn || (needsNetwork && Labelled(update).Networks.IsEmpty))
+        if (wanted.State == UpdateState.Withdrawn || (needsNetwork && ContentWithMergedLabels(update).Networks.IsEmpty))
         {
             yield return new UpdateWithdrawn(_reason.Hash, now, AtSource: true);
         }
     }
 
-    private IEnumerable<UpdateEvent> Write(Update update)
+    private IEnumerable<UpdateEvent> ContentChangeEvents(Update update)
     {
-        var content = Labelled(update) with { Texts = Texts(update) };
+        var content = ContentWithMergedLabels(update) with { Texts = WantedTextHashes(update) };
         if (content.Equals(update.Hashes))
         {
             yield break;
@@ -87,29 +87,29 @@ internal sealed class AnnouncementDecision(
             : new UpdateEdited(content, AtSource: true, Kind: UpdateChangeKind.Automatic);
     }
 
-    private IEnumerable<UpdateEvent> Consent(Update update)
+    private IEnumerable<UpdateEvent> ConsentEvents(Update update)
     {
-        foreach (var party in wanted.Left.Except(wanted.Parties).Intersect(update.Others.Parties))
+        foreach (var party in wanted.Left.Except(wanted.Parties).Intersect(update.Others.AcceptedOrInvitedIds))
         {
             yield return new ConsentGiven(party, ConsentState.Withdrawn);
         }
 
         var parties = wanted.Parties.Remove(update.Owner);
-        foreach (var unasked in parties.Where(it => update.Others.Of(it) is null).GroupBy(wanted.Members.Contains))
+        foreach (var unasked in parties.Where(it => update.Others.ConsentOf(it) is null).GroupBy(wanted.Members.Contains))
         {
             yield return new CentresInvited([.. unasked], AreMembers: unasked.Key ? true : null);
         }
 
-        foreach (var party in parties.Except(update.Accepted))
+        foreach (var party in parties.Except(update.AcceptedCentres))
         {
-            if (wanted.Joined.Contains(party) || update.Others.Of(party) is null or ConsentState.Invited)
+            if (wanted.Joined.Contains(party) || update.Others.ConsentOf(party) is null or ConsentState.Invited)
             {
                 yield return new ConsentGiven(party, ConsentState.Accepted);
             }
         }
     }
 
-    private IEnumerable<UpdateEvent> Publish(Update update)
+    private IEnumerable<UpdateEvent> PublicationEvents(Update update)
     {
         if (wanted.State == UpdateState.Published && update.State is UpdateState.Draft or UpdateState.Inviting)
         {
@@ -117,7 +117,7 @@ internal sealed class AnnouncementDecision(
         }
     }
 
-    private ContentHashes Labelled(Update update)
+    private ContentHashes ContentWithMergedLabels(Update update)
     {
         SourceLabels current = new(update.Hashes.Topics, update.Hashes.Tags, update.Hashes.Networks);
         var labels = wanted.Labels.Union(current.Except(wanted.Dropped));
@@ -136,25 +136,25 @@ internal sealed class AnnouncementDecision(
         };
     }
 
-    private ImmutableArray<TextHash> Texts(Update update)
+    private ImmutableArray<TextHash> WantedTextHashes(Update update)
     {
         // An edit can repeat the words that are erased.
         if (wanted.ReplacesEdits || wanted.ErasesEarlier)
         {
-            return [HashFor(update)];
+            return [WantedTextHashFor(update)];
         }
 
-        var unedited = update.Readable.Intersect(sourceTexts).FirstOrDefault(it => it.Language == wanted.Text.Language);
-        return unedited is null ? update.Hashes.Texts : update.Hashes.Texts.Replace(unedited, HashFor(update));
+        var unedited = update.UnredactedTexts.Intersect(sourceTexts).FirstOrDefault(it => it.Language == wanted.Text.Language);
+        return unedited is null ? update.Hashes.Texts : update.Hashes.Texts.Replace(unedited, WantedTextHashFor(update));
     }
 
-    private TextHash HashFor(Update update) => new(wanted.Text.Language, TextFor(update).Hash);
+    private TextHash WantedTextHashFor(Update update) => new(wanted.Text.Language, WantedTextToStore(update).Hash);
 
     /// <summary>
     /// A source can return to what an erased revision said, such as its first date. That hash stays erased, also in
     /// backups, so trailing line breaks give the text another one.
     /// </summary>
-    private StoredText TextFor(Update update)
+    private StoredText WantedTextToStore(Update update)
     {
         var title = string.Concat(wanted.Text.Title.Select(it => char.IsControl(it) ? ' ' : it));
         var body = wanted.Text.Body;
@@ -163,6 +163,6 @@ internal sealed class AnnouncementDecision(
             body += "\n";
         }
 
-        return WrittenText.Searched(title, body);
+        return WrittenText.ToSearchable(title, body);
     }
 }

@@ -13,30 +13,30 @@ internal sealed class AnnouncementLog(IReadModel readModel) : ISingleton
     private const string Marker = ":announce";
 
     /// <summary>A source's command. The same occasion gives the same command.</summary>
-    public static Command CommandOf(string source, string occasion) =>
+    public static Command CommandForSource(string source, string occasion) =>
         new(Caller.System, $"{source}{Marker}@{occasion}", Fingerprint: "");
 
     /// <summary>The id of the source that gave a command; null for other commands.</summary>
-    public static string? SourceOf(string? command) => command?.Split(Marker) is [var source, _] ? source : null;
+    public static string? SourceIdOf(string? command) => command?.Split(Marker) is [var source, _] ? source : null;
 
     public async Task<bool> IsWithdrawnByStaff(UpdateId update, CancellationToken cancellation) =>
-        (await Events(update, cancellation)).Any(it => it is { Type: "update.withdrawn", Source: null });
+        (await ReadEvents(update, cancellation)).Any(it => it is { Type: "update.withdrawn", CommandSourceId: null });
 
     public async Task<HashSet<long>> VersionsBySource(UpdateId update, CancellationToken cancellation) =>
-        [.. (await Events(update, cancellation)).Where(it => it.Source is not null).Select(it => it.Version)];
+        [.. (await ReadEvents(update, cancellation)).Where(it => it.CommandSourceId is not null).Select(it => it.Version)];
 
-    private static string? SourceOf(IRow row) =>
-        row.TextOrNull("organisation") is null ? SourceOf(row.TextOrNull("command")) : null;
+    private static string? SourceIdOf(IRow row) =>
+        row.TextOrNull("organisation") is null ? SourceIdOf(row.TextOrNull("command")) : null;
 
-    private Task<ImmutableArray<Entry>> Events(UpdateId update, CancellationToken cancellation)
+    private Task<ImmutableArray<LoggedEvent>> ReadEvents(UpdateId update, CancellationToken cancellation)
     {
         var stream = $"update/u:{update}";
         return readModel.Query(
             $"SELECT version, type, organisation, command FROM journal WHERE stream = {stream} ORDER BY version",
-            row => new Entry(row.Long("version"), row.Text("type"), SourceOf(row)),
+            row => new LoggedEvent(row.Long("version"), row.Text("type"), SourceIdOf(row)),
             cancellation
         );
     }
 
-    private sealed record Entry(long Version, string Type, string? Source);
+    private sealed record LoggedEvent(long Version, string Type, string? CommandSourceId);
 }

@@ -10,7 +10,7 @@ namespace NetworkBackend.Updates;
 /// <summary>Stores and reads which activity or joint text an update announces.</summary>
 internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingleton
 {
-    /// <summary>What anybody may know about the source of the update <c>u</c>, for <see cref="In"/>.</summary>
+    /// <summary>What anybody may know about the source of the update <c>u</c>, for <see cref="ReadSource"/>.</summary>
     public const string PublicColumns = $"{ListedActivity} AS announced_activity, {JointText}";
 
     /// <summary>
@@ -30,9 +30,9 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         """;
 
     /// <summary>The source whose command caused an event; null for any other event.</summary>
-    public static Announced? Of(AppliedEvent<Update, UpdateEvent> applied)
+    public static Announced? SourceOfEvent(AppliedEvent<Update, UpdateEvent> applied)
     {
-        var source = AnnouncementLog.SourceOf(applied.ServerCommandId);
+        var source = AnnouncementLog.SourceIdOf(applied.ServerCommandId);
         if (ActivityId.TryFrom(source, out var activity))
         {
             return new(activity, Consultation: null);
@@ -41,7 +41,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         return ConsultationId.TryFrom(source, out var text) ? new(Activity: null, text) : null;
     }
 
-    public static Announced? In(IRow row)
+    public static Announced? ReadSource(IRow row)
     {
         if (row.IdOrNull<ConsultationId>("announced_text") is { } text)
         {
@@ -53,12 +53,12 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     }
 
     /// <summary>Those of the updates whose source anybody may know.</summary>
-    public async Task<Dictionary<UpdateId, Announced>> Public(
+    public async Task<Dictionary<UpdateId, Announced>> PublicSourcesOf(
         IEnumerable<UpdateId> updates,
         CancellationToken cancellation
     )
     {
-        string[] ids = [.. updates.Select(it => it.Value).Where(it => DigestId().IsMatch(it))];
+        string[] ids = [.. updates.Select(it => it.Value).Where(it => DigestIdPattern().IsMatch(it))];
         if (ids.Length == 0)
         {
             return [];
@@ -66,26 +66,26 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
 
         var rows = await readModel.Query(
             Statements.WithInList($"SELECT u.id AS id, {PublicColumns} FROM update_row u WHERE u.id IN", ids),
-            row => (Id: new UpdateId(row.Text("id")), Source: In(row)),
+            row => (Id: new UpdateId(row.Text("id")), Source: ReadSource(row)),
             cancellation
         );
         return rows.Where(it => it.Source is not null).ToDictionary(it => it.Id, it => it.Source!);
     }
 
     /// <summary>Adds what the update announces. Only its owner learns that it quotes the minutes of an unlisted activity.</summary>
-    public async Task<UpdateView> AddTo(UpdateView view, Caller by, CancellationToken cancellation)
+    public async Task<UpdateView> AddSourceToView(UpdateView view, Caller by, CancellationToken cancellation)
     {
         var isOwner = view.Full && by.MayReadFor(view.Owner);
-        if (!isOwner && view.Source is { } quoted && !await IsListed(quoted.Activity, cancellation))
+        if (!isOwner && view.Source is { } quoted && !await IsActivityListed(quoted.Activity, cancellation))
         {
             view = view with { Source = null };
         }
 
-        var sources = await Public([view.Id], cancellation);
+        var sources = await PublicSourcesOf([view.Id], cancellation);
         return view with { Announces = sources.GetValueOrDefault(view.Id) };
     }
 
-    public async Task<bool> IsListed(ActivityId activity, CancellationToken cancellation)
+    public async Task<bool> IsActivityListed(ActivityId activity, CancellationToken cancellation)
     {
         var labels = await readModel.Query(
             $"SELECT kind FROM activity_label WHERE activity = {activity.Value}",
@@ -96,7 +96,7 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
     }
 
     /// <summary>The source, which is an unlisted activity only for those who organise it or are asked to.</summary>
-    public Task<Announced?> KnownTo(OrganisationId organisation, UpdateId update, CancellationToken cancellation)
+    public Task<Announced?> FindSourceKnownTo(OrganisationId organisation, UpdateId update, CancellationToken cancellation)
     {
         const string Sql = $"""
             SELECT {JointText},
@@ -105,20 +105,20 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
               THEN u.announced_activity ELSE {ListedActivity} END AS announced_activity
             FROM update_row u WHERE u.id = @p0
             """;
-        return Read(new(Sql, [update.Value, organisation.Value]), cancellation);
+        return QuerySource(new(Sql, [update.Value, organisation.Value]), cancellation);
     }
 
     /// <summary>The source, also if it is unlisted.</summary>
-    public Task<Announced?> Stored(UpdateId update, CancellationToken cancellation)
+    public Task<Announced?> FindSourceIncludingUnlisted(UpdateId update, CancellationToken cancellation)
     {
         const string Sql = $"SELECT announced_activity, {JointText} FROM update_row u WHERE u.id = @p0";
-        return Read(new(Sql, [update.Value]), cancellation);
+        return QuerySource(new(Sql, [update.Value]), cancellation);
     }
 
-    private async Task<Announced?> Read(Statement query, CancellationToken cancellation) =>
-        (await readModel.Query(query, In, cancellation)).SingleOrDefault();
+    private async Task<Announced?> QuerySource(Statement query, CancellationToken cancellation) =>
+        (await readModel.Query(query, ReadSource, cancellation)).SingleOrDefault();
 
     /// <summary>Every announcement has such an id. Reading or writing other news is spared a query.</summary>
     [GeneratedRegex("^upd-[0-9a-f]+$")]
-    private static partial Regex DigestId();
+    private static partial Regex DigestIdPattern();
 }

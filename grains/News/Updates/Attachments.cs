@@ -38,6 +38,6 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
             OriginalUrl = content.OriginalUrl,
             Byline = content.Byline,
         };
-        return WrittenText.Salted(JournalJson.Write(attachments)) with { SearchIndexTerms = CaptionTerms.Of(attachments) };
+        return WrittenText.ToSalted(JournalJson.Write(attachments)) with { SearchIndexTerms = CaptionTerms.Of(attachments) };
     }
 }

@@ -15,7 +15,7 @@ internal static class CaptionTerms
         attachments.Byline is { } byline ? SearchTerms.Of("", byline) : "";
 
     /// <summary>Those of a stored text; null if it is of another kind.</summary>
-    public static string? OfStored(string body)
+    public static string? OfStoredText(string body)
     {
         if (Matches(GalleryTexts.Pattern))
         {

@@ -13,16 +13,16 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
 {
     public const string Table = "external_update";
 
-    public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied)
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
-        var isChanged = applied.Change is ExternalIdAssigned || applied.Before.IsLocked != after.IsLocked;
+        var isChanged = applied.Change is ExternalIdAssigned || applied.Before.IsLockedAgainstMirroring != after.IsLockedAgainstMirroring;
         if (after.External is { } external && isChanged)
         {
             yield return Statement.Of(
                 $"""
                 INSERT INTO external_update (id, owner, id_hash, locked)
-                VALUES ({applied.Id}, {after.Owner.Value}, {external.IdHash}, {after.IsLocked})
+                VALUES ({applied.Id}, {after.Owner.Value}, {external.IdHash}, {after.IsLockedAgainstMirroring})
                 ON CONFLICT (id) DO UPDATE SET id_hash = excluded.id_hash, locked = excluded.locked
                 """
             );
@@ -37,7 +37,7 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
         CancellationToken cancellation
     )
     {
-        if (Update.CheckMirroring(by, owner) is { } refusal)
+        if (Update.CheckCanMirror(by, owner) is { } refusal)
         {
             return refusal;
         }

@@ -16,7 +16,7 @@ internal static class GalleryRows
         WHERE g.update_id IN
         """;
 
-    public static IEnumerable<Statement> Of(AppliedEvent<Update, UpdateEvent> applied)
+    public static IEnumerable<Statement> StatementsFor(AppliedEvent<Update, UpdateEvent> applied)
     {
         var gallery = applied.After.Hashes.Gallery ?? [];
         if (gallery.SequenceEqual(applied.Before.Hashes.Gallery ?? []))
@@ -37,21 +37,21 @@ internal static class GalleryRows
     }
 
     /// <summary>Reads the galleries of some updates, without deleted pictures.</summary>
-    public static async Task<ILookup<UpdateId, Figure>> Read(
+    public static async Task<ILookup<UpdateId, Figure>> ReadGalleries(
         IReadModel readModel,
         IEnumerable<UpdateId> updates,
         CancellationToken cancellation
     )
     {
         ImmutableArray<string> ids = [.. updates.Select(it => it.Value).Distinct()];
-        var rows = ids.IsEmpty ? [] : await readModel.Query(Statements.WithInList(Query, ids), RowOf, cancellation);
+        var rows = ids.IsEmpty ? [] : await readModel.Query(Statements.WithInList(Query, ids), ReadFigure, cancellation);
         return rows.OrderBy(it => it.Place).ToLookup(it => it.Update, it => it.Figure);
     }
 
-    private static (UpdateId Update, long Place, Figure Figure) RowOf(IRow row)
+    private static (UpdateId Update, long Place, Figure Figure) ReadFigure(IRow row)
     {
-        var picture = StoredPictures.Of(row)!;
-        var texts = GalleryTexts.Read(picture.Id, row.TextOrNull("caption"));
+        var picture = StoredPictures.ReadShownPicture(row)!;
+        var texts = GalleryTexts.ReadPicture(picture.Id, row.TextOrNull("caption"));
         return (new(row.Text("update_id")), row.Long("place"), new(picture, texts.Caption, texts.Credit));
     }
 }

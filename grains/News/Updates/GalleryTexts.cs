@@ -30,7 +30,7 @@ internal static class GalleryTexts
     /// <summary>Returns a gallery as events have it, and the texts that are new.</summary>
     /// <param name="gallery">The pictures.</param>
     /// <param name="stored">The pictures so far. Hashes are salted, so an unchanged caption has to keep its own.</param>
-    public static (ImmutableArray<PictureHash>? Hashes, ImmutableArray<StoredText> Texts) Write(
+    public static (ImmutableArray<PictureHash>? Hashes, ImmutableArray<StoredText> Texts) ToHashesAndTexts(
         ImmutableArray<UpdatePicture> gallery,
         IEnumerable<(UpdatePicture Picture, PictureHash Hash)> stored
     )
@@ -42,7 +42,7 @@ internal static class GalleryTexts
             var hash = stored.Where(it => it.Picture == picture).Select(it => it.Hash.Hash).FirstOrDefault();
             if (hash is null && picture is not { Caption: null, Credit: null })
             {
-                texts.Add(WrittenText.Salted(JournalJson.Write(picture)) with { SearchIndexTerms = CaptionTerms.Of(picture) });
+                texts.Add(WrittenText.ToSalted(JournalJson.Write(picture)) with { SearchIndexTerms = CaptionTerms.Of(picture) });
                 hash = texts[^1].Hash;
             }
 
@@ -53,6 +53,6 @@ internal static class GalleryTexts
     }
 
     /// <summary>Reads a stored text, which is null if there is none, or if it was erased.</summary>
-    public static UpdatePicture Read(PictureId id, string? stored) =>
+    public static UpdatePicture ReadPicture(PictureId id, string? stored) =>
         string.IsNullOrEmpty(stored) ? new(id) : JournalJson.Read<UpdatePicture>(stored);
 }

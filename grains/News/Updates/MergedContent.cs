@@ -29,8 +29,8 @@ internal sealed class MergedContent
         Before = before;
         Change = change;
         After = Merge(before, change, files);
-        var (hashes, texts) = UpdateTexts.Of(After, before.Pictures.Zip(basedOn.Pictures()));
-        Texts = texts;
+        var (hashes, texts) = UpdateTexts.ToHashesAndTexts(After, before.Pictures.Zip(basedOn.Pictures()));
+        TextsToStore = texts;
         _basedOn = basedOn;
         _newAttachments = HaveSameAttachments(before, After) ? null : hashes;
         _newPictures = change is { Pictures: null, Picture: null, HasNoPicture: false } ? null : hashes;
@@ -43,11 +43,11 @@ internal sealed class MergedContent
     public UpdateContent After { get; }
 
     /// <summary>The texts to store with the change.</summary>
-    public ImmutableArray<StoredText> Texts { get; }
+    public ImmutableArray<StoredText> TextsToStore { get; }
 
     /// <summary>The hashes after the change. Fields that it omits keep what others have written meanwhile.</summary>
     public ContentHashes ApplyTo(ContentHashes current) =>
-        UpdateTexts.Changed(current, Change, _newAttachments, _newPictures);
+        UpdateTexts.ApplyChange(current, Change, _newAttachments, _newPictures);
 
     /// <summary>True if applying it would undo a concurrent change, so that it must be merged again.</summary>
     public bool ConflictsWith(ContentHashes current)

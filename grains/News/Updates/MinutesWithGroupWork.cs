@@ -10,7 +10,7 @@ namespace NetworkBackend.Updates;
 internal static class MinutesWithGroupWork
 {
     /// <summary>Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.</summary>
-    public static async Task<string?> Read(
+    public static async Task<string?> ComposeBody(
         IProceedingsGrain proceedings,
         Caller by,
         PartSource source,
@@ -35,7 +35,7 @@ internal static class MinutesWithGroupWork
             if (notes.Succeeded)
             {
                 var level = part.Id.Table is null ? "##" : "###";
-                var heading = string.Join(' ', MarkdownInlines.Lines([new Words(notes.Value.Title)]));
+                var heading = string.Join(' ', MarkdownInlines.RenderLines([new TextInline(notes.Value.Title)]));
                 body = $"{body.TrimEnd()}\n\n{level} {heading}\n\n{notes.Value.Text}";
             }
 
@@ -49,7 +49,7 @@ internal static class MinutesWithGroupWork
     }
 
     /// <summary>Begins with the activity's title, because "Referat" alone says nothing in a list of news.</summary>
-    public static string Title(string activity, string part)
+    public static string ComposeTitle(string activity, string part)
     {
         if (part.StartsWith(activity, StringComparison.OrdinalIgnoreCase))
         {

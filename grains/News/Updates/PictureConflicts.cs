@@ -12,7 +12,7 @@ internal static class PictureConflicts
     /// The contents that it may have read instead. In a repeated request, the field that was left alone is the one
     /// that differs from the current content, so obeying it would undo the change.
     /// </param>
-    public static ImmutableArray<UpdatePicture>? Resolve(
+    public static ImmutableArray<UpdatePicture>? ResolveWantedPictures(
         ConflictingPictures sent,
         UpdateContent stored,
         IReadOnlyList<ContentHashes> earlier

@@ -46,44 +46,44 @@ internal sealed record PostHistory
     public PostWriter Writer { get; private init; }
 
     /// <summary>True if staff wrote it, or changed more than its labels.</summary>
-    public bool IsEdited { get; private init; }
+    public bool IsEditedByStaff { get; private init; }
 
-    /// <summary>True if words or a photograph were erased, which another writer would bring back.</summary>
+    /// <summary>True if text or a photograph was erased, which another writer would bring back.</summary>
     public bool HasErasures { get; init; }
 
     /// <summary>True while only its website has withdrawn it.</summary>
     public bool IsDeletedAtSource { get; private init; }
 
     /// <summary>Who last added each part.</summary>
-    public ImmutableDictionary<PostPart, PostWriter> AddedBy { get; private init; } = [];
+    public ImmutableDictionary<PostPart, PostWriter> WriterByPart { get; private init; } = [];
 
     public ImmutableHashSet<PostPart> RemovedByStaff { get; private init; } = [];
 
     /// <summary>All pictures that a WordPress import has ever added.</summary>
-    public ImmutableHashSet<PictureId> ExportedPictures { get; private init; } = [];
+    public ImmutableHashSet<PictureId> PicturesFromExports { get; private init; } = [];
 
     /// <inheritdoc cref="WriterChanged.MediaHashes"/>
     public ImmutableArray<string> InheritedMedia { get; private init; } = [];
 
     /// <summary>The derived ids of all external ids that it was given after its creation.</summary>
-    public ImmutableHashSet<UpdateId> Aliases { get; private init; } = [];
+    public ImmutableHashSet<UpdateId> AliasUpdateIds { get; private init; } = [];
 
     /// <summary>True if it has been published, or is scheduled.</summary>
-    public bool IsReleased => Update.Published is not null || Update.PublishAt is not null;
+    public bool IsPublishedOrScheduled => Update.Published is not null || Update.PublishAt is not null;
 
-    public bool IsLive => Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
+    public bool IsDraftInvitingOrPublished => Update.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published;
 
-    public bool AcceptsExport => IsLive && !IsEdited && !HasErasures && Update.External is not { IsTakenOver: true };
+    public bool CanBeOverwrittenByExport => IsDraftInvitingOrPublished && !IsEditedByStaff && !HasErasures && Update.External is not { IsTakenOver: true };
 
-    /// <summary>Once a mirror writes the text, <see cref="Update.Ignores"/> alone decides.</summary>
-    public bool AcceptsMirror =>
-        Writer == PostWriter.Mirror || ((IsLive || IsDeletedAtSource) && !IsEdited && !HasErasures);
+    /// <summary>Once a mirror writes the text, <see cref="Update.IgnoresPost"/> alone decides.</summary>
+    public bool CanBeOverwrittenByMirror =>
+        Writer == PostWriter.Mirror || ((IsDraftInvitingOrPublished || IsDeletedAtSource) && !IsEditedByStaff && !HasErasures);
 
     /// <summary>A mirror may leave all publishing to staff, and its corrections must still arrive.</summary>
-    public bool AcceptsDraft => !IsReleased || (IsLive && Writer == PostWriter.Mirror);
+    public bool AcceptsChangesFromDraftPost => !IsPublishedOrScheduled || (IsDraftInvitingOrPublished && Writer == PostWriter.Mirror);
 
     /// <param name="events">All events of an update, oldest first, with the ids of their commands.</param>
-    public static PostHistory Of(IReadOnlyList<(string Command, UpdateEvent Change)> events)
+    public static PostHistory FromEvents(IReadOnlyList<(string Command, UpdateEvent Change)> events)
     {
         var isCreatedByMirror = events.Any(it => it.Change is ExternalIdAssigned { Alias: null });
         PostHistory history = new();
@@ -107,16 +107,16 @@ internal sealed record PostHistory
     }
 
     /// <summary>True if something has happened since that could change what a writer may do.</summary>
-    public bool IsBehind(Update current) =>
+    public bool IsOutdatedBy(Update current) =>
         current.Writings != Update.Writings
         || current.State != Update.State
         || current.Redactions.Length != Update.Redactions.Length
-        || current.IsLocked != Update.IsLocked;
+        || current.IsLockedAgainstMirroring != Update.IsLockedAgainstMirroring;
 
     /// <summary>The lead picture goes with the text, so the new writer replaces or removes it.</summary>
     public PostHistory With(WriterChanged change)
     {
-        var addedBy = AddedBy;
+        var addedBy = WriterByPart;
         if (Update.Hashes.Picture is { } lead)
         {
             addedBy = addedBy.SetItem(new(PostPart.Picture, lead.Value), change.Writer);
@@ -125,7 +125,7 @@ internal sealed record PostHistory
         return this with
         {
             Writer = change.Writer,
-            AddedBy = addedBy,
+            WriterByPart = addedBy,
             InheritedMedia = change.MediaHashes,
         };
     }
@@ -133,32 +133,32 @@ internal sealed record PostHistory
     private PostHistory With(UpdateEvent change, PostWriter by) =>
         change switch
         {
-            UpdateDrafted drafted => Written(drafted.Said, by) with { Writer = by },
-            UpdateEdited edited => Written(edited.Said, by),
-            UpdateRevised revised => Written(revised.Said, by),
+            UpdateDrafted drafted => WithWrittenContent(drafted.Said, by) with { Writer = by },
+            UpdateEdited edited => WithWrittenContent(edited.Said, by),
+            UpdateRevised revised => WithWrittenContent(revised.Said, by),
             WriterChanged changed => With(changed),
-            ExternalIdAssigned { Alias: { } alias } => this with { Aliases = Aliases.Add(alias) },
+            ExternalIdAssigned { Alias: { } alias } => this with { AliasUpdateIds = AliasUpdateIds.Add(alias) },
             UpdateWithdrawn withdrawn => this with { IsDeletedAtSource = withdrawn.AtSource is true },
             UpdateReinstated => this with { IsDeletedAtSource = false },
             _ => this,
         };
 
-    private PostHistory Written(ContentHashes contentHashes, PostWriter by)
+    private PostHistory WithWrittenContent(ContentHashes contentHashes, PostWriter by)
     {
         var before = PostPart.AllOf(Update.Hashes);
         var after = PostPart.AllOf(contentHashes);
         var added = after.Except(before).Select(it => KeyValuePair.Create(it, by));
-        var written = this with { AddedBy = AddedBy.SetItems(added) };
+        var written = this with { WriterByPart = WriterByPart.SetItems(added) };
         return by switch
         {
             PostWriter.Staff => written with
             {
-                IsEdited = IsEdited || !contentHashes.DiffersOnlyInLabels(Update.Hashes),
+                IsEditedByStaff = IsEditedByStaff || !contentHashes.DiffersOnlyInLabels(Update.Hashes),
                 RemovedByStaff = RemovedByStaff.Union(before).Except(after),
             },
             PostWriter.Export => written with
             {
-                ExportedPictures = ExportedPictures.Union(contentHashes.PictureIds().Except(Update.Hashes.PictureIds())),
+                PicturesFromExports = PicturesFromExports.Union(contentHashes.PictureIds().Except(Update.Hashes.PictureIds())),
             },
             _ => written,
         };

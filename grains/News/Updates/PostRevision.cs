@@ -17,8 +17,8 @@ internal sealed class PostRevision
         History = history;
         if (by > history.Writer)
         {
-            Takeover = new(by, [.. stored.Media.Select(HashOf)]);
-            History = history.With(Takeover);
+            WriterTakeoverEvent = new(by, [.. stored.Media.Select(HashOf)]);
+            History = history.With(WriterTakeoverEvent);
         }
     }
 
@@ -26,29 +26,29 @@ internal sealed class PostRevision
     public PostHistory History { get; }
 
     /// <summary>Null unless the writer outranks the one that has written the text so far.</summary>
-    public WriterChanged? Takeover { get; }
+    public WriterChanged? WriterTakeoverEvent { get; }
 
     private bool WritesText => _by == History.Writer;
 
     /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
-    public UpdateChange Merge(UpdateChange sent) =>
+    public UpdateChange MergeWithOthersParts(UpdateChange sent) =>
         sent with
         {
             Texts = WritesText ? sent.Texts : null,
             Then = WritesText ? sent.Then : null,
-            Topics = Labels(PostPart.Topic, sent.Topics, _stored.Topics),
-            Tags = Labels(PostPart.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
-            Networks = Labels(PostPart.Network, sent.Networks, _stored.Networks),
-            Files = Files(sent.Files ?? []),
-            Pictures = Pictures(sent.Pictures ?? []),
-            Media = sent.Media is { } media ? Media(media) : null,
+            Topics = MergeLabels(PostPart.Topic, sent.Topics, _stored.Topics),
+            Tags = MergeLabels(PostPart.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
+            Networks = MergeLabels(PostPart.Network, sent.Networks, _stored.Networks),
+            Files = MergeFiles(sent.Files ?? []),
+            Pictures = MergePictures(sent.Pictures ?? []),
+            Media = sent.Media is { } media ? MergeMedia(media) : null,
         };
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
-    private bool IsOfOthers(string kind, string value) => History.AddedBy.GetValueOrDefault(new(kind, value)) != _by;
+    private bool IsAddedByOthers(string kind, string value) => History.WriterByPart.GetValueOrDefault(new(kind, value)) != _by;
 
-    private ImmutableArray<T>? Labels<T>(
+    private ImmutableArray<T>? MergeLabels<T>(
         string kind,
         ImmutableArray<T>? sent,
         ImmutableArray<T> stored,
@@ -60,7 +60,7 @@ internal sealed class PostRevision
             return null;
         }
 
-        var kept = stored.Where(it => IsOfOthers(kind, $"{it}")).ToList();
+        var kept = stored.Where(it => IsAddedByOthers(kind, $"{it}")).ToList();
         var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new(kind, $"{it}")));
         ImmutableArray<T> labels = [.. kept.Union(wanted).Take(most)];
 
@@ -70,7 +70,7 @@ internal sealed class PostRevision
     }
 
     /// <summary>An import only adds files, because it may run without the uploads folder.</summary>
-    private ImmutableArray<FileId> Files(ImmutableArray<FileId> sent)
+    private ImmutableArray<FileId> MergeFiles(ImmutableArray<FileId> sent)
     {
         var stored = _stored.Files.Select(it => it.Id);
         if (_by == PostWriter.Export)
@@ -78,12 +78,12 @@ internal sealed class PostRevision
             return [.. stored.Union(sent)];
         }
 
-        return [.. sent.Union(stored.Where(it => IsOfOthers(PostPart.File, it.Value)))];
+        return [.. sent.Union(stored.Where(it => IsAddedByOthers(PostPart.File, it.Value)))];
     }
 
-    private ImmutableArray<UpdatePicture> Pictures(ImmutableArray<UpdatePicture> sent)
+    private ImmutableArray<UpdatePicture> MergePictures(ImmutableArray<UpdatePicture> sent)
     {
-        var kept = _stored.Pictures.Where(it => IsOfOthers(PostPart.Picture, it.Id.Value));
+        var kept = _stored.Pictures.Where(it => IsAddedByOthers(PostPart.Picture, it.Id.Value));
         if (!WritesText)
         {
             return [.. kept.UnionBy(sent, it => it.Id).Take(UpdatePicture.Most)];
@@ -93,7 +93,7 @@ internal sealed class PostRevision
         return [.. sent, .. further.Take(UpdatePicture.Most - sent.Length)];
     }
 
-    private ImmutableArray<MediaLink> Media(ImmutableArray<MediaLink> sent)
+    private ImmutableArray<MediaLink> MergeMedia(ImmutableArray<MediaLink> sent)
     {
         var kept = _stored.Media.Where(it => History.InheritedMedia.Contains(HashOf(it)));
         var further = kept.ExceptBy(sent.Select(it => it.Url), it => it.Url);

@@ -11,33 +11,33 @@ namespace NetworkBackend.Updates;
 internal sealed record RevisionDecision(Update Before, MergedContent Content, UpdateContext Context)
 {
     /// <summary>Null unless the change comes from a mirror or an import.</summary>
-    public PostRevision? Post { get; init; }
+    public PostRevision? PostChange { get; init; }
 
     /// <summary>The files to erase; null to keep earlier ones.</summary>
-    public ReplacedFiles? Replaced { get; init; }
+    public ReplacedFiles? FilesToErase { get; init; }
 
     /// <summary>Refuses with <see cref="UpdateRefusals.WrittenMeanwhile"/> if the change must be prepared again.</summary>
     public Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
-        if (Post is null)
+        if (PostChange is null)
         {
             return Revise(update, viewer, now);
         }
 
         // The change was worked out from the earlier state, and staff may have taken the update over since.
-        if (Post.History.IsBehind(update) || update.Writings != Before.Writings)
+        if (PostChange.History.IsOutdatedBy(update) || update.Writings != Before.Writings)
         {
             return UpdateRefusals.WrittenMeanwhile;
         }
 
         return update
-            .FollowPost(viewer, Post.Takeover, it => Revise(it, viewer, now), now)
-            .UnlessClosed(Context.ClosedCentres, update.Joining);
+            .ReviseFromPost(viewer, PostChange.WriterTakeoverEvent, it => Revise(it, viewer, now), now)
+            .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);
     }
 
     private Decision<UpdateEvent> Revise(Update update, UpdateViewer viewer, DateTimeOffset now)
     {
-        var mayMissFiles = Replaced is not null && update.Writings != Replaced.Writings;
+        var mayMissFiles = FilesToErase is not null && update.Writings != FilesToErase.SearchedWritingCount;
         if (mayMissFiles || Content.ConflictsWith(update.Hashes))
         {
             return UpdateRefusals.WrittenMeanwhile;
@@ -47,17 +47,17 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
         var publishing = Context with { ClosedCentres = [] };
         var change = Content.Change;
         var decision = update
-            .Revise(viewer, change, Content.ApplyTo(update.Hashes), Content.After, Context, now, Replaced?.Attachments)
+            .Revise(viewer, change, Content.ApplyTo(update.Hashes), Content.After, Context, now, FilesToErase?.Attachments)
             .UnlessRefused(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
             .UnlessRefused(UpdateContentFields.All.Check(Content.After, Content.Before))
-            .Then(events => update.With(events).AskAgain(viewer, change.AskAgain))
-            .Then(events => update.With(events).Advance(viewer, change.Then, publishing, now))
-            .UnlessClosed(Context.ClosedCentres, update.Joining);
-        return Context.AltTexts.AddTo(decision, now);
+            .Then(events => update.With(events).ReinviteDeclined(viewer, change.AskAgain))
+            .Then(events => update.With(events).ApplyPublicationRequest(viewer, change.Then, publishing, now))
+            .RefuseIfCentreClosed(Context.ClosedCentres, update.CentresJoiningWith);
+        return Context.AltTextChanges.AddTo(decision, now);
     }
 }
 
 /// <summary>The files that only earlier versions of an update have.</summary>
 /// <param name="Attachments">The files and their names.</param>
-/// <param name="Writings">The number of writings that were searched for them.</param>
-internal sealed record ReplacedFiles(ReplacedAttachments Attachments, int Writings);
+/// <param name="SearchedWritingCount">The number of writings that were searched for them.</param>
+internal sealed record ReplacedFiles(ReplacedAttachments Attachments, int SearchedWritingCount);

@@ -47,13 +47,13 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     {
         ImmutableArray<SearchCriterion> wanted = filter.Words is null
             ? []
-            : [.. SearchCriterion.In(filter.Words).Take(MostWords)];
+            : [.. SearchCriterion.ParseQuery(filter.Words).Take(MostWords)];
         return !by.MayReadFor(filter.Centre) || !by.MayReadUpdates() || (filter.Words is not null && wanted.IsEmpty)
             ? []
-            : await readModel.Query(Query(filter, wanted, before, limit), View, cancellation);
+            : await readModel.Query(BuildQuery(filter, wanted, before, limit), ReadStaffUpdate, cancellation);
     }
 
-    private static Statement Query(
+    private static Statement BuildQuery(
         StaffUpdateFilter filter,
         ImmutableArray<SearchCriterion> wanted,
         UpdateCursor? before,
@@ -89,7 +89,7 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         var matchesCurrent = "TRUE";
         if (!wanted.IsEmpty)
         {
-            var fits = string.Join(" AND ", wanted.Select(it => Fits(InAnyForm(it))));
+            var fits = string.Join(" AND ", wanted.Select(it => Fits(ClauseForAnyForm(it))));
             var places = new[] { Texts, Captions, Byline }.Select(it => $"EXISTS (SELECT 1 FROM {it} AND {fits})");
             matchesCurrent = $"({string.Join(" OR ", places)})";
             where.Add($"({matchesCurrent} OR EXISTS (SELECT 1 FROM {AllVersions} AND {fits}))");
@@ -115,10 +115,10 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             clause switch
             {
                 Clause.Term term => Has($"{term.Text} "),
-                Clause.Beginning beginning => Has(beginning.Text),
+                Clause.TermPrefix beginning => Has(beginning.Text),
                 Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
-                Clause.All all => $"({string.Join(" AND ", all.Of.Select(Fits))})",
-                Clause.Any any => $"({string.Join(" OR ", any.Of.Select(Fits))})",
+                Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(Fits))})",
+                Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(Fits))})",
                 _ => throw new InvalidOperationException("no words exclude others here"),
             };
 
@@ -126,15 +126,15 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         string Has(string terms) => $"(' ' || c.terms || ' ') LIKE {where.AddParameter($"% {terms}%")}";
     }
 
-    private static Clause InAnyForm(SearchCriterion wanted)
+    private static Clause ClauseForAnyForm(SearchCriterion wanted)
     {
-        var word = wanted.InAnyForm(SearchTerms.Anywhere, SearchTerms.FormAnywhere);
+        var word = wanted.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere);
         return wanted.Words is [{ Length: >= ShortestBeginning } typed]
-            ? new Clause.Any([word, new Clause.Beginning(SearchTerms.Term(SearchTerms.Anywhere, typed))])
+            ? new Clause.Any([word, new Clause.TermPrefix(SearchTerms.EncodeTerm(SearchTerms.Anywhere, typed))])
             : word;
     }
 
-    private static StaffUpdate View(IRow row)
+    private static StaffUpdate ReadStaffUpdate(IRow row)
     {
         var id = new UpdateId(row.Text("id"));
         var dated = row.Time("dated");

@@ -9,7 +9,7 @@ using NetworkBackend.Shared.Journals;
 
 namespace NetworkBackend.Updates;
 
-/// <summary>The words that a centre wrote with its answer.</summary>
+/// <summary>The text that a centre wrote with its answer.</summary>
 /// <remarks>The reason for removing a network is kept under the owner's id, so that it is erased in the same ways.</remarks>
 internal sealed record AnswerComment(OrganisationId Centre, string Hash, NetworkId? Removed = null);
 
@@ -33,15 +33,15 @@ internal sealed partial record Update
 
     /// <summary>The centres that co-publish the update, without the owner.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Accepted => Others.Accepted;
+    public IEnumerable<OrganisationId> AcceptedCentres => Others.AcceptedIds;
 
     /// <summary>True if another centre co-publishes the update or is invited to.</summary>
     [JsonIgnore]
-    public bool IsJoint => Others.Parties.Any();
+    public bool IsJoint => Others.AcceptedOrInvitedIds.Any();
 
     /// <summary>The centres that have something to read: the owner about answers, co-publishers about corrections.</summary>
     [JsonIgnore]
-    public ImmutableArray<OrganisationId> Unread
+    public ImmutableArray<OrganisationId> CentresWithUnread
     {
         get
         {
@@ -50,7 +50,7 @@ internal sealed partial record Update
                 return [];
             }
 
-            var corrections = Unconfirmed.Where(it => !it.IsRead && Accepted.Contains(it.Centre));
+            var corrections = Unconfirmed.Where(it => !it.IsRead && AcceptedCentres.Contains(it.Centre));
             var coPublishers = corrections.Select(it => it.Centre);
             return Answered.IsEmpty ? [.. coPublishers] : [Owner, .. coPublishers];
         }
@@ -60,9 +60,9 @@ internal sealed partial record Update
     public Decision<UpdateEvent> Answer(UpdateViewer viewer, InvitationAnswer answer, ConsentContext context)
     {
         var centre = answer.Centre;
-        var read = context.ReadWriting;
+        var read = context.ReadWritingNumber;
         var before = Others.FirstOrDefault(it => it.Id == centre);
-        var refusal = Hidden(viewer)
+        var refusal = CheckVisible(viewer)
             ?? CheckEditorOf(viewer, centre)
             ?? CheckAnswer(answer, before, read)
             ?? InvitationAnswerFields.Comment.Check(answer.Comment);
@@ -84,8 +84,8 @@ internal sealed partial record Update
             return Decision.AlreadySo;
         }
 
-        Decision<UpdateEvent> decision = ConsentOf(viewer, answer, before, context);
-        return decision.UnlessClosed(context.ClosedCentres, Joining);
+        Decision<UpdateEvent> decision = CreateConsentEvent(viewer, answer, before, context);
+        return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);
     }
 
     private Refusal? CheckAnswer(InvitationAnswer answer, CentreConsent? before, int? read)
@@ -109,7 +109,7 @@ internal sealed partial record Update
     private bool HasUnconfirmedText(OrganisationId centre, int read) =>
         Unconfirmed.Any(it => it.Centre == centre && it.Writing < read);
 
-    private ConsentGiven ConsentOf(
+    private ConsentGiven CreateConsentEvent(
         UpdateViewer viewer,
         InvitationAnswer answer,
         CentreConsent before,
@@ -122,26 +122,26 @@ internal sealed partial record Update
             ConsentAnswer.Decline => ConsentState.Declined,
             _ => ConsentState.Withdrawn,
         };
-        var acceptsEarlierText = consent == ConsentState.Accepted && context.ReadWriting < LastChange;
+        var acceptsEarlierText = consent == ConsentState.Accepted && context.ReadWritingNumber < LastChange;
 
         // An operator answers for the centres of an activity, who agreed to organise it. The owner need not be told.
         var isNews = !viewer.By.IsOperator && (consent != before.Consent || context.CommentHash is not null);
         return new(
             answer.Centre,
             consent,
-            Writing: acceptsEarlierText ? context.ReadWriting : null,
+            Writing: acceptsEarlierText ? context.ReadWritingNumber : null,
             context.CommentHash,
             IsNews: isNews ? true : null
         );
     }
 
     /// <summary>The centres that begin or join something with an event. One that has accepted can confirm a correction.</summary>
-    public IEnumerable<OrganisationId> Joining(UpdateEvent change) =>
+    public IEnumerable<OrganisationId> CentresJoiningWith(UpdateEvent change) =>
         change switch
         {
             UpdateDrafted drafted => [drafted.Owner],
             CentresInvited invited => invited.Centres,
-            ConsentGiven { Consent: ConsentState.Accepted } given when !Accepted.Contains(given.Centre) =>
+            ConsentGiven { Consent: ConsentState.Accepted } given when !AcceptedCentres.Contains(given.Centre) =>
             [
                 given.Centre,
             ],
@@ -149,23 +149,23 @@ internal sealed partial record Update
             _ => [],
         };
 
-    /// <summary>Invites those who said no once more. A no holds for as long as the text is the same.</summary>
-    public Decision<UpdateEvent> AskAgain(UpdateViewer viewer, ImmutableArray<OrganisationId> organisations)
+    /// <summary>Invites those who declined once more. A decline holds for as long as the text is the same.</summary>
+    public Decision<UpdateEvent> ReinviteDeclined(UpdateViewer viewer, ImmutableArray<OrganisationId> organisations)
     {
-        ImmutableArray<OrganisationId> asked = [.. organisations.Except(Others.Parties)];
+        ImmutableArray<OrganisationId> asked = [.. organisations.Except(Others.AcceptedOrInvitedIds)];
         var members = asked.RemoveRange(Others.Where(it => !it.IsMember).Select(it => it.Id));
         return CheckEditorOfOwner(viewer) switch
         {
             { } refusal => refusal,
             _ when asked.IsEmpty => Decision.AlreadySo,
-            _ when IsPublicSoon && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ when IsPublishedOrScheduled && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
             _ when asked.Except(DeclinedEarlierText).Any() => UpdateRefusals.CannotAskAgain,
-            _ => Invitations(asked.RemoveRange(members), members).ToImmutableArray(),
+            _ => InvitationEvents(asked.RemoveRange(members), members).ToImmutableArray(),
         };
     }
 
     public Decision<UpdateEvent> TakeBack(UpdateViewer viewer, OrganisationId centre) =>
-        (CheckEditorOfOwner(viewer), State, Others.Of(centre)) switch
+        (CheckEditorOfOwner(viewer), State, Others.ConsentOf(centre)) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, UpdateState.Withdrawn, _) => UpdateRefusals.IsWithdrawn,
@@ -176,13 +176,13 @@ internal sealed partial record Update
 
     public Decision<UpdateEvent> Read(UpdateViewer viewer, OrganisationId centre)
     {
-        var refusal = Hidden(viewer) ?? CheckEditorOf(viewer, centre);
+        var refusal = CheckVisible(viewer) ?? CheckEditorOf(viewer, centre);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var hasUnread = Unread.Contains(centre) || (centre == Owner && HasUnreadRemoval);
+        var hasUnread = CentresWithUnread.Contains(centre) || (centre == Owner && HasUnreadRemoval);
         return hasUnread ? new AnswersRead(centre) : Decision.AlreadySo;
     }
 
@@ -196,7 +196,7 @@ internal sealed partial record Update
     )
     {
         var erasesOwnComments = centre is { } author && viewer.By.MayEditFor(author);
-        var refusal = erasesOwnComments ? Hidden(viewer) : CheckEditorOfOwner(viewer);
+        var refusal = erasesOwnComments ? CheckVisible(viewer) : CheckEditorOfOwner(viewer);
         if (refusal is not null)
         {
             return refusal;
@@ -208,7 +208,7 @@ internal sealed partial record Update
             return UpdateRefusals.WrittenMeanwhile;
         }
 
-        return hashes.IsEmpty ? Decision.AlreadySo : TextsRedacted.Comments(hashes, now);
+        return hashes.IsEmpty ? Decision.AlreadySo : TextsRedacted.ForComments(hashes, now);
     }
 
     private static Refusal? CheckEditorOf(UpdateViewer viewer, OrganisationId centre)
@@ -230,7 +230,7 @@ internal sealed partial record Update
             Writings = Writings + 1,
             HadFiles = HadFiles || !hashes.AllFiles.IsEmpty,
         };
-        if (kind == UpdateChangeKind.Automatic || hashes.SaysTheSame(Hashes))
+        if (kind == UpdateChangeKind.Automatic || hashes.HasSameVisibleContent(Hashes))
         {
             return written;
         }
@@ -240,17 +240,17 @@ internal sealed partial record Update
         return written with
         {
             LastChange = written.Writings,
-            DeclinedEarlierText = [.. Others.Select(it => it.Id).Except(Others.Parties)],
+            DeclinedEarlierText = [.. Others.Select(it => it.Id).Except(Others.AcceptedOrInvitedIds)],
             LastNewContent = isNew ? written.Writings : LastNewContent,
-            Unconfirmed = [.. consenting.Select(it => LastAcceptedBy(it.Id) with { IsRead = false })],
-            Others = isNew ? [.. Others.Select(AskedAgain)] : Others,
+            Unconfirmed = [.. consenting.Select(it => LastConsentOf(it.Id) with { IsRead = false })],
+            Others = isNew ? [.. Others.Select(ReinviteIfAccepted)] : Others,
         };
     }
 
-    private OutdatedConsent LastAcceptedBy(OrganisationId centre) =>
+    private OutdatedConsent LastConsentOf(OrganisationId centre) =>
         Unconfirmed.FirstOrDefault(it => it.Centre == centre) ?? new(centre, Revision) { Writing = Writings };
 
-    private static CentreConsent AskedAgain(CentreConsent centre) =>
+    private static CentreConsent ReinviteIfAccepted(CentreConsent centre) =>
         centre.Consent switch
         {
             ConsentState.Accepted => centre with { Consent = ConsentState.Invited, IsAskedAgain = true },
@@ -260,9 +260,9 @@ internal sealed partial record Update
     private Update With(ConsentGiven given) =>
         this with
         {
-            Others = Others.Answer(given.Centre, given.Consent),
+            Others = Others.WithAnswer(given.Centre, given.Consent),
             DeclinedEarlierText = DeclinedEarlierText.Remove(given.Centre),
-            Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != given.Centre), .. OutdatedSince(given)],
+            Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != given.Centre), .. OutdatedConsentsFrom(given)],
             Answered = given.IsNews is true && !Answered.Contains(given.Centre) ? Answered.Add(given.Centre) : Answered,
             Comments =
             [
@@ -272,7 +272,7 @@ internal sealed partial record Update
         };
 
     /// <summary>Each text since the publication has a revision of its own; those before it are all in the first one.</summary>
-    private IEnumerable<OutdatedConsent> OutdatedSince(ConsentGiven given) =>
+    private IEnumerable<OutdatedConsent> OutdatedConsentsFrom(ConsentGiven given) =>
         given.Writing is { } writing
             ? [new(given.Centre, Math.Max(1, Revision - (Writings - writing))) { Writing = writing }]
             : [];

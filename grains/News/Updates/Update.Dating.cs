@@ -14,7 +14,7 @@ internal sealed partial record Update
     /// <summary>When it was published with an original date, or reinstated.</summary>
     public DateTimeOffset? Entered { get; init; }
 
-    private static UpdatePublished PublicationOf(
+    private static UpdatePublished CreatePublishedEvent(
         ContentHashes hashes,
         DateTimeOffset? firstPublished,
         DateTimeOffset now

@@ -21,7 +21,7 @@ internal sealed partial record Update
     /// A key with scopes needs the scope to publish or schedule. The endpoint checks that, and <see cref="CheckPublishingScope"/> does for a mirrored post.
     /// </item>
     /// <item>A draft with a <see cref="UpdateDraft.Source"/> needs a text that the caller may quote. <see cref="IProceedingsGrain.Quote"/> decides that.</item>
-    /// <item>A copy needs an original that the caller can read, and that has the same owner: <see cref="CheckOriginal"/>.</item>
+    /// <item>A copy needs an original that the caller can read, and that has the same owner: <see cref="CheckCanCopyOriginal"/>.</item>
     /// </list>
     /// The first two also refuse a repeated command. The last two supply the content that this decision checks.
     /// </remarks>
@@ -39,8 +39,8 @@ internal sealed partial record Update
     )
     {
         var refusal = CheckIdIsUnused(viewer)
-            ?? CheckAuthor(viewer.By, draft)
-            ?? CheckPublishers(draft, context)
+            ?? CheckEditorAndBackdating(viewer.By, draft)
+            ?? CheckOwnerCanPublish(draft, context)
             ?? CheckNewContent(draft, hashes, now)
             ?? CheckReferences(viewer.By, context)
             ?? CheckScheduledTime(draft, now);
@@ -50,28 +50,28 @@ internal sealed partial record Update
         }
 
         var firstPublished = draft.FirstPublished?.ToUniversalTime();
-        bool? ofMember = context.IsOfMember ? true : null;
+        bool? ofMember = context.IsOwnedByMember ? true : null;
         UpdateDrafted drafted = new(draft.Owner, hashes, firstPublished, now, source, OfMember: ofMember);
         ImmutableArray<UpdateEvent> events =
         [
             drafted,
-            .. Invitations(draft.Invite, draft.InviteMembers),
-            .. RequestedPublication(draft, drafted),
-            .. Identify(externalIdHash).Events,
+            .. InvitationEvents(draft.Invite, draft.InviteMembers),
+            .. RequestedPublicationEvents(draft, drafted),
+            .. RecordExternalIdIfGiven(externalIdHash).Events,
         ];
 
         // Only an editor of a picture's owner may change its alternative text, and the text must be within its limit.
-        var decision = context.AltTexts.AddTo<UpdateEvent>(events, now);
+        var decision = context.AltTextChanges.AddTo<UpdateEvent>(events, now);
 
         // Neither the owner nor an invited centre may have closed down.
-        return decision.UnlessClosed(context.ClosedCentres, Joining);
+        return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);
     }
 
     public static Refusal? CheckPublishingScope(Caller by, UpdateDraft draft) =>
         draft.Publish && !by.MayPublishUpdates() ? UpdateRefusals.PublishOutOfScope : null;
 
     /// <param name="original">The update to copy, as the caller sees it.</param>
-    public static Refusal? CheckOriginal(Outcome<UpdateView> original, UpdateDraft copy)
+    public static Refusal? CheckCanCopyOriginal(Outcome<UpdateView> original, UpdateDraft copy)
     {
         if (!original.Succeeded)
         {
@@ -81,11 +81,11 @@ internal sealed partial record Update
         return original.Value.Owner == copy.Owner ? null : UpdateRefusals.NotTheOwner;
     }
 
-    /// <summary>Only a caller who can see the existing update is told that it exists.</summary>
+    /// <summary>Only a caller who can see the existing update learns that it exists.</summary>
     private Refusal? CheckIdIsUnused(UpdateViewer viewer) =>
-        State == UpdateState.Unknown ? null : Hidden(viewer) ?? UpdateRefusals.Exists;
+        State == UpdateState.Unknown ? null : CheckVisible(viewer) ?? UpdateRefusals.Exists;
 
-    private static Refusal? CheckAuthor(Caller by, UpdateDraft draft)
+    private static Refusal? CheckEditorAndBackdating(Caller by, UpdateDraft draft)
     {
         if (!by.MayEditFor(draft.Owner))
         {
@@ -96,15 +96,15 @@ internal sealed partial record Update
         return isBackdated && !by.IsOperator ? UpdateRefusals.BackdatingNotAllowed : null;
     }
 
-    private static Refusal? CheckPublishers(UpdateDraft draft, UpdateContext context)
+    private static Refusal? CheckOwnerCanPublish(UpdateDraft draft, UpdateContext context)
     {
-        if (context.NotCentres.Contains(draft.Owner))
+        if (context.NonCentres.Contains(draft.Owner))
         {
             return UpdateRefusals.OwnerCannotPublish;
         }
 
         // A member organisation publishes only within networks.
-        if (context.IsOfMember && draft.Content.Networks.IsEmpty)
+        if (context.IsOwnedByMember && draft.Content.Networks.IsEmpty)
         {
             return UpdateRefusals.OwnerCannotPublish;
         }
@@ -126,9 +126,9 @@ internal sealed partial record Update
     private static Refusal? CheckReferences(Caller by, UpdateContext context) =>
         context switch
         {
-            { NotCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", context.NotCentres)),
-            { NotNetworks.IsEmpty: false } => UpdateRefusals.NotNetworks(string.Join(", ", context.NotNetworks)),
-            { LacksMember: true } => MemberRefusals.NotInvitable,
+            { NonCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", context.NonCentres)),
+            { UnknownNetworks.IsEmpty: false } => UpdateRefusals.UnknownNetworks(string.Join(", ", context.UnknownNetworks)),
+            { InvitesNonMember: true } => MemberRefusals.NotInvitable,
             { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
             { LacksFile: true } => UpdateRefusals.NoSuchFile,
 
@@ -138,19 +138,19 @@ internal sealed partial record Update
                 string.Join(", ", context.ClosedNetworks)
             ),
             { ForeignNetworks.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", context.ForeignNetworks)),
-            { IsOfMember: true, IsForCentresOnly: true } => NetworkRefusals.CentresOnly,
+            { IsOwnedByMember: true, HasCentresOnlyNetwork: true } => NetworkRefusals.CentresOnly,
             _ => null,
         };
 
     /// <summary>The time must be valid in Norway, and lie in the future.</summary>
     private static Refusal? CheckScheduledTime(UpdateDraft draft, DateTimeOffset now) =>
-        draft.PublishAt is { } moment ? TimeOf(moment, now).Refusal : null;
+        draft.PublishAt is { } moment ? ResolveFutureTime(moment, now).Refusal : null;
 
-    private static ImmutableArray<UpdateEvent> RequestedPublication(UpdateDraft draft, UpdateDrafted drafted) =>
+    private static ImmutableArray<UpdateEvent> RequestedPublicationEvents(UpdateDraft draft, UpdateDrafted drafted) =>
         draft switch
         {
-            { PublishAt: { } moment } => [new PublicationScheduled(TimeOf(moment, drafted.At).Time)],
-            { Publish: true } => [PublicationOf(drafted.Said, drafted.FirstPublished, drafted.At)],
+            { PublishAt: { } moment } => [new PublicationScheduled(ResolveFutureTime(moment, drafted.At).Time)],
+            { Publish: true } => [CreatePublishedEvent(drafted.Said, drafted.FirstPublished, drafted.At)],
             _ => [],
         };
 }

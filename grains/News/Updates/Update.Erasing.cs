@@ -32,11 +32,11 @@ internal sealed partial record Update
         var stillCurrent = Hashes.Texts.Where(it => texts.Any(text => text.Hash == it.Hash)).ToArray();
         if (redaction.Revision != Revision && stillCurrent.Length > 0)
         {
-            return UpdateRefusals.TextStillStands(string.Join(", ", stillCurrent.Select(it => it.Language)));
+            return UpdateRefusals.TextStillInUse(string.Join(", ", stillCurrent.Select(it => it.Language)));
         }
 
         // A concurrent edit can add a text that must be redacted, too.
-        if (Writings != context.Writings)
+        if (Writings != context.SearchedWritingCount)
         {
             return UpdateRefusals.WrittenMeanwhile;
         }
@@ -49,7 +49,7 @@ internal sealed partial record Update
         return new TextsRedacted(
             redaction.Revision,
             Languages: [.. texts.Select(it => it.Language).Distinct()],
-            Hashes: [.. texts.Select(it => it.Hash).Distinct(), .. context.Origins, .. context.Attached],
+            Hashes: [.. texts.Select(it => it.Hash).Distinct(), .. context.OriginsToErase, .. context.AttachmentHashes],
             reasonHash,
             now,
             Pictures: context.Pictures.IsEmpty ? null : context.Pictures,
@@ -75,7 +75,7 @@ internal sealed partial record Update
     }
 
     /// <summary>Refuses a caller who may not erase, and a revision that does not exist.</summary>
-    public Decision<UpdateEvent> CheckErasure(UpdateViewer viewer, int? revision)
+    public Decision<UpdateEvent> CheckCanEraseRevision(UpdateViewer viewer, int? revision)
     {
         if (CheckEditorOfOwner(viewer) is { } refusal)
         {
@@ -93,7 +93,7 @@ internal sealed partial record Update
     /// <summary>The event that follows the deletion of a picture; null if no gallery has anything of it left.</summary>
     /// <param name="writings">Every content that the update has had.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    public TextsRedacted? RedactionOf(
+    public TextsRedacted? RedactionOfPicture(
         PictureId picture,
         IEnumerable<ContentHashes> writings,
         string reasonHash,
@@ -115,7 +115,7 @@ internal sealed partial record Update
     /// <param name="writings">The contents to erase, each with its revision.</param>
     /// <param name="storedPictures">Those of their pictures that can still be erased.</param>
     /// <param name="reasonHash">The hash of the reason's text.</param>
-    public IEnumerable<TextsRedacted> RedactionsOf(
+    public IEnumerable<TextsRedacted> RedactionsOfEarlierContent(
         IEnumerable<(int Revision, ContentHashes Said)> writings,
         IEnumerable<PictureId> storedPictures,
         string reasonHash,

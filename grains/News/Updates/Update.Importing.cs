@@ -39,9 +39,9 @@ internal sealed partial record Update
                 new UpdatePublished(published)
             ),
             UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
-            _ when Readable.IsEmpty => Decision.AlreadySo,
+            _ when UnredactedTexts.IsEmpty => Decision.AlreadySo,
             _ when Imported is null || (isOtherSource && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
-            UpdateState.Published when hasNewLink && MayFollowLinkAlone(from) => new UpdateRevised(
+            UpdateState.Published when hasNewLink && MayReplaceLinkOnly(from) => new UpdateRevised(
                 Revision + 1,
                 Hashes,
                 now,
@@ -73,7 +73,7 @@ internal sealed partial record Update
     /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the first URL is replaced in this way,
     /// because some feeds have new URLs at every poll.
     /// </summary>
-    private bool MayFollowLinkAlone(ImportedFrom from)
+    private bool MayReplaceLinkOnly(ImportedFrom from)
     {
         var isSameAtSource = from.Source == Imported?.Source && from.Said == Imported.Said;
         var isUnedited = Hashes.Texts.SequenceEqual([from.Said]);
@@ -85,7 +85,7 @@ internal sealed partial record Update
         this with
         {
             Imported = origin,
-            FormerOrigins = AndFormerOrigins(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash),
+            FormerOrigins = FormerOriginsWith(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash),
         };
 
     private ImportedFrom? OriginAfterEdit(bool isAtSource, ContentHashes hashes) =>

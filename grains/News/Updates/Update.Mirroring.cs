@@ -31,14 +31,14 @@ internal sealed partial record Update
 
     /// <summary>True if no program can mirror a post into it.</summary>
     [JsonIgnore]
-    public bool IsLocked => External is not { IsTakenOver: false } || Readable.Length < Hashes.Texts.Length;
+    public bool IsLockedAgainstMirroring => External is not { IsTakenOver: false } || UnredactedTexts.Length < Hashes.Texts.Length;
 
     /// <summary>True while its program can reinstate it.</summary>
     [JsonIgnore]
-    public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLocked;
+    public bool IsWithdrawnAtSource => State == UpdateState.Withdrawn && !IsLockedAgainstMirroring;
 
     [JsonIgnore]
-    public bool IsWithdrawnForGood => State == UpdateState.Withdrawn && IsLocked;
+    public bool IsPermanentlyWithdrawn => State == UpdateState.Withdrawn && IsLockedAgainstMirroring;
 
     /// <summary>
     /// True for the copy of a post that was first published elsewhere: by a source, an import or a mirror. A website shows no history, so whoever removes a
@@ -48,10 +48,10 @@ internal sealed partial record Update
     public bool HasPrivateHistory => FirstPublished is not null || External is not null;
 
     /// <summary>The oldest revision that a caller who sees the update may read.</summary>
-    public int OldestRevisionFor(Caller by) => HasPrivateHistory && !Concerns(by) ? Revision : 1;
+    public int OldestRevisionFor(Caller by) => HasPrivateHistory && !IsInvolved(by) ? Revision : 1;
 
     /// <summary>The refusal does not depend on any update, so that others cannot try out an owner's ids.</summary>
-    public static Refusal? CheckMirroring(Caller by, OrganisationId owner)
+    public static Refusal? CheckCanMirror(Caller by, OrganisationId owner)
     {
         if (by.MayEditFor(owner))
         {
@@ -62,32 +62,32 @@ internal sealed partial record Update
     }
 
     /// <summary>Why an export may not change the update; null if it may. Also refuses a repeated command.</summary>
-    public static Refusal? CheckExport(PostHistory history) =>
-        history.AcceptsExport ? null : UpdateRefusals.WrittenMeanwhile;
+    public static Refusal? CheckExportMayOverwrite(PostHistory history) =>
+        history.CanBeOverwrittenByExport ? null : UpdateRefusals.WrittenMeanwhile;
 
     /// <summary>Gives an existing update the id of the mirrored post that it was recognised as.</summary>
     public Decision<UpdateEvent> AssignExternalId(PostHistory history, string externalIdHash, UpdateId alias) =>
-        history.IsBehind(this)
+        history.IsOutdatedBy(this)
             ? UpdateRefusals.WrittenMeanwhile
-            : new ExternalIdAssigned(externalIdHash) { Alias = alias, Locked = !history.AcceptsMirror };
+            : new ExternalIdAssigned(externalIdHash) { Alias = alias, Locked = !history.CanBeOverwrittenByMirror };
 
-    public static Decision<UpdateEvent> Identify(string? externalIdHash) =>
+    public static Decision<UpdateEvent> RecordExternalIdIfGiven(string? externalIdHash) =>
         externalIdHash is null ? Decision.AlreadySo : new ExternalIdAssigned(externalIdHash);
 
-    public Refusal? CheckMirroring(Caller by) => External is null ? UpdateRefusals.NotFound : CheckMirroring(by, Owner);
+    public Refusal? CheckCanMirror(Caller by) => External is null ? UpdateRefusals.NotFound : CheckCanMirror(by, Owner);
 
     /// <summary>The hashes of all URLs and ids that sources and mirrors have given it.</summary>
-    public ImmutableArray<string> OriginHashes() => AndFormerOrigins(Imported?.LinkHash, External?.IdHash);
+    public ImmutableArray<string> OriginHashes() => FormerOriginsWith(Imported?.LinkHash, External?.IdHash);
 
     /// <summary>A URL or an external id can contain the title, so they are erased with the last text.</summary>
-    public ImmutableArray<string> OriginsErasedWith(ImmutableArray<TextHash> texts) =>
-        Readable.All(texts.Contains) ? OriginHashes() : [];
+    public ImmutableArray<string> OriginHashesErasedWith(ImmutableArray<TextHash> texts) =>
+        UnredactedTexts.All(texts.Contains) ? OriginHashes() : [];
 
-    public bool Ignores(ExternalPost post) =>
-        IsLocked || post.Draft.Content.Texts.Hashes().Any(it => IsRedacted(it.Hash));
+    public bool IgnoresPost(ExternalPost post) =>
+        IsLockedAgainstMirroring || post.Draft.Content.Texts.ToTextHashes().Any(it => IsRedacted(it.Hash));
 
     /// <summary>The change that makes the update like a post. It leaves out what would be refused night after night.</summary>
-    public UpdateChange ChangeTo(ExternalPost post)
+    public UpdateChange ChangeToMatch(ExternalPost post)
     {
         var draft = post.Draft;
         var content = draft.Content;
@@ -114,14 +114,14 @@ internal sealed partial record Update
     }
 
     /// <summary>Undoes the website's own withdrawal, and makes an ordinary revision that does not lock.</summary>
-    public Decision<UpdateEvent> FollowPost(
+    public Decision<UpdateEvent> ReviseFromPost(
         UpdateViewer viewer,
         WriterChanged? takeover,
         Func<Update, Decision<UpdateEvent>> revise,
         DateTimeOffset now
     )
     {
-        var needsPublishing = State == UpdateState.Withdrawn || (takeover is not null && IsPublicSoon);
+        var needsPublishing = State == UpdateState.Withdrawn || (takeover is not null && IsPublishedOrScheduled);
         if (needsPublishing && !viewer.By.MayPublishUpdates())
         {
             return UpdateRefusals.PublishOutOfScope;
@@ -143,12 +143,12 @@ internal sealed partial record Update
         if (events is [WriterChanged])
         {
             // Its origin is public, and copies learn of changes by revisions.
-            events = events.Add(WritingOf(Hashes, now));
+            events = events.Add(CreateContentEvent(Hashes, now));
         }
 
         return decision with
         {
-            Events = ImmutableArray.CreateRange(events, AtSource),
+            Events = ImmutableArray.CreateRange(events, MarkAsAtSource),
         };
     }
 
@@ -156,7 +156,7 @@ internal sealed partial record Update
     public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) =>
         State switch
         {
-            _ when CheckMirroring(by) is { } refusal => refusal,
+            _ when CheckCanMirror(by) is { } refusal => refusal,
             UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
             _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
         };
@@ -169,7 +169,7 @@ internal sealed partial record Update
             _ => new UpdateMerged(into, now),
         };
 
-    private static UpdateEvent AtSource(UpdateEvent change) =>
+    private static UpdateEvent MarkAsAtSource(UpdateEvent change) =>
         change switch
         {
             UpdateEdited edited => edited with { AtSource = true },
@@ -177,7 +177,7 @@ internal sealed partial record Update
             _ => change,
         };
 
-    private ImmutableArray<string> AndFormerOrigins(params string?[] hashes) =>
+    private ImmutableArray<string> FormerOriginsWith(params string?[] hashes) =>
         FormerOrigins.AddRange(hashes.OfType<string>());
 
     private Update With(ExternalIdAssigned assigned)
@@ -186,10 +186,10 @@ internal sealed partial record Update
         {
             Alias = assigned.Alias,
         };
-        return this with { External = external, FormerOrigins = AndFormerOrigins(External?.IdHash) };
+        return this with { External = external, FormerOrigins = FormerOriginsWith(External?.IdHash) };
     }
 
-    private Update Reinstated(DateTimeOffset at)
+    private Update WithReinstatement(DateTimeOffset at)
     {
         var unpublished = Others.IsEmpty ? UpdateState.Draft : UpdateState.Inviting;
         return this with

@@ -20,13 +20,13 @@ internal sealed partial record Update
 
     public bool HasUnreadRemoval { get; init; }
 
-    /// <summary>The member organisations that stand behind it.</summary>
+    /// <summary>The member organisations that publish or co-publish it.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Members => Others.WithOwner(Owner, IsOfMember).Members;
+    public IEnumerable<OrganisationId> PublishingMembers => Others.WithOwnerIfMember(Owner, IsOfMember).ParticipatingMemberIds;
 
-    /// <summary>The centres that stand behind it.</summary>
+    /// <summary>The centres that publish or co-publish it.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Centres => Accepted.Prepend(Owner).Except(Members);
+    public IEnumerable<OrganisationId> PublishingCentres => AcceptedCentres.Prepend(Owner).Except(PublishingMembers);
 
     /// <param name="removed">The removal.</param>
     /// <param name="withdrawn">What follows if the update cannot stay without a network.</param>
@@ -57,18 +57,18 @@ internal sealed partial record Update
         {
             { } refusal => refusal,
             _ when !Comments.Any(it => reasons.Contains(it.Hash)) => Decision.AlreadySo,
-            _ => TextsRedacted.Comments(reasons, now),
+            _ => TextsRedacted.ForComments(reasons, now),
         };
 
     /// <summary>Its removals, with the reasons that the owner has yet to read.</summary>
-    public ImmutableArray<RemovedNetwork> RemovalTasks() =>
+    public ImmutableArray<RemovedNetwork> RemovedNetworksWithReasons() =>
         [
             .. from network in RemovedFrom
             let reason = Comments.FirstOrDefault(it => it.Removed == network)
-            select new RemovedNetwork(network, HasUnreadRemoval && !Readable.IsEmpty ? reason?.Hash : null),
+            select new RemovedNetwork(network, HasUnreadRemoval && !UnredactedTexts.IsEmpty ? reason?.Hash : null),
         ];
 
-    private static IEnumerable<UpdateEvent> Invitations(
+    private static IEnumerable<UpdateEvent> InvitationEvents(
         ImmutableArray<OrganisationId> centres,
         ImmutableArray<OrganisationId> members
     )
@@ -84,10 +84,10 @@ internal sealed partial record Update
         }
     }
 
-    /// <summary>The common feeds are the centres' voice, so they need a centre behind the update.</summary>
+    /// <summary>The common feeds are the centres' voice, so they need a centre among the update's publishers.</summary>
     private ImmutableHashSet<FeedId> PublicFeeds()
     {
-        FeedId[] ofCentres = [.. Centres.Select(FeedId.OfCentre)];
+        FeedId[] ofCentres = [.. PublishingCentres.Select(FeedId.OfCentre)];
         FeedId[] common = ofCentres.Length > 0 ? [FeedId.All, .. Hashes.Topics.Select(FeedId.OfTopic)] : [];
         FeedId[] joint = ofCentres.Length > 1 ? [FeedId.Joint] : [];
         FeedId[] owned = IsOfMember ? [FeedId.OwnedByMembers] : [];
@@ -97,7 +97,7 @@ internal sealed partial record Update
             .. common,
             .. joint,
             .. owned,
-            .. Members.Select(FeedId.OfMember),
+            .. PublishingMembers.Select(FeedId.OfMember),
             .. Hashes.Networks.Select(FeedId.OfNetwork),
         ];
     }

@@ -19,16 +19,16 @@ internal sealed partial record Update
             (_, UpdateState.Published) => Decision.AlreadySo,
             (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
             (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
-            _ when Readable.IsEmpty => UpdateRefusals.NoText,
+            _ when UnredactedTexts.IsEmpty => UpdateRefusals.NoText,
             _ when CheckReferences(viewer.By, context) is { } refusal => refusal,
-            _ => PublicationOf(Hashes, FirstPublished, now),
+            _ => CreatePublishedEvent(Hashes, FirstPublished, now),
         };
-        return decision.UnlessClosed(context.ClosedCentres, Joining);
+        return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);
     }
 
     public Decision<UpdateEvent> Schedule(UpdateViewer viewer, Moment moment, UpdateContext context, DateTimeOffset now)
     {
-        Decision<UpdateEvent> decision = (CheckEditorOfOwner(viewer), State, TimeOf(moment, now)) switch
+        Decision<UpdateEvent> decision = (CheckEditorOfOwner(viewer), State, ResolveFutureTime(moment, now)) switch
         {
             ({ } refusal, _, _) => refusal,
             (_, UpdateState.Withdrawn, _) => UpdateRefusals.IsWithdrawn,
@@ -38,7 +38,7 @@ internal sealed partial record Update
             (_, _, var at) when at.Time == PublishAt => Decision.AlreadySo,
             (_, _, var at) => new PublicationScheduled(at.Time),
         };
-        return decision.UnlessClosed(context.ClosedCentres, Joining);
+        return decision.RefuseIfCentreClosed(context.ClosedCentres, CentresJoiningWith);
     }
 
     public Decision<UpdateEvent> Unschedule(UpdateViewer viewer) =>
@@ -50,7 +50,7 @@ internal sealed partial record Update
         };
 
     /// <summary>Publishes, schedules or unschedules a draft that has just been saved.</summary>
-    public Decision<UpdateEvent> Advance(
+    public Decision<UpdateEvent> ApplyPublicationRequest(
         UpdateViewer viewer,
         Publication? publication,
         UpdateContext context,
@@ -78,7 +78,7 @@ internal sealed partial record Update
             return new PublicationMissed(refusal.Code);
         }
 
-        var published = PublicationOf(Hashes, FirstPublished, now);
+        var published = CreatePublishedEvent(Hashes, FirstPublished, now);
         return published with { AsScheduled = true };
     }
 
@@ -93,7 +93,7 @@ internal sealed partial record Update
         };
 
     /// <summary>Gives a withdrawn update another reason. The time stays.</summary>
-    public Decision<UpdateEvent> CorrectReason(UpdateViewer viewer, string reason, string reasonHash)
+    public Decision<UpdateEvent> CorrectWithdrawalReason(UpdateViewer viewer, string reason, string reasonHash)
     {
         var refusal = CheckEditorOfOwner(viewer) ?? CommandTextFields.WithdrawalReason.Check(reason);
         if (refusal is not null)
@@ -113,10 +113,10 @@ internal sealed partial record Update
     /// True if erasing the update need not withdraw it again. An update that was published and withdrawn after the caller had read a version does not count:
     /// the caller may have seen a draft.
     /// </summary>
-    public bool IsWithdrawnFor(Command command) =>
+    public bool IsAlreadyWithdrawnFor(Command command) =>
         State == UpdateState.Withdrawn && (Published is null || command.Expected is null);
 
-    private static (DateTimeOffset Time, Refusal? Refusal) TimeOf(Moment moment, DateTimeOffset now) =>
+    private static (DateTimeOffset Time, Refusal? Refusal) ResolveFutureTime(Moment moment, DateTimeOffset now) =>
         Oslo.InstantOf(moment) switch
         {
             (_, { } refusal) => (default, refusal),

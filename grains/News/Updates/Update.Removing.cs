@@ -19,14 +19,14 @@ internal sealed partial record Update
     /// until they are, in case the server stops in between. A draft has one revision, so no other texts can be left then.
     /// </summary>
     [JsonIgnore]
-    public DateTimeOffset? Due => PublishAt ?? (State == UpdateState.Withdrawn && Readable.IsEmpty ? null : EraseAt);
+    public DateTimeOffset? NextDeadline => PublishAt ?? (State == UpdateState.Withdrawn && UnredactedTexts.IsEmpty ? null : EraseAt);
 
     /// <summary>The draft as it was before it was deleted, for those who may see and change it then.</summary>
     [JsonIgnore]
-    private Update Undeleted => State == UpdateState.Deleted ? With(new DraftRestored()) : this;
+    private Update BeforeDeletion => State == UpdateState.Deleted ? With(new DraftRestored()) : this;
 
     public Decision<UpdateEvent> Delete(UpdateViewer viewer, DateTimeOffset now) =>
-        (Undeleted.CheckEditorOfOwner(viewer), State) switch
+        (BeforeDeletion.CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Deleted) => Decision.AlreadySo,
@@ -44,7 +44,7 @@ internal sealed partial record Update
     }
 
     public Decision<UpdateEvent> Restore(UpdateViewer viewer) =>
-        (Undeleted.CheckEditorOfOwner(viewer), State) switch
+        (BeforeDeletion.CheckEditorOfOwner(viewer), State) switch
         {
             ({ } refusal, _) => refusal,
             (_, UpdateState.Deleted) => new DraftRestored(),
@@ -53,12 +53,12 @@ internal sealed partial record Update
         };
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
-    public Decision<UpdateEvent> Discard(UpdateViewer viewer, string reason, string reasonHash, DateTimeOffset now) =>
-        Undeleted.Withdraw(viewer, reason, reasonHash, now);
+    public Decision<UpdateEvent> WithdrawForErasure(UpdateViewer viewer, string reason, string reasonHash, DateTimeOffset now) =>
+        BeforeDeletion.Withdraw(viewer, reason, reasonHash, now);
 
-    /// <summary>The same when its time has come. Does nothing if somebody has restored it meanwhile.</summary>
-    public Decision<UpdateEvent> DiscardWhenDue(string reason, string reasonHash, DateTimeOffset now) =>
+    /// <summary>Withdraws a deleted draft when the time for its erasure has come. Does nothing if somebody has restored it meanwhile.</summary>
+    public Decision<UpdateEvent> WithdrawForErasureWhenDue(string reason, string reasonHash, DateTimeOffset now) =>
         State == UpdateState.Deleted && EraseAt <= now
-            ? Discard(SystemEditor, reason, reasonHash, now)
+            ? WithdrawForErasure(SystemEditor, reason, reasonHash, now)
             : Decision.AlreadySo;
 }

@@ -30,33 +30,33 @@ internal sealed partial record Update
             return refusal;
         }
 
-        var centres = (change.Invite ?? []).Distinct().Where(it => Others.Of(it) is null).ToImmutableArray();
-        var members = change.InviteMembers.RemoveAll(it => Others.Of(it) is not null);
+        var centres = (change.Invite ?? []).Distinct().Where(it => Others.ConsentOf(it) is null).ToImmutableArray();
+        var members = change.InviteMembers.RemoveAll(it => Others.ConsentOf(it) is not null);
         if (centres.Contains(Owner) || members.Contains(Owner))
         {
             return UpdateRefusals.OwnerInvited;
         }
 
-        UpdateEvent[] invited = [.. Invitations(centres, members)];
+        UpdateEvent[] invited = [.. InvitationEvents(centres, members)];
         if (Imported is not null && invited.Length > 0)
         {
             return UpdateRefusals.ImportedNotJoint;
         }
 
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
-        UpdateEvent[] written = hashes.Equals(Hashes) ? [] : [WritingOf(hashes, now, kind)];
+        UpdateEvent[] written = hashes.Equals(Hashes) ? [] : [CreateContentEvent(hashes, now, kind)];
         UpdateEvent[] erased =
-            replaced is null || replaced.Attached.IsEmpty
+            replaced is null || replaced.AttachmentHashes.IsEmpty
                 ? []
-                : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
+                : [new TextsRedacted(Revision, [], replaced.AttachmentHashes, replaced.ReasonHash, now, Files: replaced.Files)];
         ImmutableArray<UpdateEvent> events = [.. written, .. invited, .. erased];
-        var changesAcceptedText = Accepted.Any() && !hashes.SaysTheSame(Hashes);
+        var changesAcceptedText = AcceptedCentres.Any() && !hashes.HasSameVisibleContent(Hashes);
         return State switch
         {
             UpdateState.Withdrawn => UpdateRefusals.IsWithdrawn,
             UpdateState.Merged => UpdateRefusals.IsMerged,
             _ when events.IsEmpty => Decision.AlreadySo,
-            _ when IsPublicSoon && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
+            _ when IsPublishedOrScheduled && !viewer.By.MayPublishUpdates() => UpdateRefusals.PublishOutOfScope,
             _ when changesAcceptedText && change.IsKindUndecided => UpdateRefusals.KindUndecided,
             _ => events,
         };
@@ -72,11 +72,11 @@ internal sealed partial record Update
         ?? CheckMembersOnlyHasNetwork(hashes)
         ?? CheckOriginalDate(hashes, now)
         ?? CheckNetworks(hashes)
-        ?? CheckAudience(hashes)
-        ?? CheckRedacted(change, hashes);
+        ?? CheckAudienceNotWidened(hashes)
+        ?? CheckTextsNotRedacted(change, hashes);
 
     /// <summary>The event that gives the update this content.</summary>
-    public UpdateEvent WritingOf(ContentHashes hashes, DateTimeOffset now, UpdateChangeKind? kind = null)
+    public UpdateEvent CreateContentEvent(ContentHashes hashes, DateTimeOffset now, UpdateChangeKind? kind = null)
     {
         bool? onlyLabels = External is not null && hashes.DiffersOnlyInLabels(Hashes) ? true : null;
         if (State == UpdateState.Published)
@@ -94,12 +94,12 @@ internal sealed partial record Update
     /// <summary>
     /// Checks that the audience does not grow once others have agreed or read: an update for members may then keep or drop its networks, but not add any.
     /// </summary>
-    private Refusal? CheckAudience(ContentHashes hashes)
+    private Refusal? CheckAudienceNotWidened(ContentHashes hashes)
     {
         var isWider = hashes.Audience != Hashes.Audience || (IsForMembers && hashes.Networks.Except(Hashes.Networks).Any());
         return isWider && (State == UpdateState.Published || IsJoint) ? UpdateRefusals.AudienceFixed : null;
     }
 
-    private Refusal? CheckRedacted(UpdateChange change, ContentHashes hashes) =>
+    private Refusal? CheckTextsNotRedacted(UpdateChange change, ContentHashes hashes) =>
         change.Texts is not null && hashes.Texts.Any(it => IsRedacted(it.Hash)) ? UpdateRefusals.TextRedacted : null;
 }

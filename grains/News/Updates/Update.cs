@@ -16,7 +16,7 @@ internal sealed partial record Update
 {
     public static Update None { get; } = new();
 
-    public static ImmutableArray<string> Languages { get; } = ["nb", "nn", "se", "en", "nb-x-lettlest"];
+    public static ImmutableArray<string> SupportedLanguages { get; } = ["nb", "nn", "se", "en", "nb-x-lettlest"];
 
     public UpdateState State { get; init; }
     public OrganisationId Owner { get; init; }
@@ -61,19 +61,19 @@ internal sealed partial record Update
 
     /// <summary>The current texts that are not redacted.</summary>
     [JsonIgnore]
-    public ImmutableArray<TextHash> Readable => [.. Hashes.Texts.Where(it => !IsRedacted(it.Hash))];
+    public ImmutableArray<TextHash> UnredactedTexts => [.. Hashes.Texts.Where(it => !IsRedacted(it.Hash))];
 
     /// <summary>The sort key of lists: the publication time, or the creation time until then.</summary>
     [JsonIgnore]
-    public DateTimeOffset Dated => Published ?? Created;
+    public DateTimeOffset SortDate => Published ?? Created;
 
     /// <summary>True for an update that had been published long before it entered its feeds.</summary>
     [JsonIgnore]
-    public bool IsLate => (Entered ?? Created) - Published > FeedSortKey.Late;
+    public bool IsBackdated => (Entered ?? Created) - Published > FeedSortKey.Late;
 
     /// <summary>True if a change is published without anybody publishing it: at once, or at the scheduled time.</summary>
     [JsonIgnore]
-    private bool IsPublicSoon => State == UpdateState.Published || PublishAt is not null;
+    private bool IsPublishedOrScheduled => State == UpdateState.Published || PublishAt is not null;
 
     /// <summary>True if only members of its networks can read it.</summary>
     [JsonIgnore]
@@ -87,17 +87,17 @@ internal sealed partial record Update
     public ImmutableHashSet<FeedId> Feeds =>
         this switch
         {
-            { State: not UpdateState.Published } or { Readable.IsEmpty: true } => [],
+            { State: not UpdateState.Published } or { UnredactedTexts.IsEmpty: true } => [],
             { IsForMembers: true } => [.. Hashes.Networks.Select(FeedId.OfMembers)],
             _ => PublicFeeds(),
         };
 
     /// <summary>True for callers who see more than the public: staff of the owner and of invited centres, and operators, within their scopes.</summary>
-    public bool Concerns(Caller by) =>
-        State != UpdateState.Unknown && Concerns(by, Owner, Others, Imported is not null);
+    public bool IsInvolved(Caller by) =>
+        State != UpdateState.Unknown && IsInvolved(by, Owner, Others, Imported is not null);
 
     /// <summary>The same for a row of a list.</summary>
-    public static bool Concerns(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported)
+    public static bool IsInvolved(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported)
     {
         var readsForOwner = by.MayReadFor(owner) && (by.MayReadUpdates() || (isImported && by.MayReadImports()));
         if (readsForOwner)
@@ -109,13 +109,13 @@ internal sealed partial record Update
     }
 
     /// <summary>Why the caller cannot see the update; null if they can.</summary>
-    public Refusal? Hidden(UpdateViewer viewer) =>
+    public Refusal? CheckVisible(UpdateViewer viewer) =>
         State switch
         {
             UpdateState.Unknown => UpdateRefusals.NotFound,
-            UpdateState.Deleted => Concerns(viewer.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
-            _ when Concerns(viewer.By) => null,
-            _ when IsForMembers && !viewer.IsMember => UpdateRefusals.NotFound,
+            UpdateState.Deleted => IsInvolved(viewer.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
+            _ when IsInvolved(viewer.By) => null,
+            _ when IsForMembers && !viewer.IsNetworkMember => UpdateRefusals.NotFound,
             UpdateState.Published => null,
             UpdateState.Merged when Published is not null => null,
             UpdateState.Withdrawn when Published is not null => UpdateRefusals.Withdrawn,
@@ -127,17 +127,17 @@ internal sealed partial record Update
     public Caller SystemEditor => new(Person: null, Owner, Role.Editor, Scopes: [], Key: null);
 
     /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
-    public bool HasNoTextsFor(Caller by) => State == UpdateState.Merged && !Concerns(by);
+    public bool HidesTextsFrom(Caller by) => State == UpdateState.Merged && !IsInvolved(by);
 
     /// <summary>True if a caller who sees the update may also read this revision.</summary>
-    public bool ShowsRevision(Caller by, int number) => !HasNoTextsFor(by) && number >= OldestRevisionFor(by);
+    public bool IsRevisionVisibleTo(Caller by, int number) => !HidesTextsFrom(by) && number >= OldestRevisionFor(by);
 
     /// <summary>True if the text was redacted.</summary>
     public bool IsRedacted(string hash) =>
         ErasedDrafts.Contains(hash) || Redactions.Any(it => it.Hashes.Contains(hash));
 
     /// <summary>The names of the fields that have changed, as the API has them.</summary>
-    public ImmutableArray<string> ChangedSince(Update before)
+    public ImmutableArray<string> FieldsChangedSince(Update before)
     {
         var old = before.Hashes;
         var changedTexts = Hashes.Texts.Except(old.Texts).Concat(old.Texts.Except(Hashes.Texts));
@@ -165,14 +165,14 @@ internal sealed partial record Update
     }
 
     public Update With(UpdateEvent change) =>
-        External is null ? Apply(change) : Apply(change) with { External = External.With(change) };
+        External is null ? WithEventExceptExternalOrigin(change) : WithEventExceptExternalOrigin(change) with { External = External.With(change) };
 
-    private Update Apply(UpdateEvent change) =>
+    private Update WithEventExceptExternalOrigin(UpdateEvent change) =>
         change switch
         {
             ExternalIdAssigned assigned => With(assigned),
-            WriterChanged => this with { Imported = null, FormerOrigins = AndFormerOrigins(Imported?.LinkHash) },
-            UpdateReinstated reinstated => Reinstated(reinstated.At),
+            WriterChanged => this with { Imported = null, FormerOrigins = FormerOriginsWith(Imported?.LinkHash) },
+            UpdateReinstated reinstated => WithReinstatement(reinstated.At),
             UpdateDrafted drafted => this with
             {
                 State = UpdateState.Draft,
@@ -198,7 +198,7 @@ internal sealed partial record Update
             CentresInvited invited => this with
             {
                 State = State == UpdateState.Draft ? UpdateState.Inviting : State,
-                Others = Others.Invite(invited.Centres, invited.AreMembers is true),
+                Others = Others.WithInvited(invited.Centres, invited.AreMembers is true),
                 DeclinedEarlierText = DeclinedEarlierText.RemoveRange(invited.Centres),
                 Answered = Answered.RemoveRange(invited.Centres),
             },
@@ -228,7 +228,7 @@ internal sealed partial record Update
             TextsRedacted redacted => this with
             {
                 Redactions = Redactions.Add(redacted),
-                Hashes = Hashes.Without(redacted),
+                Hashes = Hashes.WithoutRedacted(redacted),
             },
             UpdateMerged merged => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = merged.Into },
             UpdateWithdrawn withdrawn when State == UpdateState.Withdrawn => this with
@@ -268,7 +268,7 @@ internal sealed partial record Update
         events.Aggregate(this, (state, change) => state.With(change));
 
     private Refusal? CheckEditorOfOwner(UpdateViewer viewer) =>
-        Hidden(viewer) switch
+        CheckVisible(viewer) switch
         {
             { } hidden => hidden,
             _ when viewer.By.MayEditFor(Owner) => null,

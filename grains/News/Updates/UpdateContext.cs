@@ -8,27 +8,27 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Updates;
 
 /// <summary>Facts from other grains that an update needs for a decision.</summary>
-/// <param name="NotCentres">The owner and invited organisations that are not centres. An owner that is a member organisation is left out.</param>
-/// <param name="NotNetworks">The named networks that do not exist.</param>
-internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<NetworkId> NotNetworks)
+/// <param name="NonCentres">The owner and invited organisations that are not centres. An owner that is a member organisation is left out.</param>
+/// <param name="UnknownNetworks">The named networks that do not exist.</param>
+internal sealed record UpdateContext(ImmutableArray<OrganisationId> NonCentres, ImmutableArray<NetworkId> UnknownNetworks)
 {
     /// <summary>Nothing is missing or closed.</summary>
-    public static UpdateContext None { get; } = new(NotCentres: [], NotNetworks: []);
+    public static UpdateContext None { get; } = new(NonCentres: [], UnknownNetworks: []);
 
     /// <summary>The owner and invited centres that have closed down. Empty when the installation itself is the caller.</summary>
     public ImmutableArray<OrganisationId> ClosedCentres { get; init; } = [];
 
     /// <summary>The pictures whose alternative texts change with the command.</summary>
-    public AltTextChange AltTexts { get; init; } = new();
+    public AltTextChange AltTextChanges { get; init; } = new();
 
     /// <summary>True if the owner is a member organisation.</summary>
-    public bool IsOfMember { get; init; }
+    public bool IsOwnedByMember { get; init; }
 
     /// <summary>True if one of the named networks does not let members publish.</summary>
-    public bool IsForCentresOnly { get; init; }
+    public bool HasCentresOnlyNetwork { get; init; }
 
     /// <summary>True if an organisation that is invited as a member is none.</summary>
-    public bool LacksMember { get; init; }
+    public bool InvitesNonMember { get; init; }
 
     /// <summary>The named networks that have ended.</summary>
     public ImmutableArray<NetworkId> ClosedNetworks { get; init; } = [];
@@ -44,19 +44,19 @@ internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, 
 }
 
 /// <summary>The facts for the answer to an invitation.</summary>
-/// <param name="ReadWriting">The number of the text that the centre has read; null for the current one.</param>
+/// <param name="ReadWritingNumber">The number of the text that the centre has read; null for the current one.</param>
 /// <param name="CommentHash">The hash of its comment to the owner; null for none.</param>
 /// <param name="ClosedCentres">The answering centre, if it has closed down.</param>
 internal sealed record ConsentContext(
-    int? ReadWriting,
+    int? ReadWritingNumber,
     string? CommentHash,
     ImmutableArray<OrganisationId> ClosedCentres
 );
 
 /// <summary>What a redaction erases, as found in the update's history.</summary>
 /// <param name="Texts">All texts that the revision ever had in the requested languages.</param>
-/// <param name="Writings">The number of writings that were searched.</param>
-internal sealed record RedactionContext(ImmutableArray<TextHash> Texts, int Writings)
+/// <param name="SearchedWritingCount">The number of writings that were searched.</param>
+internal sealed record RedactionContext(ImmutableArray<TextHash> Texts, int SearchedWritingCount)
 {
     /// <summary>The pictures that the revision ever had, except those that a later revision shows.</summary>
     public ImmutableArray<PictureId> Pictures { get; init; } = [];
@@ -65,8 +65,8 @@ internal sealed record RedactionContext(ImmutableArray<TextHash> Texts, int Writ
     public ImmutableArray<FileId> Files { get; init; } = [];
 
     /// <summary>The same for the hashes of captions and <see cref="Attachments"/>.</summary>
-    public ImmutableArray<string> Attached { get; init; } = [];
+    public ImmutableArray<string> AttachmentHashes { get; init; } = [];
 
     /// <summary>The <see cref="Update.OriginHashes"/>, if no text is left that they belong to.</summary>
-    public ImmutableArray<string> Origins { get; init; } = [];
+    public ImmutableArray<string> OriginsToErase { get; init; } = [];
 }

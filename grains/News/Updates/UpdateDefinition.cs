@@ -55,7 +55,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 $"revised the update {id}, now revision {revised.Revision}, as its source did",
             UpdateEdited => $"edited the draft of the update {id}",
             UpdateRevised revised => $"revised the update {id}, now revision {revised.Revision}",
-            CentresInvited invited => $"invited {Actor.And(invited.Centres)} to co-publish the update {id}",
+            CentresInvited invited => $"invited {Actor.JoinWithAnd(invited.Centres)} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Accepted, Centre: var centre } =>
                 $"accepted for {centre} to co-publish the update {id}",
             ConsentGiven { Consent: ConsentState.Declined, Centre: var centre } =>
@@ -75,7 +75,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
             TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
             TextsRedacted redacted =>
-                $"redacted the text of revision {redacted.Revision} in {Actor.And(redacted.Languages)} of the update {id}",
+                $"redacted the text of revision {redacted.Revision} in {Actor.JoinWithAnd(redacted.Languages)} of the update {id}",
             UpdateNetworkRemoved removed => $"removed the update {id} from the network {removed.Network}",
             ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
             WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
@@ -120,7 +120,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
                 erased.Reason.Hash,
                 erased.At
             ));
-        return comments.Length == 0 ? redactions : [.. redactions, TextsRedacted.Comments([.. comments], erased.At)];
+        return comments.Length == 0 ? redactions : [.. redactions, TextsRedacted.ForComments([.. comments], erased.At)];
     }
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Update, UpdateEvent> applied) =>
@@ -128,31 +128,31 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Update, UpdateEvent> applied) =>
         [
-            Row(applied),
-            .. Variants(applied),
-            .. UpdateLabels.Rows(applied),
-            .. ExternalUpdateQueries.Rows(applied),
-            .. Change(applied),
+            UpsertUpdateRow(applied),
+            .. LanguageVariantRows(applied),
+            .. UpdateLabels.RowsFor(applied),
+            .. ExternalUpdateQueries.StatementsFor(applied),
+            .. ChangeLogRows(applied),
             .. UpdateMedia.PictureRows(applied),
             .. applied
-                .After.RemovalTasks()
-                .Rows($"update/u:{applied.Id}", applied.Id, applied.Before.Owner, applied.After.Owner),
-            .. GalleryRows.Of(applied),
+                .After.RemovedNetworksWithReasons()
+                .OwnerTaskRows($"update/u:{applied.Id}", applied.Id, applied.Before.Owner, applied.After.Owner),
+            .. GalleryRows.StatementsFor(applied),
             .. UpdateMedia.FileRows(applied),
-            .. SearchDocument.Rows(
+            .. SearchDocument.RowsForChange(
                 $"update/u:{applied.Id}",
                 applied.Id,
                 SearchDocumentOf(applied.Before),
                 SearchDocumentOf(applied.After)
             ),
-            .. Deadlines.Of($"update/u:{applied.Id}", applied.Before.Due, applied.After.Due),
+            .. Deadlines.RowsForChange($"update/u:{applied.Id}", applied.Before.NextDeadline, applied.After.NextDeadline),
         ];
 
-    private static Statement Row(AppliedEvent<Update, UpdateEvent> applied)
+    private static Statement UpsertUpdateRow(AppliedEvent<Update, UpdateEvent> applied)
     {
         var after = applied.After;
         var id = applied.Id;
-        var others = JournalJson.Write(after.Others.WithOwner(after.Owner, after.IsOfMember));
+        var others = JournalJson.Write(after.Others.WithOwnerIfMember(after.Owner, after.IsOfMember));
         var topics = JournalJson.Write(after.Hashes.Topics);
         var tags = JournalJson.Write(after.Hashes.Tags);
         var networks = JournalJson.Write(after.Hashes.Networks);
@@ -163,13 +163,13 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         var material = after.Hashes.Material is null ? null : JournalJson.Write(after.Hashes.Material);
 
         // Only the command that creates the row counts.
-        var source = AnnouncementSources.Of(applied);
+        var source = AnnouncementSources.SourceOfEvent(applied);
         var upsert = Statement.Of(
             $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
               audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material,
               announced_activity, announced_text)
-            VALUES ({id}, {applied.Version}, {after.State.LowerCaseName()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
+            VALUES ({id}, {applied.Version}, {after.State.LowerCaseName()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.SortDate}, {after.Published},
               {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {others}, {topics},
               {tags}, {networks}, {audience},
               {redactions}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Hashes.Picture?.Value},
@@ -186,7 +186,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     }
 
     /// <summary>Each revision has its own rows, even if only the URL of an imported post has changed.</summary>
-    private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> applied)
+    private static IEnumerable<Statement> LanguageVariantRows(AppliedEvent<Update, UpdateEvent> applied)
     {
         var isSameRevision = applied.Before.Revision == applied.After.Revision;
         if (isSameRevision && applied.Before.Hashes.Equals(applied.After.Hashes))
@@ -213,7 +213,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     }
 
     /// <summary>The change events. Those of an update for members appear only in the change logs of its networks.</summary>
-    private static IEnumerable<Statement> Change(AppliedEvent<Update, UpdateEvent> applied)
+    private static IEnumerable<Statement> ChangeLogRows(AppliedEvent<Update, UpdateEvent> applied)
     {
         var type = (applied.Before.State == UpdateState.Published, applied.After.State == UpdateState.Published) switch
         {
@@ -226,7 +226,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             (true, true) when applied.Before.Revision != applied.After.Revision => "update.revised",
             (true, true)
                 when !applied.Before.Feeds.SetEquals(applied.After.Feeds)
-                    || !applied.Before.Accepted.SequenceEqual(applied.After.Accepted) => "update.centres_changed",
+                    || !applied.Before.AcceptedCentres.SequenceEqual(applied.After.AcceptedCentres) => "update.centres_changed",
             _ => null,
         };
         if (type is null)
@@ -238,7 +238,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         var isGone = type is "update.redacted" or "update.withdrawn" or "update.merged";
         if (!applied.After.IsForMembers)
         {
-            return [PublicChanges.Of(type, "update", applied.Id, revision, applied.At, isGone)];
+            return [PublicChanges.InsertPublic(type, "update", applied.Id, revision, applied.At, isGone)];
         }
 
         // Networks that were removed get a deletion.
@@ -247,10 +247,10 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         return
         [
             .. networks.Select(network =>
-                PublicChanges.OfMembers(network.Value, type, "update", applied.Id, revision, applied.At, isGone)
+                PublicChanges.InsertForMembers(network.Value, type, "update", applied.Id, revision, applied.At, isGone)
             ),
             .. left.Select(network =>
-                PublicChanges.OfMembers(network.Value, type, "update", applied.Id, revision, applied.At, deleted: true)
+                PublicChanges.InsertForMembers(network.Value, type, "update", applied.Id, revision, applied.At, deleted: true)
             ),
         ];
     }
@@ -260,7 +260,7 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
     /// </summary>
     private static SearchDocument? SearchDocumentOf(Update update)
     {
-        if (update.State != UpdateState.Published || update.Readable.IsEmpty)
+        if (update.State != UpdateState.Published || update.UnredactedTexts.IsEmpty)
         {
             return null;
         }
@@ -268,25 +268,25 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         return new()
         {
             Kind = ThingKind.Update,
-            Dated = update.Dated,
+            Dated = update.SortDate,
             Texts =
             [
-                .. update.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
+                .. update.UnredactedTexts.Select(it => new SearchDocumentText(it.Language, it.Hash, Title: null, Text: null)),
             ],
             Files = update.Hashes.AllFiles,
-            Centres = [.. update.Centres],
-            Members = [.. update.Members],
+            Centres = [.. update.PublishingCentres],
+            Members = [.. update.PublishingMembers],
             Networks = update.Hashes.Networks,
             Topics = update.Hashes.Topics,
             Tags = update.Hashes.Tags,
-            Readers = update.IsForMembers ? MembersAndStaffOf(update) : [SearchLabels.Public],
+            Readers = update.IsForMembers ? MemberAndStaffLabels(update) : [SearchLabels.Public],
         };
     }
 
-    private static ImmutableArray<string> MembersAndStaffOf(Update update) =>
+    private static ImmutableArray<string> MemberAndStaffLabels(Update update) =>
         [
-            .. update.Hashes.Networks.Select(SearchLabels.MembersOf),
-            SearchLabels.StaffOf(update.Owner),
-            .. update.Others.Select(it => SearchLabels.StaffOf(it.Id)),
+            .. update.Hashes.Networks.Select(SearchLabels.NetworkMembersOnlyTerm),
+            SearchLabels.CentreStaffOnlyTerm(update.Owner),
+            .. update.Others.Select(it => SearchLabels.CentreStaffOnlyTerm(it.Id)),
         ];
 }

@@ -80,7 +80,7 @@ internal sealed record ContentHashes(
     public IEnumerable<string> CaptionHashes() => Pictures().Select(it => it.Hash).OfType<string>();
 
     /// <summary>The content after an erasure.</summary>
-    public ContentHashes Without(TextsRedacted erased)
+    public ContentHashes WithoutRedacted(TextsRedacted erased)
     {
         var pictures = Pictures().RemoveAll(it => (erased.Pictures ?? []).Contains(it.Id));
         var rest = this with
@@ -93,7 +93,7 @@ internal sealed record ContentHashes(
     }
 
     /// <summary>True if both say and show the same to readers.</summary>
-    public bool SaysTheSame(ContentHashes other) =>
+    public bool HasSameVisibleContent(ContentHashes other) =>
         Texts.SequenceEqual(other.Texts) && Pictures().SequenceEqual(other.Pictures()) && Attached == other.Attached;
 
     /// <summary>True if they differ, and only in tags, topics or networks.</summary>
@@ -102,7 +102,7 @@ internal sealed record ContentHashes(
 
     public bool Equals(ContentHashes? other) =>
         other is not null
-        && SaysTheSame(other)
+        && HasSameVisibleContent(other)
         && Audience == other.Audience
         && Material == other.Material
         && OriginalDate == other.OriginalDate
@@ -230,16 +230,16 @@ internal sealed record TextsRedacted(
     bool? OfDrafts = null
 ) : UpdateEvent
 {
-    public static TextsRedacted Comments(ImmutableArray<string> hashes, DateTimeOffset at) =>
+    public static TextsRedacted ForComments(ImmutableArray<string> hashes, DateTimeOffset at) =>
         new(0, [], hashes, "", at, OfAnswers: true);
 }
 
 /// <summary>Files that an update no longer has, or will not have after an erasure.</summary>
-/// <param name="Attached">The hashes of <see cref="Attachments"/> with their names.</param>
+/// <param name="AttachmentHashes">The hashes of <see cref="Attachments"/> with their names.</param>
 /// <param name="Files">The files themselves.</param>
 /// <param name="ReasonHash">The hash of the reason for erasing them.</param>
 internal sealed record ReplacedAttachments(
-    ImmutableArray<string> Attached,
+    ImmutableArray<string> AttachmentHashes,
     ImmutableArray<FileId> Files,
     string ReasonHash
 );

@@ -8,25 +8,25 @@ internal sealed class UpdateExport(
     HistoricalStates<Update, UpdateEvent> updates,
     IEventStore store,
     AnnouncementSources sources
-) : IExported<UpdateView>
+) : IExportSource<UpdateView>
 {
-    public Task<ExportSlice<UpdateView>> Read(ExportRange range, CancellationToken cancellation) =>
-        updates.Slice(
+    public Task<ExportSlice<UpdateView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        updates.ReadPublicSlice(
             range,
             it => it is { State: UpdateState.Published, IsForMembers: false },
             async past =>
             {
                 // Anybody can ask for an export at an earlier position.
-                var isSuperseded = past.Then.Revision < past.Now.OldestRevisionFor(Caller.Public);
-                var view = await UpdateViews.Of(
+                var isSuperseded = past.StateAtPosition.Revision < past.CurrentState.OldestRevisionFor(Caller.Public);
+                var view = await UpdateViews.Create(
                     new(past.Id),
-                    new(isSuperseded ? past.Now : past.Then, past.Version),
+                    new(isSuperseded ? past.CurrentState : past.StateAtPosition, past.Version),
                     Caller.Public,
                     past.Stream,
                     new(store),
                     cancellation
                 );
-                return await sources.AddTo(view, Caller.Public, cancellation);
+                return await sources.AddSourceToView(view, Caller.Public, cancellation);
             },
             it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation

@@ -20,7 +20,7 @@ internal sealed partial class UpdateFeeds(
 {
     private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _sortKeys = [];
 
-    public async Task<Outcome<Versioned<Update>>> Record(
+    public async Task<Outcome<Versioned<Update>>> RecordWithFeedEntries(
         UpdateId id,
         IJournal<Update, UpdateEvent> journal,
         Command command,
@@ -38,7 +38,7 @@ internal sealed partial class UpdateFeeds(
             if (outcome.Succeeded)
             {
                 await Task.WhenAll(
-                    changed.Where(watched.Contains).Select(feed => WakeWatchers(feed, outcome.Position))
+                    changed.Where(watched.Contains).Select(feed => NotifyWatchers(feed, outcome.Position))
                 );
             }
 
@@ -49,7 +49,7 @@ internal sealed partial class UpdateFeeds(
 
             foreach (var feed in unknown)
             {
-                _sortKeys[(feed, published!.Published!.Value)] = await entries.StandsSince(
+                _sortKeys[(feed, published!.Published!.Value)] = await entries.SortKeyForOldImport(
                     feed,
                     published.Published.Value,
                     cancellation
@@ -68,30 +68,30 @@ internal sealed partial class UpdateFeeds(
 
                 var after = before.With(decision.Events);
                 published = after;
-                changed = [.. FeedChanges.Of(id, before, after, 0, default).Select(it => it.Feed)];
+                changed = [.. FeedChanges.DeriveEvents(id, before, after, 0, default).Select(it => it.Feed)];
                 if (changed.IsEmpty)
                 {
                     return decision;
                 }
 
                 // The position among older entries is read before the append, so that other appends do not wait for the query.
-                var late = after.IsLate ? after.Feeds.Except(before.Feeds) : [];
+                var late = after.IsBackdated ? after.Feeds.Except(before.Feeds) : [];
                 unknown = [.. late.Where(feed => !_sortKeys.ContainsKey((feed, after.Published!.Value)))];
                 if (!unknown.IsEmpty)
                 {
                     return UpdateRefusals.WrittenMeanwhile;
                 }
 
-                var stands = after.IsLate
+                var stands = after.IsBackdated
                     ? late.ToDictionary(feed => feed, feed => _sortKeys[(feed, after.Published!.Value)])
                     : null;
-                return FeedChanges.With(id, before, decision, stands);
+                return FeedChanges.AddToDecision(id, before, decision, stands);
             }
         }
     }
 
-    /// <summary>Tells the readers of a feed's event stream of a commit. Never throws.</summary>
-    public async Task WakeWatchers(FeedId feed, long position)
+    /// <summary>Notifies the readers of a feed's event stream of a commit. Never throws.</summary>
+    public async Task NotifyWatchers(FeedId feed, long position)
     {
         try
         {

@@ -17,21 +17,21 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var comment = string.IsNullOrWhiteSpace(answer.Comment) ? null : WrittenText.Salted(answer.Comment.Trim());
+        var comment = string.IsNullOrWhiteSpace(answer.Comment) ? null : WrittenText.ToSalted(answer.Comment.Trim());
         ConsentContext context = new(
-            ReadWriting: await WritingAt(answer.Version, cancellation),
+            ReadWritingNumber: await WritingNumberAt(answer.Version, cancellation),
             CommentHash: comment?.Hash,
             ClosedCentres: await GrainFactory.ClosedAmong([answer.Centre], command.By, cancellation)
         );
         var extras = AppendExtras.None with { Texts = comment is null ? [] : [comment] };
-        return await Record(command, (it, viewer) => it.Answer(viewer, answer, context), extras, cancellation);
+        return await RecordAndView(command, (it, viewer) => it.Answer(viewer, answer, context), extras, cancellation);
     }
 
     public Task<Outcome<UpdateView>> TakeBack(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.TakeBack(viewer, centre), AppendExtras.None, cancellation);
+        RecordAndView(command, (it, viewer) => it.TakeBack(viewer, centre), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> Read(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.Read(viewer, centre), AppendExtras.None, cancellation);
+        RecordAndView(command, (it, viewer) => it.Read(viewer, centre), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> RedactComments(
         Command command,
@@ -47,7 +47,7 @@ internal sealed partial class UpdateGrain
     {
         await Journal.WaitUntilSettled(cancellation);
         var update = Journal.DurableState.State;
-        if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
@@ -58,7 +58,7 @@ internal sealed partial class UpdateGrain
             return ImmutableArray<TextChange>.Empty;
         }
 
-        return await history.ChangesSinceText(accepted.Writing, cancellation);
+        return await history.TextChangesSinceWriting(accepted.Writing, cancellation);
     }
 
     public async Task<Outcome<UpdateContent>> AcceptedBy(
@@ -72,12 +72,12 @@ internal sealed partial class UpdateGrain
             update.Succeeded
             && by.MayReadFor(centre)
             && update.Value.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
-            ? await history.ContentOf(accepted.Writing, cancellation)
+            ? await history.ContentOfWriting(accepted.Writing, cancellation)
             : update.Select(it => it.Content);
     }
 
     /// <summary>The number of the text that the update had at a version; null without a version.</summary>
-    private async Task<int?> WritingAt(long? version, CancellationToken cancellation)
+    private async Task<int?> WritingNumberAt(long? version, CancellationToken cancellation)
     {
         if (version is null)
         {
@@ -97,16 +97,16 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var hashes = await history.CommentsOf(centre, cancellation);
-        var outcome = await Record(
+        var hashes = await history.CommentHashesOf(centre, cancellation);
+        var outcome = await RecordAndView(
             command,
             (it, viewer) => it.RedactComments(viewer, centre, hashes, Clock.Now()),
-            ErasedTexts.Of(Journal.Stream, hashes),
+            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes),
             cancellation
         );
         if (outcome.Succeeded)
         {
-            history.Forget(hashes);
+            history.EvictTexts(hashes);
         }
 
         return outcome;

@@ -26,12 +26,12 @@ internal sealed partial class UpdateGrain
             draft = draft with { Content = draft.Content with { Texts = [new(part.Language, part.Title, part.Text)] } };
         }
 
-        var filled = draft.CopyOf is { } original ? await Copy(command.By, original, draft, cancellation) : draft;
+        var filled = draft.CopyOf is { } original ? await FillDraftFromOriginal(command.By, original, draft, cancellation) : draft;
 
         // A refusal goes through the journal, which answers a repeated command although the original is gone.
         return filled.Succeeded
-            ? await Create(command, filled.Value, quoted?.Value?.Source, cancellation)
-            : await Record(command, (_, _) => filled.Refusal, AppendExtras.None, cancellation);
+            ? await CreateDraft(command, filled.Value, quoted?.Value?.Source, cancellation)
+            : await RecordAndView(command, (_, _) => filled.Refusal, AppendExtras.None, cancellation);
     }
 
     public async Task<Outcome<UpdateView>> DraftFromMinutes(
@@ -52,7 +52,7 @@ internal sealed partial class UpdateGrain
             Networks: [.. open.Where(it => it == activity.Value?.Profile.Network)]
         );
         var trial = content with { Texts = [new("nb", text.Title, text.Text)] };
-        if (await CannotDraft(command.By, owner, trial, cancellation) is { } refusal)
+        if (await CheckCanDraft(command.By, owner, trial, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -72,20 +72,20 @@ internal sealed partial class UpdateGrain
 
         // Not the caller's token: a browser that leaves must not stop the command halfway.
         source = source with { Version = saved.Value.Part.Version };
-        var whole = await MinutesWithGroupWork.Read(
+        var whole = await MinutesWithGroupWork.ComposeBody(
             GrainFactory.Proceedings(source.Activity),
             command.By,
             source,
             CancellationToken.None
         );
         var profile = activity.Value.Profile;
-        var title = MinutesWithGroupWork.Title(profile.Title, saved.Value.Part.Title);
+        var title = MinutesWithGroupWork.ComposeTitle(profile.Title, saved.Value.Part.Title);
         content = content with { Texts = [new(profile.Language, title, whole ?? saved.Value.Text)] };
         UpdateDraft draft = new(owner, content, Invite: [], Source: source);
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }
 
-    private async Task<Outcome<UpdateView>> Create(
+    private async Task<Outcome<UpdateView>> CreateDraft(
         Command command,
         UpdateDraft draft,
         Provenance? source,
@@ -93,23 +93,23 @@ internal sealed partial class UpdateGrain
         StoredText? externalId = null
     )
     {
-        var files = await lookup.Files(draft.Owner, draft.Files, cancellation);
+        var files = await lookup.FindFiles(draft.Owner, draft.Files, cancellation);
         draft = draft with { Content = draft.Content with { Files = files } };
-        var context = await lookup.FactsFor(command.By, draft, cancellation);
-        var (hashes, texts) = UpdateTexts.Of(draft.Content);
+        var context = await lookup.LoadContext(command.By, draft, cancellation);
+        var (hashes, texts) = UpdateTexts.ToHashesAndTexts(draft.Content);
         var extras = AppendExtras.None with
         {
             Texts = externalId is null ? texts : texts.Add(externalId),
             BeginsStream = true,
         };
 
-        var outcome = await Record(
+        var outcome = await RecordAndView(
             command,
             (update, viewer) => update.Draft(viewer, draft, hashes, context, Clock.Now(), source, externalId?.Hash),
             extras,
             cancellation
         );
-        await context.AltTexts.Announce(outcome.Succeeded);
+        await context.AltTextChanges.AnnounceIfSaved(outcome.Succeeded);
         if (outcome is { Replayed: false, Value.State: UpdateState.Published })
         {
             // Feeds show it from the read model. Kept for a minute, it would only make garbage collection expensive.
@@ -120,7 +120,7 @@ internal sealed partial class UpdateGrain
     }
 
     /// <summary>A dry run. Updates have every language that activities have, so any one gives the same answer.</summary>
-    private async Task<Refusal?> CannotDraft(
+    private async Task<Refusal?> CheckCanDraft(
         Caller by,
         OrganisationId owner,
         UpdateContent content,
@@ -128,14 +128,14 @@ internal sealed partial class UpdateGrain
     )
     {
         UpdateDraft draft = new(owner, content, Invite: []);
-        var (hashes, _) = UpdateTexts.Of(draft.Content);
-        var context = await lookup.Facts(owner, [owner], content.Networks, cancellation);
+        var (hashes, _) = UpdateTexts.ToHashesAndTexts(draft.Content);
+        var context = await lookup.LoadPublisherContext(owner, [owner], content.Networks, cancellation);
         context = context with { ClosedCentres = await GrainFactory.ClosedAmong([owner], by, cancellation) };
         return Update.None.Draft(by, draft, hashes, context, Clock.Now()).Refusal;
     }
 
     /// <summary>Fills a draft from another update, without networks that the owner has left, and without what was erased.</summary>
-    private async Task<Outcome<UpdateDraft>> Copy(
+    private async Task<Outcome<UpdateDraft>> FillDraftFromOriginal(
         Caller by,
         UpdateId from,
         UpdateDraft draft,
@@ -143,7 +143,7 @@ internal sealed partial class UpdateGrain
     )
     {
         var found = await GrainFactory.Update(from).Get(by, cancellation);
-        if (Update.CheckOriginal(found, draft) is { } refusal)
+        if (Update.CheckCanCopyOriginal(found, draft) is { } refusal)
         {
             return refusal;
         }
@@ -153,7 +153,7 @@ internal sealed partial class UpdateGrain
         var open = await GrainFactory.NetworkQueries.OpenToNews(draft.Owner, cancellation);
         var deleted = await lookup.MissingPictures(draft.Owner, original.Pictures.Select(it => it.Id), cancellation);
         var pictures = own.Pictures.IsEmpty ? original.Pictures.ExceptBy(deleted, it => it.Id) : own.Pictures;
-        var files = await lookup.Files(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
+        var files = await lookup.FindFiles(draft.Owner, [.. original.Files.Select(it => it.Id)], cancellation);
         var content = original.WithPictures(pictures) with
         {
             Texts = own.Texts.IsEmpty ? original.Texts : own.Texts,

@@ -23,10 +23,10 @@ internal sealed partial class UpdateGrain
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var reason = WrittenText.Of("", "Et bilde er slettet.");
-            var writings = (await history.Writings(cancellation)).Select(it => it.Said);
-            return before.RedactionOf(picture, writings, reason.Hash, Clock.Now()) is { } redaction
-                ? new(redaction, new([reason], [.. StatementsOf(redaction)]))
+            var reason = WrittenText.ToStored("", "Et bilde er slettet.");
+            var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
+            return before.RedactionOfPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
+                ? new(redaction, new([reason], [.. ErasureStatementsFor(redaction)]))
                 : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
     }
@@ -37,32 +37,32 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var reason = WrittenText.Of("", redaction.Reason);
-        var context = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
+        var reason = WrittenText.ToStored("", redaction.Reason);
+        var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
         var before = Journal.DurableState.State;
-        context = context with { Origins = before.OriginsErasedWith(context.Texts) };
+        context = context with { OriginsToErase = before.OriginHashesErasedWith(context.Texts) };
         ImmutableArray<string> hashes =
         [
             .. context.Texts.Select(it => it.Hash),
-            .. context.Origins,
-            .. context.Attached,
+            .. context.OriginsToErase,
+            .. context.AttachmentHashes,
         ];
         AppendExtras extras = new(
             [reason],
             [
-                ErasedTexts.Erase(Journal.Stream, hashes),
-                .. context.Pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
-                .. FileTables.EraseWith(context.Files, Id),
-                .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.Delete(Journal.Stream) } : [],
+                ErasedTexts.EraseStatement(Journal.Stream, hashes),
+                .. context.Pictures.SelectMany(it => StoredPictures.EraseUnlessUsedElsewhere(it, Id)),
+                .. FileTables.EraseUnlessUsedElsewhere(context.Files, Id),
+                .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.DeleteFormsStatement(Journal.Stream) } : [],
             ]
         );
-        var outcome = await Record(
+        var outcome = await RecordAndView(
             command,
             (it, viewer) => it.Redact(viewer, redaction, context, reason.Hash, Clock.Now()),
             extras,
             cancellation
         );
-        var wasEdited = Journal.DurableState.State.Writings != context.Writings;
+        var wasEdited = Journal.DurableState.State.Writings != context.SearchedWritingCount;
         return new(outcome, IsOutdated: wasEdited || outcome.Refusal == UpdateRefusals.WrittenMeanwhile);
     }
 
@@ -74,10 +74,10 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var viewer = await ViewerOf(command.By, cancellation);
+        var viewer = await LoadViewer(command.By, cancellation);
         var outcome = await RecordAndErase(
             command,
-            it => decide(it, viewer).Then(_ => it.CheckErasure(viewer, revision)),
+            it => decide(it, viewer).Then(_ => it.CheckCanEraseRevision(viewer, revision)),
             Plan,
             it => (it.Writings, it.State, it.Redactions.Length),
             cancellation
@@ -87,23 +87,20 @@ internal sealed partial class UpdateGrain
             await EraseMergedCopies();
         }
 
-        return await View(command, outcome, cancellation);
+        return await ToViewOutcome(command, outcome, cancellation);
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
-            var redactions = await EarlierRedactions(before.With(events), revision, reason.Hash, cancellation);
+            var reason = WrittenText.ToStored("", ErasedTexts.AfterCorrection);
+            var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
             return new(
                 redactions.ToImmutableArray<UpdateEvent>(),
-                new([.. texts, reason], [.. redactions.SelectMany(StatementsOf)])
+                new([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
             );
         }
     }
 
-    /// <summary>
-    /// Merged copies have the same words and photographs, and the desk does not show them. They stay merged, so that
-    /// their URLs still lead here. A caller who leaves does not stop this, and a repeated erasure completes it.
-    /// </summary>
+    /// <summary>Merged copies have the same text and photographs, and the desk does not show them. They stay merged, so that their URLs still lead here. A caller who leaves does not stop this, and a repeated erasure completes it.</summary>
     private async Task EraseMergedCopies()
     {
         var update = Journal.DurableState.State;
@@ -112,7 +109,7 @@ internal sealed partial class UpdateGrain
             return;
         }
 
-        foreach (var copy in await lookup.MergedInto(Id, update.Owner, CancellationToken.None))
+        foreach (var copy in await lookup.FindMergedInto(Id, update.Owner, CancellationToken.None))
         {
             // An erasure takes the external id along, which the mirror needs to delete the post.
             if (copy.IsMirrored && update.State != UpdateState.Withdrawn)
@@ -130,47 +127,47 @@ internal sealed partial class UpdateGrain
     }
 
     /// <summary>The events that erase what a revision, or any, has and the update lacks.</summary>
-    private async Task<TextsRedacted[]> EarlierRedactions(
+    private async Task<TextsRedacted[]> RedactionsOfEarlierContent(
         Update update,
         int? revision,
         string reasonHash,
         CancellationToken cancellation
     )
     {
-        var all = await history.Writings(cancellation);
+        var all = await history.ListWritings(cancellation);
         var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
         var shown = writings.SelectMany(it => it.Said.PictureIds()).Distinct();
         var pictures = await GrainFactory.PictureQueries.Find([.. shown], cancellation);
-        return [.. update.RedactionsOf(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
+        return [.. update.RedactionsOfEarlierContent(writings, pictures.Select(it => it.Id), reasonHash, Clock.Now())];
     }
 
-    private IEnumerable<Statement> StatementsOf(TextsRedacted redaction) =>
+    private IEnumerable<Statement> ErasureStatementsFor(TextsRedacted redaction) =>
         [
-            ErasedTexts.Erase(Journal.Stream, redaction.Hashes),
-            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseWith(it, Id)),
-            .. FileTables.EraseWith(redaction.Files ?? [], Id),
+            ErasedTexts.EraseStatement(Journal.Stream, redaction.Hashes),
+            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseUnlessUsedElsewhere(it, Id)),
+            .. FileTables.EraseUnlessUsedElsewhere(redaction.Files ?? [], Id),
         ];
 
-    private async Task<Outcome<UpdateView>> CorrectReason(
+    private async Task<Outcome<UpdateView>> CorrectWithdrawalReason(
         Command command,
         StoredText reason,
         CancellationToken cancellation
     )
     {
-        var viewer = await ViewerOf(command.By, cancellation);
+        var viewer = await LoadViewer(command.By, cancellation);
         var outcome = await RecordAndErase(
             command,
-            it => it.CorrectReason(viewer, reason.Body, reason.Hash),
+            it => it.CorrectWithdrawalReason(viewer, reason.Body, reason.Hash),
             (before, events) =>
                 Task.FromResult(
                     new ErasurePlan<UpdateEvent>(
                         Decision.AlreadySo,
-                        new([reason], ErasedTexts.Delete(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!]))
+                        new([reason], ErasedTexts.DeleteReplacedStatements(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!]))
                     )
                 ),
             it => it.ReasonHash!,
             cancellation
         );
-        return await View(command, outcome, cancellation);
+        return await ToViewOutcome(command, outcome, cancellation);
     }
 }

@@ -11,8 +11,8 @@ internal sealed partial class UpdateGrain
 {
     public async Task Follow(Command command, Announcement announcement, CancellationToken cancellation)
     {
-        active.Use();
-        var sourceTexts = announcement.ReplacesEdits ? [] : await history.SourceTexts(Id, cancellation);
+        active.MarkUsed();
+        var sourceTexts = announcement.ReplacesEdits ? [] : await history.TextsWrittenBySource(Id, cancellation);
         AnnouncementDecision decision = new(announcement, sourceTexts, Clock.Now());
         var outcome = await RecordAndErase(
             command,
@@ -35,24 +35,24 @@ internal sealed partial class UpdateGrain
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
             var after = before.With(events);
-            var texts = decision.TextsOf(after);
+            var texts = decision.TextsToStore(after);
             if (!announcement.ErasesEarlier)
             {
                 return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents with { Texts = texts });
             }
 
-            var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
-            var redactions = await RedactionsAtSource(after, reason.Hash, cancellation);
+            var reason = WrittenText.ToStored("", ErasedTexts.AfterCorrection);
+            var redactions = await RedactionsFollowingSource(after, reason.Hash, cancellation);
             AppendExtras extras = new(
                 texts.Add(reason),
-                [.. redactions.SelectMany(StatementsOf)],
+                [.. redactions.SelectMany(ErasureStatementsFor)],
                 SkipsEmptyCommand: true
             );
             return new(redactions.ToImmutableArray<UpdateEvent>(), extras);
         }
     }
 
-    private async Task<TextsRedacted[]> RedactionsAtSource(
+    private async Task<TextsRedacted[]> RedactionsFollowingSource(
         Update update,
         string reasonHash,
         CancellationToken cancellation
@@ -60,15 +60,15 @@ internal sealed partial class UpdateGrain
     {
         if (update.State != UpdateState.Withdrawn)
         {
-            return await EarlierRedactions(update, revision: null, reasonHash, cancellation);
+            return await RedactionsOfEarlierContent(update, revision: null, reasonHash, cancellation);
         }
 
         // A withdrawn announcement cannot be corrected, so nothing of it is kept.
         var emptied = update with { Hashes = Update.None.Hashes };
-        var earlier = await EarlierRedactions(emptied, revision: null, reasonHash, cancellation);
+        var earlier = await RedactionsOfEarlierContent(emptied, revision: null, reasonHash, cancellation);
         var redactions = Array.ConvertAll(earlier, it => it with { OfDrafts = null });
-        var comments = await history.CommentsOf(centre: null, cancellation);
-        history.Forget(comments);
-        return comments.IsEmpty ? redactions : [.. redactions, TextsRedacted.Comments(comments, Clock.Now())];
+        var comments = await history.CommentHashesOf(centre: null, cancellation);
+        history.EvictTexts(comments);
+        return comments.IsEmpty ? redactions : [.. redactions, TextsRedacted.ForComments(comments, Clock.Now())];
     }
 }

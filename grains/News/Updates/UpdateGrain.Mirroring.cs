@@ -18,7 +18,7 @@ internal sealed partial class UpdateGrain
     )
     {
         DeactivateSoonIfUnknown();
-        if (Update.CheckMirroring(command.By, post.Draft.Owner) is { } refusal)
+        if (Update.CheckCanMirror(command.By, post.Draft.Owner) is { } refusal)
         {
             return refusal;
         }
@@ -27,13 +27,13 @@ internal sealed partial class UpdateGrain
         var sent = post;
         post = WithAbsoluteLinks(sent);
         var texts = post.Draft.Content.Texts.AddRange(sent.Draft.Content.Texts);
-        await KeepRemoved(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
+        await KeepRemovedPostAway(post.Draft.Owner, texts, source: null, post.ExternalId, cancellation);
         for (var attempt = 0; attempt < OptimisticWrite.MostAttempts; attempt++)
         {
             await Journal.WaitUntilSettled(cancellation);
             var outcome = Exists
-                ? await TryCorrect(command, post, sent, cancellation)
-                : await TryCreate(command, post, cancellation);
+                ? await TryCorrectFromPost(command, post, sent, cancellation)
+                : await TryCreateFromPost(command, post, cancellation);
             if (outcome is not null)
             {
                 return outcome;
@@ -46,14 +46,14 @@ internal sealed partial class UpdateGrain
     public async Task AssignExternalId(Caller by, string externalId, UpdateId derived, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var past = await lookup.History(Id, cancellation);
-        if (past.Update.Readable.IsEmpty)
+        var past = await lookup.LoadPostHistory(Id, cancellation);
+        if (past.Update.UnredactedTexts.IsEmpty)
         {
             // The id can contain the erased title.
             return;
         }
 
-        var identity = WrittenText.Salted(externalId);
+        var identity = WrittenText.ToSalted(externalId);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [identity] };
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
@@ -75,13 +75,13 @@ internal sealed partial class UpdateGrain
     )
     {
         await Journal.WaitUntilSettled(cancellation);
-        var past = await lookup.History(Id, cancellation);
-        if (Update.CheckExport(past) is { } refusal)
+        var past = await lookup.LoadPostHistory(Id, cancellation);
+        if (Update.CheckExportMayOverwrite(past) is { } refusal)
         {
             return refusal;
         }
 
-        return (await TryFollow(command, change, past, PostWriter.Export, cancellation)).Outcome;
+        return (await TryReviseFromPost(command, change, past, PostWriter.Export, cancellation)).Outcome;
     }
 
     public Task Suppress(OrganisationId owner, string externalId, UpdateId? into, CancellationToken cancellation)
@@ -91,36 +91,36 @@ internal sealed partial class UpdateGrain
         if (into is { } copy)
         {
             UpdateMerged merged = new(copy, Clock.Now());
-            return RecordPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
+            return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
         }
 
-        var reason = WrittenText.Of("", WithdrawalReasons.OfCopy);
+        var reason = WrittenText.ToStored("", WithdrawalReasons.OfCopy);
         UpdateWithdrawn withdrawn = new(reason.Hash, Clock.Now());
-        return RecordPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
+        return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
     }
 
     public Task<Outcome<UpdateView>> MergeCopy(Command command, UpdateId into, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
+        RecordAndView(command, (it, viewer) => it.MergeCopy(viewer, into, Clock.Now()), AppendExtras.SkipIfNoEvents, cancellation);
 
     public async Task<Outcome<ExternalUpdate>> GetExternal(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
         DeactivateSoonIfUnknown();
         var durable = Journal.DurableState;
-        if (durable.State.CheckMirroring(by) is { } refusal)
+        if (durable.State.CheckCanMirror(by) is { } refusal)
         {
             return refusal;
         }
 
-        var view = await history.View(Id, durable, by, cancellation);
-        return new ExternalUpdate(view, durable.State.IsLocked, Result: null);
+        var view = await history.ViewFor(Id, durable, by, cancellation);
+        return new ExternalUpdate(view, durable.State.IsLockedAgainstMirroring, Result: null);
     }
 
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
-        var reason = WrittenText.Of("", WithdrawalReasons.AtSource);
+        var reason = WrittenText.ToStored("", WithdrawalReasons.AtSource);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
-        return Record(
+        return RecordAndView(
             command,
             (it, viewer) => it.WithdrawAtSource(viewer.By, reason.Hash, Clock.Now()),
             extras,
@@ -131,12 +131,12 @@ internal sealed partial class UpdateGrain
     private static ExternalPost WithAbsoluteLinks(ExternalPost post)
     {
         var content = post.Draft.Content;
-        var texts = content.Texts.Select(it => it with { Body = RelativeLinks.Resolve(it.Body, content.OriginalUrl) });
+        var texts = content.Texts.Select(it => it with { Body = RelativeLinks.MakeAbsolute(it.Body, content.OriginalUrl) });
         return post with { Draft = post.Draft with { Content = content with { Texts = [.. texts] } } };
     }
 
     /// <returns>Null if a concurrent request was first.</returns>
-    private async Task<Outcome<ExternalUpdate>?> TryCreate(
+    private async Task<Outcome<ExternalUpdate>?> TryCreateFromPost(
         Command command,
         ExternalPost post,
         CancellationToken cancellation
@@ -147,12 +147,12 @@ internal sealed partial class UpdateGrain
             return refusal;
         }
 
-        var created = await Create(
+        var created = await CreateDraft(
             command,
             post.Draft,
             source: null,
             cancellation,
-            WrittenText.Salted(post.ExternalId)
+            WrittenText.ToSalted(post.ExternalId)
         );
         return created.Refusal == UpdateRefusals.Exists
             ? null
@@ -160,7 +160,7 @@ internal sealed partial class UpdateGrain
     }
 
     /// <returns>Null if a concurrent request was first.</returns>
-    private async Task<Outcome<ExternalUpdate>?> TryCorrect(
+    private async Task<Outcome<ExternalUpdate>?> TryCorrectFromPost(
         Command command,
         ExternalPost post,
         ExternalPost sent,
@@ -168,19 +168,19 @@ internal sealed partial class UpdateGrain
     )
     {
         var version = Journal.DurableState.Version;
-        var past = await lookup.History(Id, cancellation);
+        var past = await lookup.LoadPostHistory(Id, cancellation);
         var before = past.Update;
-        var isHeldBack = !post.Draft.Publish && !past.AcceptsDraft;
-        if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isHeldBack)
+        var isHeldBack = !post.Draft.Publish && !past.AcceptsChangesFromDraftPost;
+        if (before.IgnoresPost(post) || before.IgnoresPost(sent) || !past.CanBeOverwrittenByMirror || isHeldBack)
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
             var current = await GetExternal(command.By, cancellation);
             return current.Select(it => it with { Result = MirrorResult.Ignored });
         }
 
-        var (revised, isOutdated) = await TryFollow(
+        var (revised, isOutdated) = await TryReviseFromPost(
             command,
-            before.ChangeTo(post),
+            before.ChangeToMatch(post),
             past,
             PostWriter.Mirror,
             cancellation
@@ -189,7 +189,7 @@ internal sealed partial class UpdateGrain
         return isOutdated ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
     }
 
-    private async Task<WriteAttempt<UpdateView>> TryFollow(
+    private async Task<WriteAttempt<UpdateView>> TryReviseFromPost(
         Command command,
         UpdateChange change,
         PostHistory past,
@@ -198,9 +198,9 @@ internal sealed partial class UpdateGrain
     )
     {
         // A file that was deleted, or of which another version is sent, cannot be kept.
-        var stored = await history.Content(cancellation);
-        var files = await lookup.Files(past.Update.Owner, past.Update.Hashes.AllFiles, cancellation);
-        var sent = await lookup.Files(past.Update.Owner, change.Files ?? [], cancellation);
+        var stored = await history.CurrentContent(cancellation);
+        var files = await lookup.FindFiles(past.Update.Owner, past.Update.Hashes.AllFiles, cancellation);
+        var sent = await lookup.FindFiles(past.Update.Owner, change.Files ?? [], cancellation);
         files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
         return await TryRevise(command, change, new(past, stored with { Files = files }, by), cancellation);
     }

@@ -22,7 +22,7 @@ internal sealed partial class UpdateGrain
 
         Task<Outcome<Versioned<Update>>> Remove(StoredText reason)
         {
-            var withdrawal = WrittenText.Of("", WithoutNetwork);
+            var withdrawal = WrittenText.ToStored("", WithoutNetwork);
             var extras = AppendExtras.SkipIfNoEvents with { Texts = [withdrawal, reason] };
             return Record(
                 command,
@@ -37,15 +37,15 @@ internal sealed partial class UpdateGrain
     {
         var reasons = Journal.DurableState.State.Comments.Where(it => it.Removed == network);
         ImmutableArray<string> hashes = [.. reasons.Select(it => it.Hash)];
-        var outcome = await Record(
+        var outcome = await RecordAndView(
             command,
             (it, viewer) => it.AcknowledgeRemoval(viewer, hashes, Clock.Now()),
-            ErasedTexts.Of(Journal.Stream, hashes),
+            ErasedTexts.ExtrasForErasure(Journal.Stream, hashes),
             cancellation
         );
         if (outcome.Succeeded)
         {
-            history.Forget(hashes);
+            history.EvictTexts(hashes);
         }
 
         return outcome.Refusal;

@@ -12,8 +12,8 @@ namespace NetworkBackend.Updates;
 /// <summary>Keeps a post away that came and was removed after a restored backup, when its website sends it again.</summary>
 internal sealed partial class UpdateGrain
 {
-    /// <summary>Records a withdrawn update without the post's words in its place, which imports and mirrors leave alone.</summary>
-    private async Task KeepRemoved(
+    /// <summary>Records a withdrawn update without the post's text in its place, which imports and mirrors leave alone.</summary>
+    private async Task KeepRemovedPostAway(
         OrganisationId owner,
         ImmutableArray<UpdateText> sent,
         SourceId? source,
@@ -26,13 +26,13 @@ internal sealed partial class UpdateGrain
             return;
         }
 
-        var hashes = sent.Hashes().Select(it => it.Hash);
-        UpdateWithdrawn withdrawn = new(RemovalContext.Reason.Hash, Clock.Now());
-        if (!await lost.IsRemoved(Journal.Stream, UpdateRemovals.Endings, hashes, cancellation))
+        var hashes = sent.ToTextHashes().Select(it => it.Hash);
+        UpdateWithdrawn withdrawn = new(RemovalContext.PlaceholderReason.Hash, Clock.Now());
+        if (!await lost.WasRemovedOrErased(Journal.Stream, UpdateRemovals.EndingSteps, hashes, cancellation))
         {
             // Only the mirror may undo its own deletion.
             string[] deletion = [UpdateRemovals.WithdrawnAtSource];
-            if (source is null || !await lost.IsRemoved(Journal.Stream, deletion, hashes: [], cancellation))
+            if (source is null || !await lost.WasRemovedOrErased(Journal.Stream, deletion, hashes: [], cancellation))
             {
                 return;
             }
@@ -40,18 +40,18 @@ internal sealed partial class UpdateGrain
             withdrawn = withdrawn with { AtSource = true };
         }
 
-        await RecordPlaceholder(
+        await RecordRemovedPostPlaceholder(
             Caller.System,
             owner,
             source,
             externalId,
             withdrawn,
-            RemovalContext.Reason,
+            RemovalContext.PlaceholderReason,
             cancellation
         );
     }
 
-    private async Task RecordPlaceholder(
+    private async Task RecordRemovedPostPlaceholder(
         Caller by,
         OrganisationId owner,
         SourceId? source,
@@ -61,12 +61,12 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var (content, texts) = UpdateTexts.Of(
+        var (content, texts) = UpdateTexts.ToHashesAndTexts(
             new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
         );
-        var identity = externalId is null ? null : WrittenText.Salted(externalId);
-        var context = await lookup.Facts(owner, [owner], networks: [], cancellation);
-        if (context.NotCentres.Contains(owner))
+        var identity = externalId is null ? null : WrittenText.ToSalted(externalId);
+        var context = await lookup.LoadPublisherContext(owner, [owner], networks: [], cancellation);
+        if (context.NonCentres.Contains(owner))
         {
             return;
         }
@@ -74,9 +74,9 @@ internal sealed partial class UpdateGrain
         UpdateDrafted drafted = new(owner, content, FirstPublished: null, Clock.Now())
         {
             Imported = source is { } id ? new(id, LinkHash: null, content.Texts[0]) : null,
-            OfMember = context.IsOfMember ? true : null,
+            OfMember = context.IsOwnedByMember ? true : null,
         };
-        ImmutableArray<UpdateEvent> events = [drafted, .. Update.Identify(identity?.Hash).Events, ending];
+        ImmutableArray<UpdateEvent> events = [drafted, .. Update.RecordExternalIdIfGiven(identity?.Hash).Events, ending];
         texts = reason is null ? texts : texts.Add(reason);
 
         Command command = new(by, $"{Id}:keep-removed", Fingerprint: "");

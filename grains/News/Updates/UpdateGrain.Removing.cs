@@ -12,10 +12,10 @@ internal sealed partial class UpdateGrain
     private const string NotRestored = "Utkastet ble slettet, og ingen hentet det tilbake.";
 
     public Task<Outcome<UpdateView>> Delete(Command command, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.Delete(viewer, Clock.Now()), AppendExtras.None, cancellation);
+        RecordAndView(command, (it, viewer) => it.Delete(viewer, Clock.Now()), AppendExtras.None, cancellation);
 
     public Task<Outcome<UpdateView>> Restore(Command command, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.Restore(viewer), AppendExtras.None, cancellation);
+        RecordAndView(command, (it, viewer) => it.Restore(viewer), AppendExtras.None, cancellation);
 
     public async Task<Outcome<DeletedUpdate>> GetDeleted(Caller by, CancellationToken cancellation)
     {
@@ -27,31 +27,31 @@ internal sealed partial class UpdateGrain
             return refusal;
         }
 
-        var view = await history.View(Id, durable, by, cancellation);
+        var view = await history.ViewFor(Id, durable, by, cancellation);
         return new DeletedUpdate(view, durable.State.EraseAt!.Value);
     }
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
-    private Task<Outcome<UpdateView>> Discard(Command command, string reason, CancellationToken cancellation)
+    private Task<Outcome<UpdateView>> WithdrawForErasure(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = WrittenText.Of("", reason);
+        var stored = WrittenText.ToStored("", reason);
         var extras = AppendExtras.None with { Texts = [stored] };
-        return Record(
+        return RecordAndView(
             command,
-            (it, viewer) => it.Discard(viewer, reason, stored.Hash, Clock.Now()),
+            (it, viewer) => it.WithdrawForErasure(viewer, reason, stored.Hash, Clock.Now()),
             extras,
             cancellation
         );
     }
 
-    private async Task EraseDeleted(Update update, CancellationToken cancellation)
+    private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
     {
-        var stored = WrittenText.Of("", NotRestored);
+        var stored = WrittenText.ToStored("", NotRestored);
         var extras = AppendExtras.None with { Texts = [stored] };
         Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
-        var outcome = await Record(
+        var outcome = await RecordAndView(
             command,
-            (it, _) => it.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()),
+            (it, _) => it.WithdrawForErasureWhenDue(NotRestored, stored.Hash, Clock.Now()),
             extras,
             cancellation
         );

@@ -13,7 +13,7 @@ namespace NetworkBackend.Updates;
 internal sealed partial class UpdateGrain
 {
     /// <summary>The recorded reason, for readers and staff.</summary>
-    private static readonly StoredText fileReplaced = WrittenText.Of("", "Fila er erstattet av en ny versjon.");
+    private static readonly StoredText fileReplaced = WrittenText.ToStored("", "Fila er erstattet av en ny versjon.");
 
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));
@@ -27,9 +27,9 @@ internal sealed partial class UpdateGrain
     {
         var revision = await PrepareRevision(command.By, change, post, cancellation);
         var outcome = change.ErasesEarlier
-            ? await EraseEarlier(command, Decide, revision.Content.Texts, revision: null, cancellation)
-            : await Record(command, Decide, ExtrasOf(revision), cancellation);
-        await revision.Context.AltTexts.Announce(outcome.Succeeded);
+            ? await EraseEarlier(command, Decide, revision.Content.TextsToStore, revision: null, cancellation)
+            : await RecordAndView(command, Decide, AppendExtrasFor(revision), cancellation);
+        await revision.Context.AltTextChanges.AnnounceIfSaved(outcome.Succeeded);
         return outcome.OutdatedIfRefusedWith(UpdateRefusals.WrittenMeanwhile);
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer viewer) =>
@@ -44,46 +44,46 @@ internal sealed partial class UpdateGrain
     )
     {
         var before = Journal.DurableState.State;
-        change = await ResolvePictures(change, before, cancellation);
-        change = post?.Merge(change) ?? change;
+        change = await ResolveConflictingPictures(change, before, cancellation);
+        change = post?.MergeWithOthersParts(change) ?? change;
         ImmutableArray<AttachedFile>? files = change.Files is { } ids
-            ? await lookup.Files(before.Owner, ids, cancellation)
+            ? await lookup.FindFiles(before.Owner, ids, cancellation)
             : null;
-        var context = await lookup.FactsFor(change, before, files, cancellation);
-        MergedContent content = new(await history.Content(cancellation), before.Hashes, change, files);
+        var context = await lookup.LoadContext(change, before, files, cancellation);
+        MergedContent content = new(await history.CurrentContent(cancellation), before.Hashes, change, files);
 
         var erasesOnlyFiles = change is { ErasesOldFiles: true, ErasesEarlier: false };
         var invited = change.AskAgain.AddRange(change.Invite ?? []);
         var mayPublish = change.Then is not null || post is not null;
-        var altTexts = change.AltTexts.AddRange(AltTextChange.Of(content.After.Picture, change.PictureAlt));
+        var altTexts = change.AltTexts.AddRange(AltTextChange.RequestedAltTexts(content.After.Picture, change.PictureAlt));
         var centres = mayPublish ? invited.Add(before.Owner) : invited;
         var replaced = erasesOnlyFiles
-            ? await history.ReplacedBy(content.ApplyTo(before.Hashes), fileReplaced.Hash, cancellation)
+            ? await history.FilesReplacedBy(content.ApplyTo(before.Hashes), fileReplaced.Hash, cancellation)
             : null;
         context = context with
         {
             ClosedCentres = await GrainFactory.ClosedAmong(centres, by, cancellation),
-            AltTexts = await AltTextChange.Find(GrainFactory, by, altTexts, cancellation),
+            AltTextChanges = await AltTextChange.Prepare(GrainFactory, by, altTexts, cancellation),
         };
-        return new(before, content, context) { Post = post, Replaced = replaced };
+        return new(before, content, context) { PostChange = post, FilesToErase = replaced };
     }
 
-    private AppendExtras ExtrasOf(RevisionDecision revision)
+    private AppendExtras AppendExtrasFor(RevisionDecision revision)
     {
-        var texts = revision.Content.Texts;
-        if (revision.Replaced?.Attachments is not { } replaced)
+        var texts = revision.Content.TextsToStore;
+        if (revision.FilesToErase?.Attachments is not { } replaced)
         {
-            return AppendExtras.None with { Texts = texts, SkipsEmptyCommand = revision.Post is not null };
+            return AppendExtras.None with { Texts = texts, SkipsEmptyCommand = revision.PostChange is not null };
         }
 
         return new(
             texts.Add(fileReplaced),
-            [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]
+            [ErasedTexts.EraseStatement(Journal.Stream, replaced.AttachmentHashes), .. FileTables.EraseUnlessUsedElsewhere(replaced.Files, Id)]
         );
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>
-    private async Task<UpdateChange> ResolvePictures(UpdateChange change, Update before, CancellationToken cancellation)
+    private async Task<UpdateChange> ResolveConflictingPictures(UpdateChange change, Update before, CancellationToken cancellation)
     {
         if (change.Conflicting is not { } sent)
         {
@@ -92,9 +92,9 @@ internal sealed partial class UpdateGrain
 
         // A draft keeps its revision when it is edited, and is published with it.
         var hasReadCurrent = before.Revision > 1 && sent.Revision == before.Revision;
-        var earlier = hasReadCurrent ? [] : await history.Writings(cancellation);
-        var stored = await history.Content(cancellation);
-        var pictures = PictureConflicts.Resolve(sent, stored, [.. earlier.Select(it => it.Said)]);
+        var earlier = hasReadCurrent ? [] : await history.ListWritings(cancellation);
+        var stored = await history.CurrentContent(cancellation);
+        var pictures = PictureConflicts.ResolveWantedPictures(sent, stored, [.. earlier.Select(it => it.Said)]);
         change = change with { Pictures = pictures, Picture = null, HasNoPicture = false };
         return pictures is null ? change : change with { Conflicting = null };
     }

@@ -31,7 +31,7 @@ internal sealed partial class UpdateGrain(
 {
     private UpdateId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.DurableState.State.Due;
+    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.NextDeadline;
 
     /// <summary>Nearly every draft has a new id, so reading its stream first would cost a round trip to the database for nothing.</summary>
     async Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
@@ -47,9 +47,9 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Get(Caller by, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        var viewer = await ViewerOf(by, cancellation);
+        var viewer = await LoadViewer(by, cancellation);
         var durable = Journal.DurableState;
-        return Hidden(viewer) is { } hidden ? hidden : await history.View(Id, durable, by, cancellation);
+        return CheckVisible(viewer) is { } hidden ? hidden : await history.ViewFor(Id, durable, by, cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
@@ -60,42 +60,42 @@ internal sealed partial class UpdateGrain(
     )
     {
         await Journal.WaitUntilSettled(cancellation);
-        if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
 
         var lastHidden = Journal.DurableState.State.OldestRevisionFor(by) - 1;
-        return Journal.DurableState.State.HasNoTextsFor(by)
+        return Journal.DurableState.State.HidesTextsFrom(by)
             ? ImmutableArray<RevisionSummary>.Empty
-            : await history.Revisions(by, Math.Max(after, lastHidden), limit, cancellation);
+            : await history.ListRevisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
 
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
     {
         await Journal.WaitUntilSettled(cancellation);
-        if (Hidden(await ViewerOf(by, cancellation)) is { } hidden)
+        if (CheckVisible(await LoadViewer(by, cancellation)) is { } hidden)
         {
             return hidden;
         }
 
-        if (!Journal.DurableState.State.ShowsRevision(by, number))
+        if (!Journal.DurableState.State.IsRevisionVisibleTo(by, number))
         {
             return UpdateRefusals.NoRevision;
         }
 
-        return await history.Revision(by, number, cancellation) is { } revision ? revision : UpdateRefusals.NoRevision;
+        return await history.FindRevision(by, number, cancellation) is { } revision ? revision : UpdateRefusals.NoRevision;
     }
 
     public async Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation)
     {
         // Networks that a concurrent change adds are checked by that change.
         var before = Journal.DurableState.State;
-        var context = await lookup.Facts(before.Owner, centres: [], before.Hashes.Networks, cancellation) with
+        var context = await lookup.LoadPublisherContext(before.Owner, centres: [], before.Hashes.Networks, cancellation) with
         {
             ClosedCentres = await OwnerIfClosed(command.By, cancellation),
         };
-        return await Record(
+        return await RecordAndView(
             command,
             (it, viewer) => it.Publish(viewer, context, Clock.Now()),
             AppendExtras.None,
@@ -106,7 +106,7 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation)
     {
         var context = UpdateContext.None with { ClosedCentres = await OwnerIfClosed(command.By, cancellation) };
-        return await Record(
+        return await RecordAndView(
             command,
             (it, viewer) => it.Schedule(viewer, at, context, Clock.Now()),
             AppendExtras.None,
@@ -115,20 +115,20 @@ internal sealed partial class UpdateGrain(
     }
 
     public Task<Outcome<UpdateView>> Unschedule(Command command, CancellationToken cancellation) =>
-        Record(command, (it, viewer) => it.Unschedule(viewer), AppendExtras.None, cancellation);
+        RecordAndView(command, (it, viewer) => it.Unschedule(viewer), AppendExtras.None, cancellation);
 
-    protected override async Task HandleDue(CancellationToken cancellation)
+    protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
         var update = Journal.DurableState.State;
         if (update.PublishAt is null)
         {
-            await EraseDeleted(update, cancellation);
+            await EraseDeletedDraft(update, cancellation);
             return;
         }
 
-        var context = await lookup.Facts(update.Owner, [], update.Hashes.Networks, cancellation);
+        var context = await lookup.LoadPublisherContext(update.Owner, [], update.Hashes.Networks, cancellation);
         Command command = new(update.SystemEditor, $"{Id}@{update.PublishAt:O}", "");
-        await Record(command, (it, _) => it.PublishAsScheduled(context, Clock.Now()), AppendExtras.None, cancellation);
+        await RecordAndView(command, (it, _) => it.PublishAsScheduled(context, Clock.Now()), AppendExtras.None, cancellation);
     }
 
     protected override Task<Outcome<Versioned<Update>>> AppendDecision(
@@ -136,24 +136,24 @@ internal sealed partial class UpdateGrain(
         Func<Update, Decision<UpdateEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
-    ) => feeds.Record(Id, Journal, command, decide, extras, cancellation);
+    ) => feeds.RecordWithFeedEntries(Id, Journal, command, decide, extras, cancellation);
 
     protected override void OnRecorded(AppendExtras extras)
     {
-        history.Keep(extras.Texts);
+        history.CacheTexts(extras.Texts);
         base.OnRecorded(extras);
     }
 
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = WrittenText.Of("", reason);
+        var stored = WrittenText.ToStored("", reason);
         if (Journal.DurableState.State.State == UpdateState.Withdrawn)
         {
-            return CorrectReason(command, stored, cancellation);
+            return CorrectWithdrawalReason(command, stored, cancellation);
         }
 
         var extras = AppendExtras.None with { Texts = [stored] };
-        return Record(
+        return RecordAndView(
             command,
             (it, viewer) => it.Withdraw(viewer, reason, stored.Hash, Clock.Now()),
             extras,
@@ -178,12 +178,12 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
     {
-        var outcome = Journal.DurableState.State.IsWithdrawnFor(command)
+        var outcome = Journal.DurableState.State.IsAlreadyWithdrawnFor(command)
             ? await Get(command.By, cancellation)
-            : await Discard(command, reason, cancellation);
+            : await WithdrawForErasure(command, reason, cancellation);
 
         // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
-        if (outcome.Succeeded && !(await history.CommentsOf(null, cancellation)).IsEmpty)
+        if (outcome.Succeeded && !(await history.CommentHashesOf(null, cancellation)).IsEmpty)
         {
             var step = command with { Id = $"{command.Id}:comments", Expected = null };
             outcome = await RedactComments(step, (OrganisationId?)null, cancellation);
@@ -212,13 +212,13 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Import(Command command, ImportedNews news, CancellationToken cancellation)
     {
-        await KeepRemoved(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
-        var (hashes, stored) = UpdateTexts.Of(
+        await KeepRemovedPostAway(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
+        var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
             new([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
         );
-        var link = news.Link is null ? null : WrittenText.Of("", news.Link);
+        var link = news.Link is null ? null : WrittenText.ToStored("", news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
-        return await Record(
+        return await RecordAndView(
             command,
             (it, _) => it.Import(news, from, hashes, Clock.Now()),
             new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], SkipsEmptyCommand: true),
@@ -232,7 +232,7 @@ internal sealed partial class UpdateGrain(
         var owner = Journal.DurableState.State.Owner;
         var isOfTheCentre =
             twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
-        return await Record(
+        return await RecordAndView(
             command,
             (it, viewer) => it.Merge(viewer, into, isOfTheCentre, Clock.Now()),
             AppendExtras.None,
@@ -243,20 +243,20 @@ internal sealed partial class UpdateGrain(
     /// <summary>Feeds change in the same transaction, so there are no messages to deliver.</summary>
     public Task<bool> Tell(CancellationToken cancellation) => Task.FromResult(true);
 
-    private Refusal? Hidden(UpdateViewer viewer)
+    private Refusal? CheckVisible(UpdateViewer viewer)
     {
         DeactivateSoonIfUnknown();
-        return Journal.DurableState.State.Hidden(viewer);
+        return Journal.DurableState.State.CheckVisible(viewer);
     }
 
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
-    private async Task<UpdateViewer> ViewerOf(Caller by, CancellationToken cancellation)
+    private async Task<UpdateViewer> LoadViewer(Caller by, CancellationToken cancellation)
     {
-        active.Use();
+        active.MarkUsed();
         while (true)
         {
             var update = Journal.DurableState.State;
-            var viewer = await lookup.ViewerOf(update, by, cancellation);
+            var viewer = await lookup.LoadViewer(update, by, cancellation);
             if (ReferenceEquals(update, Journal.DurableState.State))
             {
                 return viewer;
@@ -267,19 +267,19 @@ internal sealed partial class UpdateGrain(
     private Task<ImmutableArray<OrganisationId>> OwnerIfClosed(Caller by, CancellationToken cancellation) =>
         GrainFactory.ClosedAmong([Journal.DurableState.State.Owner], by, cancellation);
 
-    private async Task<Outcome<UpdateView>> Record(
+    private async Task<Outcome<UpdateView>> RecordAndView(
         Command command,
         Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
         AppendExtras extras,
         CancellationToken cancellation
     )
     {
-        var viewer = await ViewerOf(command.By, cancellation);
+        var viewer = await LoadViewer(command.By, cancellation);
         var outcome = await Record(command, it => decide(it, viewer), extras, cancellation);
-        return await View(command, outcome, cancellation);
+        return await ToViewOutcome(command, outcome, cancellation);
     }
 
-    private async Task<Outcome<UpdateView>> View(
+    private async Task<Outcome<UpdateView>> ToViewOutcome(
         Command command,
         Outcome<Versioned<Update>> outcome,
         CancellationToken cancellation
@@ -290,6 +290,6 @@ internal sealed partial class UpdateGrain(
             return stale with { Since = await history.ChangesSince(known, cancellation) };
         }
 
-        return await outcome.Then(it => history.View(Id, it, command.By, cancellation));
+        return await outcome.Then(it => history.ViewFor(Id, it, command.By, cancellation));
     }
 }

@@ -20,26 +20,26 @@ internal sealed class UpdateHistory(
     private const int MostChanges = 50;
 
     /// <summary>The update as a caller may see it.</summary>
-    public async Task<UpdateView> View(
+    public async Task<UpdateView> ViewFor(
         UpdateId id,
         Versioned<Update> versioned,
         Caller by,
         CancellationToken cancellation
     )
     {
-        var view = await UpdateViews.Of(id, versioned, by, journal.Stream, ReadableTexts(), cancellation);
-        return await sources.AddTo(view, by, cancellation);
+        var view = await UpdateViews.Create(id, versioned, by, journal.Stream, UnredactedTexts(), cancellation);
+        return await sources.AddSourceToView(view, by, cancellation);
     }
 
     /// <summary>The current texts.</summary>
-    public Task<UpdateContent> Content(CancellationToken cancellation) =>
-        ReadableTexts().Content(journal.Stream, journal.DurableState.State.Hashes, cancellation);
+    public Task<UpdateContent> CurrentContent(CancellationToken cancellation) =>
+        UnredactedTexts().ReadContent(journal.Stream, journal.DurableState.State.Hashes, cancellation);
 
     /// <summary>Caches texts that will probably be needed next, except redacted ones.</summary>
-    public void Keep(ImmutableArray<StoredText> stored) => texts.Keep(stored);
+    public void CacheTexts(ImmutableArray<StoredText> stored) => texts.AddToCache(stored);
 
     /// <summary>Revisions after a number, oldest first.</summary>
-    public async Task<ImmutableArray<RevisionSummary>> Revisions(
+    public async Task<ImmutableArray<RevisionSummary>> ListRevisions(
         Caller by,
         int after,
         int limit,
@@ -49,16 +49,16 @@ internal sealed class UpdateHistory(
         var page = ImmutableArray.CreateBuilder<RevisionSummary>();
         foreach (var (recorded, state) in (await RevisionsAfter(after, cancellation)).Take(limit))
         {
-            var beginnings = await ReadableTexts().Beginnings(journal.Stream, state.Hashes, cancellation);
+            var beginnings = await UnredactedTexts().ReadTitlesAndSummaries(journal.Stream, state.Hashes, cancellation);
             var writer = recorded.ToAuthorship();
             page.Add(
                 new(
                     state.Revision,
                     writer.At,
-                    state.Concerns(by) ? writer.Person : null,
+                    state.IsInvolved(by) ? writer.Person : null,
                     writer.Organisation,
                     beginnings,
-                    RedactedOf(state.Hashes)
+                    RedactedLanguagesOf(state.Hashes)
                 )
             );
         }
@@ -67,7 +67,7 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>One revision with its texts; null if it does not exist.</summary>
-    public async Task<UpdateRevision?> Revision(Caller by, int number, CancellationToken cancellation)
+    public async Task<UpdateRevision?> FindRevision(Caller by, int number, CancellationToken cancellation)
     {
         var found = (await RevisionsAfter(number - 1, cancellation)).FirstOrDefault();
         if (found is not { Event: { } recorded, State: var state } || state.Revision != number)
@@ -76,15 +76,15 @@ internal sealed class UpdateHistory(
         }
 
         var writer = recorded.ToAuthorship();
-        var redacted = RedactedOf(state.Hashes);
-        var content = await ReadableTexts().Content(journal.Stream, state.Hashes, cancellation);
+        var redacted = RedactedLanguagesOf(state.Hashes);
+        var content = await UnredactedTexts().ReadContent(journal.Stream, state.Hashes, cancellation);
 
         // Tags stay in the event log, and can have the very name that was erased.
         var shown = redacted.IsEmpty ? content : content with { Tags = [] };
         return new UpdateRevision(
             number,
             writer.At,
-            state.Concerns(by) ? writer.Person : null,
+            state.IsInvolved(by) ? writer.Person : null,
             writer.Organisation,
             shown,
             redacted
@@ -95,7 +95,7 @@ internal sealed class UpdateHistory(
     /// All texts that a revision ever had in these languages, or in all, including edits before its publication; its pictures and files, where no language is
     /// left and no later revision shows them; and the number of edits.
     /// </summary>
-    public async Task<RedactionContext> TextsOf(
+    public async Task<RedactionContext> LoadRedactionContext(
         int revision,
         ImmutableArray<string> languages,
         CancellationToken cancellation
@@ -137,7 +137,7 @@ internal sealed class UpdateHistory(
         return context with
         {
             Pictures = [.. pictures],
-            Attached = [.. attached],
+            AttachmentHashes = [.. attached],
             Files = [.. files],
         };
 
@@ -147,7 +147,7 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>The files that the update ever had, with their names, except those of a content; and the number of edits. Without erased ones.</summary>
-    public async Task<ReplacedFiles> ReplacedBy(
+    public async Task<ReplacedFiles> FilesReplacedBy(
         ContentHashes current,
         string reasonHash,
         CancellationToken cancellation
@@ -171,11 +171,11 @@ internal sealed class UpdateHistory(
     /// <summary>The differences between a text and the current one, by language.</summary>
     /// <param name="writing">The number of the text.</param>
     /// <param name="cancellation">Stops reading.</param>
-    public async Task<ImmutableArray<TextChange>> ChangesSinceText(int writing, CancellationToken cancellation) =>
-        UpdateTexts.Changes(await ContentOf(writing, cancellation), await Content(cancellation));
+    public async Task<ImmutableArray<TextChange>> TextChangesSinceWriting(int writing, CancellationToken cancellation) =>
+        UpdateTexts.DiffByLanguage(await ContentOfWriting(writing, cancellation), await CurrentContent(cancellation));
 
     /// <summary>The content of each writing with its revision, oldest first.</summary>
-    public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> Writings(CancellationToken cancellation) =>
+    public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> ListWritings(CancellationToken cancellation) =>
         [
             .. await journal
                 .ReadHistory(cancellation)
@@ -185,7 +185,7 @@ internal sealed class UpdateHistory(
         ];
 
     /// <summary>The texts of an announcement that its source has written.</summary>
-    public async Task<ImmutableArray<TextHash>> SourceTexts(UpdateId id, CancellationToken cancellation)
+    public async Task<ImmutableArray<TextHash>> TextsWrittenBySource(UpdateId id, CancellationToken cancellation)
     {
         var versions = await log.VersionsBySource(id, cancellation);
         List<TextHash> written = [];
@@ -204,13 +204,13 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>The content of a writing; the current one if there is none with that number.</summary>
-    public async Task<UpdateContent> ContentOf(int writing, CancellationToken cancellation)
+    public async Task<UpdateContent> ContentOfWriting(int writing, CancellationToken cancellation)
     {
         await foreach (var (_, state) in journal.ReadHistory(cancellation))
         {
             if (state.Writings == writing)
             {
-                var content = await ReadableTexts().Content(journal.Stream, state.Hashes, cancellation);
+                var content = await UnredactedTexts().ReadContent(journal.Stream, state.Hashes, cancellation);
                 if (content.Files.IsEmpty)
                 {
                     return content with { Files = await FilesAfterErasure(state.Hashes, cancellation) };
@@ -220,11 +220,11 @@ internal sealed class UpdateHistory(
             }
         }
 
-        return await Content(cancellation);
+        return await CurrentContent(cancellation);
     }
 
     /// <summary>The hashes of all that a centre, or any, ever wrote with its answers. Without erased ones.</summary>
-    public async Task<ImmutableArray<string>> CommentsOf(OrganisationId? centre, CancellationToken cancellation)
+    public async Task<ImmutableArray<string>> CommentHashesOf(OrganisationId? centre, CancellationToken cancellation)
     {
         HashSet<string> found = [];
         await foreach (var (recorded, state) in journal.ReadHistory(cancellation))
@@ -242,7 +242,7 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>Removes erased texts from the cache.</summary>
-    public void Forget(IEnumerable<string> hashes) => texts.Forget(hashes);
+    public void EvictTexts(IEnumerable<string> hashes) => texts.EvictFromCache(hashes);
 
     /// <summary>The changes after a version, for callers with an outdated one; the latest if there are many.</summary>
     public async Task<ImmutableArray<ChangeSince>> ChangesSince(long version, CancellationToken cancellation)
@@ -254,7 +254,7 @@ internal sealed class UpdateHistory(
             if (recorded.Version > version)
             {
                 var by = recorded.ToAuthorship();
-                changes.Enqueue(new(recorded.Type, by.At, by.Person, by.Organisation, after.ChangedSince(before)));
+                changes.Enqueue(new(recorded.Type, by.At, by.Person, by.Organisation, after.FieldsChangedSince(before)));
             }
 
             if (changes.Count > MostChanges)
@@ -274,7 +274,7 @@ internal sealed class UpdateHistory(
         CancellationToken cancellation
     )
     {
-        var current = (await Content(cancellation)).Files;
+        var current = (await CurrentContent(cancellation)).Files;
         return [.. contentHashes.AllFiles.Select(id => current.FirstOrDefault(it => it.Id == id) ?? Nameless(id))];
 
         static AttachedFile Nameless(FileId id) =>
@@ -303,14 +303,14 @@ internal sealed class UpdateHistory(
     /// The texts without those that were redacted, from the moment when that is recorded. The command itself returns later, when no gateway shows them any
     /// more.
     /// </summary>
-    private UpdateTexts ReadableTexts()
+    private UpdateTexts UnredactedTexts()
     {
-        texts.Forget(
+        texts.EvictFromCache(
             journal.DurableState.State.Redactions.SelectMany(it => it.Hashes).Concat(journal.DurableState.State.ErasedDrafts)
         );
         return texts;
     }
 
-    private ImmutableArray<string> RedactedOf(ContentHashes contentHashes) =>
+    private ImmutableArray<string> RedactedLanguagesOf(ContentHashes contentHashes) =>
         [.. contentHashes.Texts.Where(it => journal.DurableState.State.IsRedacted(it.Hash)).Select(it => it.Language)];
 }

@@ -29,10 +29,10 @@ internal static class UpdateLabels
                 or "material";
 
     /// <summary>A criterion in terms of these labels: the kind of an update is that of its material.</summary>
-    public static Criterion For(Criterion criterion) =>
-        criterion.Kind == Criterion.OfKind ? criterion with { Kind = "material" } : criterion;
+    public static Criterion ToLabelCriterion(Criterion criterion) =>
+        criterion.LabelKind == Criterion.OfKind ? criterion with { LabelKind = "material" } : criterion;
 
-    public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> applied)
+    public static IEnumerable<Statement> RowsFor(AppliedEvent<Update, UpdateEvent> applied)
     {
         var id = applied.Id;
         var before = applied.Before;
@@ -40,9 +40,9 @@ internal static class UpdateLabels
         var oldLabels = LabelsOf(before);
         var newLabels = LabelsOf(after);
         var wasPublished = before.State == UpdateState.Published;
-        if (before.State != UpdateState.Unknown && before.Dated != after.Dated)
+        if (before.State != UpdateState.Unknown && before.SortDate != after.SortDate)
         {
-            yield return Statement.Of($"UPDATE update_label SET dated = {after.Dated} WHERE update_id = {id}");
+            yield return Statement.Of($"UPDATE update_label SET dated = {after.SortDate} WHERE update_id = {id}");
         }
 
         foreach (var (kind, value) in oldLabels.Except(newLabels))
@@ -53,7 +53,7 @@ internal static class UpdateLabels
             if (wasPublished && IsSelectable(kind))
             {
                 yield return Statement.Of(
-                    $"INSERT INTO update_label (kind, value, dated, update_id) VALUES ({Former + kind}, {value}, {after.Dated}, {id}) ON CONFLICT DO NOTHING"
+                    $"INSERT INTO update_label (kind, value, dated, update_id) VALUES ({Former + kind}, {value}, {after.SortDate}, {id}) ON CONFLICT DO NOTHING"
                 );
             }
         }
@@ -62,7 +62,7 @@ internal static class UpdateLabels
         foreach (var (kind, value) in newLabels.Except(oldLabels))
         {
             yield return Statement.Of(
-                $"INSERT INTO update_label (kind, value, dated, update_id, since) VALUES ({kind}, {value}, {after.Dated}, {id}, {since})"
+                $"INSERT INTO update_label (kind, value, dated, update_id, since) VALUES ({kind}, {value}, {after.SortDate}, {id}, {since})"
             );
         }
     }
@@ -72,7 +72,7 @@ internal static class UpdateLabels
         {
             UpdateState.Unknown => [],
             UpdateState.Deleted => [.. LabelsForStaff(update)],
-            _ => [.. LabelsForStaff(update), .. LabelsForAll(update)],
+            _ => [.. LabelsForStaff(update), .. LabelsForPublic(update)],
         };
 
     /// <summary>The centres whose staff have the update in their list.</summary>
@@ -80,21 +80,21 @@ internal static class UpdateLabels
         update.State switch
         {
             UpdateState.Merged => [],
-            UpdateState.Published => update.Accepted.Prepend(update.Owner).Select(it => ("desk", it.Value)),
+            UpdateState.Published => update.AcceptedCentres.Prepend(update.Owner).Select(it => ("desk", it.Value)),
             _ => [("desk", update.Owner.Value)],
         };
 
-    private static IEnumerable<(string Kind, string Value)> LabelsForAll(Update update) =>
+    private static IEnumerable<(string Kind, string Value)> LabelsForPublic(Update update) =>
         [
-            .. update.Centres.Select(it => (Criterion.Centre, it.Value)),
-            .. update.Members.Select(it => (Criterion.Member, it.Value)),
-            .. update.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
+            .. update.PublishingCentres.Select(it => (Criterion.Centre, it.Value)),
+            .. update.PublishingMembers.Select(it => (Criterion.Member, it.Value)),
+            .. update.PublishingCentres.Skip(1).Take(1).Select(_ => (Joint, "")),
             ("party", update.Owner.Value),
             .. update.Others.Select(it => ("party", it.Id.Value)),
             .. update.State is UpdateState.Inviting or UpdateState.Published
                 ? update.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value))
                 : [],
-            .. update.Unread.Select(it => ("unread", it.Value)),
+            .. update.CentresWithUnread.Select(it => ("unread", it.Value)),
             .. update.Hashes.Topics.Select(it => ("topic", it)),
             .. update.Hashes.Material is { } material ? LabelsOf(material, update) : [],
             .. SuggestedTag.PeopleIn(update.Hashes.Tags).Select(it => (Criterion.ForWhom, it.LowerCaseName())),
@@ -110,6 +110,6 @@ internal static class UpdateLabels
             .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it =>
                 (Criterion.ForWhom, it.LowerCaseName())
             ),
-            .. update.Readable.Select(it => ("language", it.Language)),
+            .. update.UnredactedTexts.Select(it => ("language", it.Language)),
         ];
 }

@@ -25,36 +25,36 @@ internal sealed class UpdateListQuery
         IEnumerable<Criterion>? selected = null
     )
     {
-        var visible = Visible(by, filter.State);
+        var visible = VisibilityFor(by, filter.State);
         Criterion[] labels =
         [
-            .. LabelsOf(filter),
-            .. (selected ?? []).Select(UpdateLabels.For),
-            .. Criterion.ForEach(("party", visible == Visibility.OfParty ? by.Organisation!.Value.Value : null)),
+            .. LabelCriteriaOf(filter),
+            .. (selected ?? []).Select(UpdateLabels.ToLabelCriterion),
+            .. Criterion.FromLabels(("party", visible == Visibility.OfParty ? by.Organisation!.Value.Value : null)),
         ];
-        var first = labels.FirstOrDefault(it => it.Values.Length <= MostMerged);
+        var first = labels.FirstOrDefault(it => it.LabelValues.Length <= MostMerged);
         var (dated, id) = first is null ? ("u.dated", "u.id") : ("l.dated", "l.update_id");
         string[] sources = first is null
             ? ["update_row u WHERE"]
-            : [.. first.Values.Select(it => WithLabel(first.Kind, it))];
+            : [.. first.LabelValues.Select(it => LabelJoinSql(first.LabelKind, it))];
         foreach (var label in labels.Where(it => it != first))
         {
-            _where.Add(label.IsAmong("update_label m WHERE m.update_id = u.id", _where));
+            _where.Add(label.HasLabelSql("update_label m WHERE m.update_id = u.id", _where));
         }
 
         // The order comes from the index of the label, or else of the owner, or else of the state.
         var isByState = first is null && filter.Owner is null;
         if (visible == Visibility.Public)
         {
-            Require(Public, isByState);
+            AddCondition(Public, isByState);
         }
         else if (filter.State is { } state)
         {
-            Require($"u.state = {_where.AddParameter(state.LowerCaseName())}", isByState);
+            AddCondition($"u.state = {_where.AddParameter(state.LowerCaseName())}", isByState);
         }
 
-        See(visible, by);
-        StayWithinScopes(visible, by);
+        RestrictToVisible(visible, by);
+        RestrictToScopes(visible, by);
         if (visible == Visibility.Everything && filter.State is null)
         {
             _where.Add("u.state <> 'deleted'"); // only staff of the owner see these, at the desk
@@ -62,16 +62,16 @@ internal sealed class UpdateListQuery
 
         if (filter.Owner is { } owner)
         {
-            Require($"u.owner = {_where.AddParameter(owner.Value)}", usesIndex: first is null);
+            AddCondition($"u.owner = {_where.AddParameter(owner.Value)}", usesIndex: first is null);
         }
 
         _where.AddIfGiven($"{dated} >=", filter.From ?? filter.Selection.From);
         _where.AddIfGiven($"{dated} <", filter.To ?? filter.Selection.To);
         _where.AddIfGiven($"({dated}, {id}) <", before?.Dated, before?.Id.Value);
 
-        if (filter.Owner is null && !labels.Any(it => it.AdmitsMembers))
+        if (filter.Owner is null && !labels.Any(it => it.AdmitsMemberOnlyItems))
         {
-            RequireCentre(visible == Visibility.Public ? null : by.Organisation);
+            RestrictToCentreNewsOrOwn(visible == Visibility.Public ? null : by.Organisation);
         }
 
         if (!filter.NotAnnouncing.IsDefaultOrEmpty)
@@ -85,7 +85,7 @@ internal sealed class UpdateListQuery
             $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}"
         );
         var merged = string.Join(" UNION ", pages.Select(it => $"SELECT * FROM ({it}) page"));
-        IsEmpty = visible == Visibility.Nothing || labels.Any(it => it.Values.IsEmpty);
+        IsEmpty = visible == Visibility.Nothing || labels.Any(it => it.LabelValues.IsEmpty);
         Statement = _where.ToStatement(
             $"""
             SELECT u.id AS id, u.version AS version, u.state AS state, u.owner AS owner, u.revision AS revision, u.created AS created, u.published AS published,
@@ -115,7 +115,7 @@ internal sealed class UpdateListQuery
     /// <summary>True if the caller may see none of the requested updates, so that no query is needed.</summary>
     public bool IsEmpty { get; }
 
-    private static Visibility Visible(Caller by, UpdateState? state) =>
+    private static Visibility VisibilityFor(Caller by, UpdateState? state) =>
         (by, state) switch
         {
             (_, null or UpdateState.Published) when !by.MayReadInvitations() && !by.MayReadImports() =>
@@ -130,8 +130,8 @@ internal sealed class UpdateListQuery
         };
 
     /// <summary>The labels, those that are likely to be the most selective first.</summary>
-    private static IEnumerable<Criterion> LabelsOf(UpdateFilter filter) =>
-        Criterion.ForEach(
+    private static IEnumerable<Criterion> LabelCriteriaOf(UpdateFilter filter) =>
+        Criterion.FromLabels(
             ("material", filter.Material?.LowerCaseName() ?? (filter.IsMaterial ? UpdateLabels.AnyMaterial : null)),
             ("for", filter.ForWhom?.LowerCaseName()),
             ("language", filter.Language),
@@ -143,13 +143,13 @@ internal sealed class UpdateListQuery
             ("centre", filter.Centre?.Value)
         );
 
-    private string WithLabel(string kind, string value) =>
+    private string LabelJoinSql(string kind, string value) =>
         $"update_label l CROSS JOIN update_row u WHERE l.kind = '{kind}' AND l.value = {_where.AddParameter(value)} AND u.id = l.update_id AND";
 
-    private void Require(string condition, bool usesIndex) =>
+    private void AddCondition(string condition, bool usesIndex) =>
         _where.Add(usesIndex ? condition : Conditions.WithoutIndex(condition));
 
-    private void See(Visibility visible, Caller by)
+    private void RestrictToVisible(Visibility visible, Caller by)
     {
         if (visible == Visibility.PublicOrForCaller)
         {
@@ -166,7 +166,7 @@ internal sealed class UpdateListQuery
     }
 
     /// <summary>A key that answers invitations or manages sources sees these updates in addition to the public ones, and no others.</summary>
-    private void StayWithinScopes(Visibility visible, Caller by)
+    private void RestrictToScopes(Visibility visible, Caller by)
     {
         if (visible is Visibility.Public or Visibility.Nothing || by.MayReadUpdates())
         {
@@ -193,8 +193,8 @@ internal sealed class UpdateListQuery
         _where.Add($"({string.Join(" OR ", readable)})");
     }
 
-    /// <summary>Leaves out what no centre stands behind, unless the caller's organisation owns it or was invited.</summary>
-    private void RequireCentre(OrganisationId? caller)
+    /// <summary>Leaves out what no centre publishes or co-publishes, unless the caller's organisation owns it or was invited.</summary>
+    private void RestrictToCentreNewsOrOwn(OrganisationId? caller)
     {
         var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.AddParameter(own.Value)})" : "";
         // With EXISTS, PostgreSQL would read every member to build a hash table.

@@ -13,7 +13,7 @@ namespace NetworkBackend.Updates;
 internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) : ISingleton
 {
     /// <summary>Looks up its owner, the invited centres and its networks.</summary>
-    public async Task<UpdateContext> Facts(
+    public async Task<UpdateContext> LoadPublisherContext(
         OrganisationId owner,
         ImmutableArray<OrganisationId> centres,
         ImmutableArray<NetworkId> networks,
@@ -29,37 +29,37 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var mayBeMember = owner != default && (notCentres.Contains(owner) || !networks.IsEmpty);
         var members = mayBeMember ? await grains.MembersAmong([owner], cancellation) : [];
         var byPosting = standings.ToLookup(
-            it => PostingRule.Of(it, isCentre: members.IsEmpty, isNews: true),
+            it => PostingRule.PermissionFor(it, isCentre: members.IsEmpty, isNews: true),
             it => it.Id
         );
         return new(notCentres.RemoveRange(members), [.. standings.Where(it => !it.Exists).Select(it => it.Id)])
         {
-            IsOfMember = !members.IsEmpty,
-            IsForCentresOnly = byPosting.Contains(Posting.CentresOnly),
-            ClosedNetworks = [.. byPosting[Posting.Closed]],
-            ForeignNetworks = [.. byPosting[Posting.NotAMember]],
+            IsOwnedByMember = !members.IsEmpty,
+            HasCentresOnlyNetwork = byPosting.Contains(PostingPermission.CentresOnly),
+            ClosedNetworks = [.. byPosting[PostingPermission.Closed]],
+            ForeignNetworks = [.. byPosting[PostingPermission.NotAMember]],
         };
     }
 
     /// <summary>Looks up everything that a draft names. Its content has those of its files that were found.</summary>
-    public async Task<UpdateContext> FactsFor(Caller by, UpdateDraft draft, CancellationToken cancellation)
+    public async Task<UpdateContext> LoadContext(Caller by, UpdateDraft draft, CancellationToken cancellation)
     {
         var content = draft.Content;
         ImmutableArray<OrganisationId> centres = [draft.Owner, .. draft.Invite];
         var pictures = content.Pictures.Select(it => it.Id);
-        var altTexts = draft.AltTexts.AddRange(AltTextChange.Of(content.Picture, draft.PictureAlt));
-        return await Facts(draft.Owner, centres, content.Networks, cancellation) with
+        var altTexts = draft.AltTexts.AddRange(AltTextChange.RequestedAltTexts(content.Picture, draft.PictureAlt));
+        return await LoadPublisherContext(draft.Owner, centres, content.Networks, cancellation) with
         {
-            LacksMember = await LacksMember(draft.InviteMembers, cancellation),
+            InvitesNonMember = await HasNonMember(draft.InviteMembers, cancellation),
             LacksPicture = await MissingPictures(draft.Owner, pictures, cancellation) is not [],
             LacksFile = content.Files.Length < draft.Files.Distinct().Count(),
-            AltTexts = await AltTextChange.Find(grains, by, altTexts, cancellation),
+            AltTextChanges = await AltTextChange.Prepare(grains, by, altTexts, cancellation),
             ClosedCentres = await grains.ClosedAmong(centres, by, cancellation),
         };
     }
 
     /// <summary>Looks up what a change adds. A publication checks all networks again.</summary>
-    public async Task<UpdateContext> FactsFor(
+    public async Task<UpdateContext> LoadContext(
         UpdateChange change,
         Update before,
         ImmutableArray<AttachedFile>? foundFiles,
@@ -69,16 +69,16 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var publishes = change.Then is { IsNow: true } && before.State != UpdateState.Published;
         var networks = change.Networks ?? before.Hashes.Networks;
         var networksToCheck = publishes ? networks : [.. networks.Except(before.Hashes.Networks)];
-        return await Facts(before.Owner, change.Invite ?? [], networksToCheck, cancellation) with
+        return await LoadPublisherContext(before.Owner, change.Invite ?? [], networksToCheck, cancellation) with
         {
-            LacksMember = await LacksMember(change.InviteMembers, cancellation),
-            LacksPicture = await MissingPictures(before.Owner, NewPictures(change, before), cancellation) is not [],
+            InvitesNonMember = await HasNonMember(change.InviteMembers, cancellation),
+            LacksPicture = await MissingPictures(before.Owner, AddedPictureIds(change, before), cancellation) is not [],
             LacksFile = foundFiles?.Length < change.Files?.Distinct().Count(),
         };
     }
 
     /// <summary>Returns the owner's updates that were merged into one.</summary>
-    public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> MergedInto(
+    public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> FindMergedInto(
         UpdateId update,
         OrganisationId owner,
         CancellationToken cancellation
@@ -94,7 +94,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         );
 
     /// <summary>Reads who wrote what in an update, without activating it. It need not exist.</summary>
-    public async Task<PostHistory> History(UpdateId update, CancellationToken cancellation)
+    public async Task<PostHistory> LoadPostHistory(UpdateId update, CancellationToken cancellation)
     {
         var stream = $"update/u:{update}";
         var events = await readModel.Query(
@@ -103,7 +103,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
                 (row.TextOrNull("command") ?? "", EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"))),
             cancellation
         );
-        var history = PostHistory.Of(events);
+        var history = PostHistory.FromEvents(events);
 
         // Deleting an only picture leaves no event in the update.
         if (history.Update.Hashes.Picture is { } lead && !(await grains.Picture(lead).Get(cancellation)).Succeeded)
@@ -128,7 +128,7 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     }
 
     /// <summary>Looks up the owner's files with these ids, in their order. Missing ones are left out.</summary>
-    public async Task<ImmutableArray<AttachedFile>> Files(
+    public async Task<ImmutableArray<AttachedFile>> FindFiles(
         OrganisationId owner,
         ImmutableArray<FileId> ids,
         CancellationToken cancellation
@@ -139,22 +139,22 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     }
 
     /// <summary>Looks up the caller's membership, if it makes a difference.</summary>
-    public async Task<UpdateViewer> ViewerOf(Update update, Caller by, CancellationToken cancellation) =>
+    public async Task<UpdateViewer> LoadViewer(Update update, Caller by, CancellationToken cancellation) =>
         new(
             by,
             update.IsForMembers
-                && !update.Concerns(by)
+                && !update.IsInvolved(by)
                 && by.MayReadUpdates()
                 && by is { Organisation: { } organisation, Role: >= Role.Reader }
                 && await grains.NetworkQueries.IsMember(update.Hashes.Networks, organisation, cancellation)
         );
 
     /// <summary>True if one of the organisations is no member organisation.</summary>
-    public async Task<bool> LacksMember(ImmutableArray<OrganisationId> invited, CancellationToken cancellation) =>
+    public async Task<bool> HasNonMember(ImmutableArray<OrganisationId> invited, CancellationToken cancellation) =>
         invited.Except(await grains.MembersAmong(invited, cancellation)).Any();
 
     /// <summary>A client may send back the list that it has read, although one of these pictures was deleted.</summary>
-    private static IEnumerable<PictureId> NewPictures(UpdateChange change, Update before)
+    private static IEnumerable<PictureId> AddedPictureIds(UpdateChange change, Update before)
     {
         var added = (change.Pictures ?? []).Select(it => it.Id).Except(before.Hashes.PictureIds());
         return change.Picture is { } lead ? added.Prepend(lead).Distinct() : added;

@@ -12,7 +12,7 @@ internal static class UpdateMedia
     {
         var before = (applied.Before.Hashes.PictureIds(), AudienceOf(applied.Before));
         var after = (applied.After.Hashes.PictureIds(), AudienceOf(applied.After));
-        return PictureUses.Rows("update", applied.Id, before, after);
+        return PictureUses.StatementsFor("update", applied.Id, before, after);
     }
 
     public static ImmutableArray<Statement> FileRows(AppliedEvent<Update, UpdateEvent> applied)
@@ -24,7 +24,7 @@ internal static class UpdateMedia
 
         var before = (applied.Before.Hashes.AllFiles, AudienceOf(applied.Before));
         var after = (applied.After.Hashes.AllFiles, AudienceOf(applied.After));
-        return FileUses.Rows("update", applied.Id, before, after, areEarlierPublic: true);
+        return FileUses.StatementsFor("update", applied.Id, before, after, areEarlierPublic: true);
     }
 
     private static PictureAudience AudienceOf(Update update) =>

@@ -33,7 +33,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             filter,
             before,
             limit,
-            await selector.Criteria(filter.Selection, cancellation)
+            await selector.CriteriaFor(filter.Selection, cancellation)
         );
         if (query.IsEmpty)
         {
@@ -42,7 +42,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
 
         var rows = await readModel.Query(
             query.Statement,
-            row => (View: View(row, by), Text: TextOf(row)),
+            row => (View: ReadUpdate(row, by), Text: ReadEntryText(row)),
             cancellation
         );
         return
@@ -53,21 +53,21 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
     }
 
     public Task<Announced?> Announced(UpdateId update, CancellationToken cancellation) =>
-        sources.Stored(update, cancellation);
+        sources.FindSourceIncludingUnlisted(update, cancellation);
 
     public async Task<Announced?> AnnouncedTo(
         Caller by,
         OrganisationId organisation,
         UpdateId update,
         CancellationToken cancellation
-    ) => by.MayReadFor(organisation) ? await sources.KnownTo(organisation, update, cancellation) : null;
+    ) => by.MayReadFor(organisation) ? await sources.FindSourceKnownTo(organisation, update, cancellation) : null;
 
     public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
         ImmutableArray<UpdateId> updates,
         CancellationToken cancellation
     )
     {
-        var announced = await sources.Public(updates, cancellation);
+        var announced = await sources.PublicSourcesOf(updates, cancellation);
         return [.. updates.Select(it => announced.GetValueOrDefault(it)?.Activity)];
     }
 
@@ -84,12 +84,12 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         return [.. centres.Except(attended)];
     }
 
-    private static UpdateView View(IRow row, Caller by)
+    private static UpdateView ReadUpdate(IRow row, Caller by)
     {
         OrganisationId owner = new(row.Text("owner"));
         var others = JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"));
         var source = row.TextOrNull("imported_from");
-        var isFull = Update.Concerns(by, owner, others, source is not null);
+        var isFull = Update.IsInvolved(by, owner, others, source is not null);
         var (files, media) = Attachments.Of(row.TextOrNull("attached"));
         return new(
             Id: new UpdateId(row.Text("id")),
@@ -99,8 +99,8 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             Revision: (int)row.Long("revision"),
             Content: new(
                 [],
-                Strings(row, "topics"),
-                Strings(row, "tags"),
+                ReadStringList(row, "topics"),
+                ReadStringList(row, "tags"),
                 JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
                 row.ReadEnum<Audience>("audience"),
                 row.IdOrNull<PictureId>("picture")
@@ -111,7 +111,7 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
                 Material = row.TextOrNull("material") is { } material ? JournalJson.Read<Material>(material) : null,
             },
             Redactions: JournalJson.Read<ImmutableArray<Redaction>>(row.Text("redactions")),
-            Centres: others.Shown(owner, isFull),
+            Centres: others.VisibleWithOwner(owner, isFull),
             Created: row.Time("created"),
             PublishAt: row.TimeOrNull("publish_at"),
             Missed: null,
@@ -125,14 +125,14 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null
         )
         {
-            Announces = AnnouncementSources.In(row),
+            Announces = AnnouncementSources.ReadSource(row),
         };
     }
 
-    private static ImmutableArray<string> Strings(IRow row, string column) =>
+    private static ImmutableArray<string> ReadStringList(IRow row, string column) =>
         JournalJson.Read<ImmutableArray<string>>(row.Text(column));
 
-    private static EntryText? TextOf(IRow row) =>
+    private static EntryText? ReadEntryText(IRow row) =>
         row.TextOrNull("language") is { } language && row.TextOrNull("title") is { } title
             ? new(language, title, row.Text("summary"))
             : null;

@@ -117,12 +117,12 @@ internal static class UpdateRefusals
     public static Refusal NotCentres(string ids) => new(
         RefusalKind.Invalid, "update.not_a_centre", $"`inviteCentres` takes centres, and `inviteMembers` members. These are not centres: {ids}.");
 
-    public static Refusal TextStillStands(string languages) => new(
+    public static Refusal TextStillInUse(string languages) => new(
         RefusalKind.Conflict, "update.text_still_stands",
         $"The current revision has the same text in: {languages}. "
         + "Revise the update first, redact the current revision, or name only other `languages`.");
 
-    public static Refusal NotNetworks(string ids) => new(
+    public static Refusal UnknownNetworks(string ids) => new(
         RefusalKind.Invalid, "update.not_a_network", $"These networks do not exist: {ids}. `/v1/networks` lists the networks.");
 
     public static Refusal NetworkClosed(string ids) =>

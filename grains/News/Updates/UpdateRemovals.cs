@@ -24,9 +24,9 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
     private const string MembersOnly = "members-only";
 
     /// <summary>The steps by which staff take a whole update away.</summary>
-    public static ImmutableArray<string> Endings { get; } = [Withdrawn, Deleted];
+    public static ImmutableArray<string> EndingSteps { get; } = [Withdrawn, Deleted];
 
-    public IEnumerable<Removal> In(Transition<Update, UpdateEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Update, UpdateEvent> change)
     {
         // The server changes an announcement when its activity changes, and does so again when that change is repeated.
         if (change.By == Caller.System)
@@ -38,51 +38,51 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         var after = change.After;
         return
         [
-            .. Removal.Lost(RemovedNetworks.Step, after.RemovedFrom, before.RemovedFrom),
-            .. Removal.When(Withdrawn, before.IsWithdrawnForGood, after.IsWithdrawnForGood),
-            .. Removal.When(WithdrawnAtSource, before.IsWithdrawnAtSource, after.IsWithdrawnAtSource),
-            .. Removal.When(Deleted, before.State == UpdateState.Deleted, after.State == UpdateState.Deleted),
-            .. Removal.OfList(InvitationEnded, before.Others.Select(it => it.Id), after.Others.Select(it => it.Id)),
-            .. Removal.Lost(ConsentEnded, before.Others.Parties, after.Others.Parties),
-            .. Removal.Regained(ConsentEnded, before.Accepted, after.Accepted),
-            .. Removal.OfList(NetworkRemoved, before.Hashes.Networks, after.Hashes.Networks),
+            .. Removal.ForLostSubjects(RemovedNetworks.Step, after.RemovedFrom, before.RemovedFrom),
+            .. Removal.ForFlagChange(Withdrawn, before.IsPermanentlyWithdrawn, after.IsPermanentlyWithdrawn),
+            .. Removal.ForFlagChange(WithdrawnAtSource, before.IsWithdrawnAtSource, after.IsWithdrawnAtSource),
+            .. Removal.ForFlagChange(Deleted, before.State == UpdateState.Deleted, after.State == UpdateState.Deleted),
+            .. Removal.ForListChange(InvitationEnded, before.Others.Select(it => it.Id), after.Others.Select(it => it.Id)),
+            .. Removal.ForLostSubjects(ConsentEnded, before.Others.AcceptedOrInvitedIds, after.Others.AcceptedOrInvitedIds),
+            .. Removal.ForRegainedSubjects(ConsentEnded, before.AcceptedCentres, after.AcceptedCentres),
+            .. Removal.ForListChange(NetworkRemoved, before.Hashes.Networks, after.Hashes.Networks),
             .. after.State == UpdateState.Published
                 ? []
-                : Removal.When(Unscheduled, before.PublishAt is null, after.PublishAt is null),
-            .. Removal.When(
+                : Removal.ForFlagChange(Unscheduled, before.PublishAt is null, after.PublishAt is null),
+            .. Removal.ForFlagChange(
                 MirroringEnded,
                 before.External is { IsTakenOver: true },
                 after.External is { IsTakenOver: true }
             ),
-            .. Removal.Between(Schedule(before), Schedule(after)),
-            .. Removal.When(MembersOnly, before.IsForMembers, after.IsForMembers),
+            .. Removal.DifferenceBetween(ScheduleRemovals(before), ScheduleRemovals(after)),
+            .. Removal.ForFlagChange(MembersOnly, before.IsForMembers, after.IsForMembers),
         ];
     }
 
-    public Decision<UpdateEvent> Repeat(Update state, Removal removal, RemovalContext context) =>
+    public Decision<UpdateEvent> RepeatRemoval(Update state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
-            _ when state.IsWithdrawnForGood => Decision.AlreadySo,
-            Withdrawn => new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now),
+            _ when state.IsPermanentlyWithdrawn => Decision.AlreadySo,
+            Withdrawn => new UpdateWithdrawn(RemovalContext.PlaceholderReason.Hash, context.Now),
 
             // The backup can be older than the mirror's takeover, so neither step asks for an external id.
             WithdrawnAtSource
                 when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
-                new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now, AtSource: true),
+                new UpdateWithdrawn(RemovalContext.PlaceholderReason.Hash, context.Now, AtSource: true),
             MirroringEnded when state is { State: not UpdateState.Unknown, External: not { IsTakenOver: true } } =>
-                state.WritingOf(state.Hashes, context.Now),
+                state.CreateContentEvent(state.Hashes, context.Now),
             Deleted => state.Delete(state.SystemEditor, context.Now),
             Unscheduled => state.Unschedule(state.SystemEditor),
-            Delayed when state.PublishAt < removal.TimeAt(0) => new PublicationScheduled(removal.TimeAt(0)),
+            Delayed when state.PublishAt < removal.TimeInSubjectPart(0) => new PublicationScheduled(removal.TimeInSubjectPart(0)),
 
             // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
             MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
-            InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(
+            InvitationEnded when state.Others.ConsentOf(new(removal.Subject)) is not null => new InvitationTakenBack(
                 new(removal.Subject)
             ),
             ConsentEnded => EndConsent(state, new(removal.Subject)),
             RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
-            NetworkRemoved => Leave(state, new(removal.Subject), context.Now),
+            NetworkRemoved => LeaveNetwork(state, new(removal.Subject), context.Now),
             _ => Decision.AlreadySo,
         };
 
@@ -97,18 +97,18 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
 
-    private static Removal[] Schedule(Update update) =>
+    private static Removal[] ScheduleRemovals(Update update) =>
         update.PublishAt is { } time ? [new(Delayed, $"{time.ToUnixTimeSeconds()}")] : [];
 
     private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) =>
-        update.Others.Of(party) switch
+        update.Others.ConsentOf(party) switch
         {
             ConsentState.Accepted => new ConsentGiven(party, ConsentState.Withdrawn),
             ConsentState.Invited => new ConsentGiven(party, ConsentState.Declined),
             _ => Decision.AlreadySo,
         };
 
-    private static Decision<UpdateEvent> Leave(Update update, NetworkId network, DateTimeOffset now)
+    private static Decision<UpdateEvent> LeaveNetwork(Update update, NetworkId network, DateTimeOffset now)
     {
         if (!update.Hashes.Networks.Contains(network))
         {
@@ -116,6 +116,6 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
         }
 
         var contentHashes = update.Hashes with { Networks = update.Hashes.Networks.Remove(network) };
-        return update.WritingOf(contentHashes, now);
+        return update.CreateContentEvent(contentHashes, now);
     }
 }

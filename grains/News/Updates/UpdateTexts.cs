@@ -11,16 +11,16 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     private readonly TextCache _texts = new(store);
 
     /// <summary>The hashes of a content's texts, and the texts to store.</summary>
-    public static (ContentHashes Said, ImmutableArray<StoredText> Stored) Of(
+    public static (ContentHashes Said, ImmutableArray<StoredText> Stored) ToHashesAndTexts(
         UpdateContent content,
         IEnumerable<(UpdatePicture, PictureHash)>? storedPictures = null
     )
     {
         var attached = Attachments.Of(content);
-        var (gallery, captions) = GalleryTexts.Write(content.Gallery, storedPictures ?? []);
+        var (gallery, captions) = GalleryTexts.ToHashesAndTexts(content.Gallery, storedPictures ?? []);
         return (
             new(
-                content.Texts.Hashes(),
+                content.Texts.ToTextHashes(),
                 [.. content.Topics.Distinct()],
                 [.. content.Tags.Distinct()],
                 [.. content.Networks.Distinct()],
@@ -35,7 +35,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
                 Gallery = gallery,
             },
             [
-                .. content.Texts.Select(it => WrittenText.Searched(it.Title, it.Body)),
+                .. content.Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body)),
                 .. attached is null ? [] : new[] { attached },
                 .. captions,
             ]
@@ -46,7 +46,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     /// <param name="before">The content before it.</param>
     /// <param name="attached">The new files and links; null if they stay.</param>
     /// <param name="pictured">The new pictures; null if they stay.</param>
-    public static ContentHashes Changed(
+    public static ContentHashes ApplyChange(
         ContentHashes before,
         UpdateChange change,
         ContentHashes? attached = null,
@@ -54,7 +54,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     ) =>
         before with
         {
-            Texts = change.Texts?.Hashes() ?? before.Texts,
+            Texts = change.Texts?.ToTextHashes() ?? before.Texts,
             Topics = change.Topics is { } topics ? [.. topics.Distinct()] : before.Topics,
             Tags = change.Tags is { } tags ? [.. tags.Distinct()] : before.Tags,
             Networks = change.Networks is { } networks ? [.. networks.Distinct()] : before.Networks,
@@ -68,7 +68,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         };
 
     /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>
-    public static ImmutableArray<TextChange> Changes(UpdateContent before, UpdateContent after)
+    public static ImmutableArray<TextChange> DiffByLanguage(UpdateContent before, UpdateContent after)
     {
         var earlier = before.Texts.ToDictionary(it => it.Language);
         return
@@ -78,26 +78,26 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
             where old != text
             select new TextChange(
                 text.Language,
-                Difference.Runs(old is null ? "" : $"{old.Title}\n\n{old.Body}", $"{text.Title}\n\n{text.Body}")
+                Difference.RunsBetween(old is null ? "" : $"{old.Title}\n\n{old.Body}", $"{text.Title}\n\n{text.Body}")
             ),
         ];
     }
 
-    /// <inheritdoc cref="TextCache.Keep"/>
-    public void Keep(ImmutableArray<StoredText> texts) => _texts.Keep(texts);
+    /// <inheritdoc cref="TextCache.AddToCache"/>
+    public void AddToCache(ImmutableArray<StoredText> texts) => _texts.AddToCache(texts);
 
-    /// <inheritdoc cref="TextCache.Forget"/>
-    public void Forget(IEnumerable<string> hashes) => _texts.Forget(hashes);
+    /// <inheritdoc cref="TextCache.MarkErased"/>
+    public void EvictFromCache(IEnumerable<string> hashes) => _texts.MarkErased(hashes);
 
     /// <summary>The content with its texts, without the redacted ones.</summary>
-    public async Task<UpdateContent> Content(string stream, ContentHashes contentHashes, CancellationToken cancellation)
+    public async Task<UpdateContent> ReadContent(string stream, ContentHashes contentHashes, CancellationToken cancellation)
     {
         var texts = await Read(stream, contentHashes, cancellation);
         var attachments = Attachments.Of(
             contentHashes.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null
         );
         return new(
-            contentHashes.Texts.In(texts),
+            contentHashes.Texts.ResolveTexts(texts),
             contentHashes.Topics,
             contentHashes.Tags,
             contentHashes.Networks,
@@ -108,7 +108,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
             Gallery =
             [
                 .. (contentHashes.Gallery ?? []).Select(it =>
-                    GalleryTexts.Read(it.Id, texts.GetValueOrDefault(it.Hash ?? "")?.Body)
+                    GalleryTexts.ReadPicture(it.Id, texts.GetValueOrDefault(it.Hash ?? "")?.Body)
                 ),
             ],
             Byline = attachments.Byline,
@@ -121,7 +121,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     }
 
     /// <summary>The title and summary in each language, without redacted texts.</summary>
-    public async Task<ImmutableArray<EntryText>> Beginnings(
+    public async Task<ImmutableArray<EntryText>> ReadTitlesAndSummaries(
         string stream,
         ContentHashes contentHashes,
         CancellationToken cancellation
@@ -136,7 +136,7 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         ];
     }
 
-    public async Task<string?> Body(string stream, string hash, CancellationToken cancellation) =>
+    public async Task<string?> ReadBodyText(string stream, string hash, CancellationToken cancellation) =>
         (await _texts.Read(stream, [hash], cancellation)).GetValueOrDefault(hash)?.Body;
 
     private Task<ImmutableDictionary<string, StoredText>> Read(

@@ -10,7 +10,7 @@ namespace NetworkBackend.Updates;
 internal static class UpdateViews
 {
     /// <summary>The view of a state for a caller.</summary>
-    public static async Task<UpdateView> Of(
+    public static async Task<UpdateView> Create(
         UpdateId id,
         Versioned<Update> versioned,
         Caller by,
@@ -20,15 +20,15 @@ internal static class UpdateViews
     )
     {
         var update = versioned.State;
-        var isFull = update.Concerns(by);
+        var isFull = update.IsInvolved(by);
         var isForOwner = isFull && by.MayReadFor(update.Owner);
         var hidesContent = update.State == UpdateState.Merged && !isFull;
         var content = hidesContent
             ? new(Texts: [], Topics: [], Tags: [], Networks: [], update.Hashes.Audience)
-            : await texts.Content(stream, update.Hashes, cancellation);
-        var invited = isFull ? await Answers(update, by, stream, texts, cancellation) : update.Others;
-        var reason = update.ReasonHash is { } reasonHash ? await texts.Body(stream, reasonHash, cancellation) : null;
-        var link = update.Imported?.LinkHash is { } linkHash ? await texts.Body(stream, linkHash, cancellation) : null;
+            : await texts.ReadContent(stream, update.Hashes, cancellation);
+        var invited = isFull ? await LoadConsents(update, by, stream, texts, cancellation) : update.Others;
+        var reason = update.ReasonHash is { } reasonHash ? await texts.ReadBodyText(stream, reasonHash, cancellation) : null;
+        var link = update.Imported?.LinkHash is { } linkHash ? await texts.ReadBodyText(stream, linkHash, cancellation) : null;
         return new(
             Id: id,
             Version: versioned.Version,
@@ -36,8 +36,8 @@ internal static class UpdateViews
             Owner: update.Owner,
             Revision: update.Revision,
             Content: content,
-            Redactions: await Redactions(update, stream, texts, cancellation),
-            Centres: invited.WithOwner(update.Owner, update.IsOfMember).Shown(update.Owner, isFull),
+            Redactions: await LoadRedactions(update, stream, texts, cancellation),
+            Centres: invited.WithOwnerIfMember(update.Owner, update.IsOfMember).VisibleWithOwner(update.Owner, isFull),
             Created: update.Created,
             PublishAt: isFull ? update.PublishAt : null,
             Missed: isFull ? update.Missed : null,
@@ -52,17 +52,17 @@ internal static class UpdateViews
         )
         {
             Unconfirmed = isFull ? update.Unconfirmed : [],
-            Removals = isForOwner ? await Removals(update, stream, texts, cancellation) : [],
+            Removals = isForOwner ? await LoadNetworkRemovals(update, stream, texts, cancellation) : [],
             DeclinedEarlierText = isForOwner ? update.DeclinedEarlierText : [],
             IsMirrored = isFull && update.External is not null,
             HasPrivateHistory = isFull && update.HasPrivateHistory,
-            Unread = isFull ? update.Unread : [],
+            Unread = isFull ? update.CentresWithUnread : [],
             Answered = isForOwner ? update.Answered : [],
         };
     }
 
     /// <summary>The invited centres. What they wrote is for the owner and for themselves.</summary>
-    private static async Task<ImmutableArray<CentreConsent>> Answers(
+    private static async Task<ImmutableArray<CentreConsent>> LoadConsents(
         Update update,
         Caller by,
         string stream,
@@ -78,14 +78,14 @@ internal static class UpdateViews
                     ? update.Comments.FirstOrDefault(other => other.Centre == consent.Id)?.Hash
                     : null;
             answers.Add(
-                hash is null ? consent : consent with { Comment = await texts.Body(stream, hash, cancellation) }
+                hash is null ? consent : consent with { Comment = await texts.ReadBodyText(stream, hash, cancellation) }
             );
         }
 
         return answers.MoveToImmutable();
     }
 
-    private static async Task<ImmutableArray<Redaction>> Redactions(
+    private static async Task<ImmutableArray<Redaction>> LoadRedactions(
         Update update,
         string stream,
         UpdateTexts texts,
@@ -100,7 +100,7 @@ internal static class UpdateViews
                     redacted.Revision,
                     redacted.Languages,
                     redacted.At,
-                    await texts.Body(stream, redacted.ReasonHash, cancellation)
+                    await texts.ReadBodyText(stream, redacted.ReasonHash, cancellation)
                 )
             );
         }
@@ -108,7 +108,7 @@ internal static class UpdateViews
         return redactions.ToImmutable();
     }
 
-    private static async Task<ImmutableArray<NetworkRemoval>> Removals(
+    private static async Task<ImmutableArray<NetworkRemoval>> LoadNetworkRemovals(
         Update update,
         string stream,
         UpdateTexts texts,
@@ -119,7 +119,7 @@ internal static class UpdateViews
         foreach (var network in update.RemovedFrom)
         {
             var hash = update.Comments.FirstOrDefault(it => it.Removed == network)?.Hash;
-            removals.Add(new(network, hash is null ? null : await texts.Body(stream, hash, cancellation)));
+            removals.Add(new(network, hash is null ? null : await texts.ReadBodyText(stream, hash, cancellation)));
         }
 
         return [.. removals];

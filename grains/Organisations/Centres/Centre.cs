@@ -23,10 +23,10 @@ internal readonly record struct CentreContext(
 );
 
 /// <summary>The facts that <see cref="Centre.Close"/> needs from other grains.</summary>
-/// <param name="ExpectsPeople">The centre has coming activities, or offerings that have not ended.</param>
-/// <param name="HasSources">News is still imported for it.</param>
+/// <param name="HasUpcomingItems">The centre has coming activities, or offerings that have not ended.</param>
+/// <param name="HasNewsSources">News is still imported for it.</param>
 /// <param name="IsSuccessorOpen">The successor exists and is not closed, or none is named.</param>
-internal readonly record struct ClosingContext(bool ExpectsPeople, bool HasSources, bool IsSuccessorOpen);
+internal readonly record struct ClosingContext(bool HasUpcomingItems, bool HasNewsSources, bool IsSuccessorOpen);
 
 /// <summary>The state of a centre, and the rules for changing it. The first rule that applies decides.</summary>
 internal sealed record Centre
@@ -40,17 +40,17 @@ internal sealed record Centre
     public CentreClosing? Closing { get; init; }
 
     /// <summary>Creates the centre or replaces its profile. Omitted contact details, picture, logo and language stay unchanged.</summary>
-    /// <remarks>The database adds one rule: a new centre cannot have the id of a member (<see cref="Organisations.Take"/>).</remarks>
+    /// <remarks>The database adds one rule: a new centre cannot have the id of a member (<see cref="Organisations.ReserveId"/>).</remarks>
     public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile sent, CentreContext context = default)
     {
-        var profile = KeepOmitted(sent);
+        var profile = FillOmittedFields(sent);
         return Profile switch
         {
-            _ when CheckPicture(context.IsPictureForeign) is { } refusal => refusal,
+            _ when CheckPictureIsOwn(context.IsPictureForeign) is { } refusal => refusal,
             null when !by.IsOperator => CentreRefusals.NotTheOperator,
             not null when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
             _ when string.IsNullOrWhiteSpace(profile.Name) => CentreRefusals.NoName,
-            _ when profile.Site is { } site && !HttpUrl.Is(site) => CentreRefusals.SiteNotAnAddress,
+            _ when profile.Site is { } site && !HttpUrl.IsValid(site) => CentreRefusals.SiteNotAnAddress,
             _ when profile.Board?.Seats is < 1 => CentreRefusals.NoSeats,
             _ when CentreProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
             _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
@@ -63,14 +63,14 @@ internal sealed record Centre
     }
 
     /// <summary>A centre shows only its own pictures. The grain checks this first, so it also refuses a repeated command.</summary>
-    public static Refusal? CheckPicture(bool isForeign) => isForeign ? CentreRefusals.NoSuchPicture : null;
+    public static Refusal? CheckPictureIsOwn(bool isForeign) => isForeign ? CentreRefusals.NoSuchPicture : null;
 
     /// <summary>
     /// True if staff give the centre another name, not just another spelling. No member or network may have that name.
     /// Another centre may, as after a merger. Operators can choose any name.
     /// </summary>
     public bool NeedsUnusedName(Caller by, string name) =>
-        !by.IsOperator && Profile is not null && NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(name);
+        !by.IsOperator && Profile is not null && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
 
     /// <summary>Changes the telephone number or the address. Null keeps a value, and an empty text removes it.</summary>
     public Decision<CentreEvent> ChangeContact(Caller by, OrganisationId id, ContactChange change)
@@ -125,8 +125,8 @@ internal sealed record Centre
             _ when !by.IsOperator => CentreRefusals.OperatorsClose,
             { Closing: { } closing } when closing.Successor == successor => Decision.AlreadySo,
             _ when successor == id || !context.IsSuccessorOpen => CentreRefusals.NoSuccessor,
-            _ when context.ExpectsPeople => CentreRefusals.ExpectsPeople,
-            _ when context.HasSources => CentreRefusals.HasSources,
+            _ when context.HasUpcomingItems => CentreRefusals.ExpectsPeople,
+            _ when context.HasNewsSources => CentreRefusals.HasSources,
             _ => new CentreClosed(new(Closing?.At ?? now, successor)),
         };
 
@@ -154,7 +154,7 @@ internal sealed record Centre
         alt is null ? null : PictureCaptionFields.All.Check(new PictureCaption(alt));
 
     /// <summary>Fills omitted fields from the stored profile. Empty contact details or an empty picture id remove the stored value.</summary>
-    private CentreProfile KeepOmitted(CentreProfile sent)
+    private CentreProfile FillOmittedFields(CentreProfile sent)
     {
         var contact = sent.Contact ?? Profile?.Contact;
         var picture = sent.Picture ?? Profile?.Picture;
@@ -162,7 +162,7 @@ internal sealed record Centre
         {
             Contact = contact == CentreContact.None ? null : contact,
             Picture = picture is { Value.Length: > 0 } ? picture : null,
-            Logo = Logos.After(sent.Logo, Profile?.Logo),
+            Logo = Logos.ResolveLogo(sent.Logo, Profile?.Logo),
             Language = sent.Language ?? Profile?.Language,
         };
     }

@@ -28,8 +28,8 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
     public bool HasOutbox => true;
 
     public string? OutboxMessageFor(Centre before, Centre after) =>
-        CentreOutbox.MessageFor(before.Profile, after.Profile)
-        ?? CentreOutbox.MessageFor(before.Closing, after.Closing);
+        CentreOutbox.OutboxMessageForChange(before.Profile, after.Profile)
+        ?? CentreOutbox.OutboxMessageForChange(before.Closing, after.Closing);
 
     public Centre With(Centre state, CentreEvent change) => state.With(change);
 
@@ -65,5 +65,5 @@ internal sealed class CentreDefinition : IAggregateDefinition<Centre, CentreEven
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Centre, CentreEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Centre, CentreEvent> applied) => [.. CentreRows.Of(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Centre, CentreEvent> applied) => [.. CentreRows.StatementsFor(applied)];
 }

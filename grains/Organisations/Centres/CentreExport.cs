@@ -8,14 +8,14 @@ internal sealed class CentreExport(
     HistoricalStates<Centre, CentreEvent> centres,
     IGrainFactory grains,
     TimeProvider clock
-) : IExported<CentreView>
+) : IExportSource<CentreView>
 {
-    public async Task<ExportSlice<CentreView>> Read(ExportRange range, CancellationToken cancellation)
+    public async Task<ExportSlice<CentreView>> ReadSlice(ExportRange range, CancellationToken cancellation)
     {
-        var slice = await centres.Slice(
+        var slice = await centres.ReadPublicSlice(
             range,
             it => it.Profile is not { Name: "" },
-            it => CentreQueries.View(new(it.Id), it.Version, it.Then, clock),
+            it => CentreQueries.ToView(new(it.Id), it.Version, it.StateAtPosition, clock),
             cancellation
         );
         if (slice.Items.IsEmpty)
@@ -24,6 +24,6 @@ internal sealed class CentreExport(
         }
 
         var hours = await grains.DoorQueries.Summaries(null, clock.GetUtcNow(), cancellation);
-        return slice with { Items = [.. slice.Items.Select(it => it.With(hours))] };
+        return slice with { Items = [.. slice.Items.Select(it => it.WithComputedHours(hours))] };
     }
 }

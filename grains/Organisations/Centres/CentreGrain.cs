@@ -26,7 +26,7 @@ internal sealed class CentreGrain(
     private OrganisationId Id => new(IdText);
 
     public Task<Outcome<CentreView>> Put(Command command, CentreProfile profile, CancellationToken cancellation) =>
-        Write(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
+        WriteProfile(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
 
     public async Task<Outcome<CentreView>> Edit(
         Command command,
@@ -38,14 +38,14 @@ internal sealed class CentreGrain(
     {
         var stored = Journal.DurableState.State.Profile?.Contact ?? CentreContact.None;
         var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
-        var (contact, forHours) = HoursContact.Edited(profile.Contact ?? CentreContact.None, shown, stored);
-        var saved = await Write(command, profile with { Contact = contact }, pictureAlt, erasesEarlier, cancellation);
+        var (contact, forHours) = HoursContact.ApplyEdit(profile.Contact ?? CentreContact.None, shown, stored);
+        var saved = await WriteProfile(command, profile with { Contact = contact }, pictureAlt, erasesEarlier, cancellation);
 
         // Opening hours from an earlier release can have a number or address of their own. The outbox replaces that only
         // if the profile changed, so tell them here too. A repeated command does so again, in case the first one crashed.
         if (saved.Succeeded && forHours != ContactChange.None)
         {
-            await GrainFactory.Hours(Id).FollowContact(forHours.MadeIn(saved.Value.Version), CancellationToken.None);
+            await GrainFactory.Hours(Id).FollowContact(forHours.ToContactChanged(saved.Value.Version), CancellationToken.None);
         }
 
         return saved;
@@ -66,7 +66,7 @@ internal sealed class CentreGrain(
 
         // Not awaited: the message goes to the hours grain, which is waiting for this call to return.
         outbox.DispatchSoon(Id, Journal, CancellationToken.None).Ignore();
-        return outcome.Select(View);
+        return outcome.Select(ToView);
     }
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
@@ -74,17 +74,17 @@ internal sealed class CentreGrain(
     public async Task<Outcome<CentreView>> Redact(Command command, string reason, CancellationToken cancellation)
     {
         // This checks the caller and the reason. EraseEarlier then looks up the texts and decides again with them.
-        var outcome = await EraseEarlier(
+        var outcome = await RecordAndEraseEarlierProfiles(
             command,
             it => it.Redact(command.By, Id, replaced: [], reason),
             reason,
             cancellation
         );
-        return outcome.Select(View);
+        return outcome.Select(ToView);
     }
 
     public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? View(current) : CentreRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? ToView(current) : CentreRefusals.NotFound;
 
     public async Task<bool> IsClosed(CancellationToken cancellation) =>
         await LoadCurrent(cancellation) is { State.Closing: not null };
@@ -103,11 +103,11 @@ internal sealed class CentreGrain(
             cancellation
         );
         await outbox.DispatchSoon(Id, Journal, cancellation);
-        return outcome.Select(View);
+        return outcome.Select(ToView);
     }
 
     public async Task<Outcome<CentreView>> Reopen(Command command, CancellationToken cancellation) =>
-        (await Record(command, it => it.Reopen(command.By), AppendExtras.None, cancellation)).Select(View);
+        (await Record(command, it => it.Reopen(command.By), AppendExtras.None, cancellation)).Select(ToView);
 
     protected override void OnRecorded(AppendExtras extras)
     {
@@ -115,7 +115,7 @@ internal sealed class CentreGrain(
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 
-    private async Task<Outcome<CentreView>> Write(
+    private async Task<Outcome<CentreView>> WriteProfile(
         Command command,
         CentreProfile profile,
         string? pictureAlt,
@@ -125,7 +125,7 @@ internal sealed class CentreGrain(
     {
         var by = command.By;
         var isPictureForeign = await IsForeignPicture(profile.Picture, cancellation);
-        if (Centre.CheckPicture(isPictureForeign) is { } refusal)
+        if (Centre.CheckPictureIsOwn(isPictureForeign) is { } refusal)
         {
             return refusal;
         }
@@ -133,17 +133,17 @@ internal sealed class CentreGrain(
         profile = await WithoutComputedHours(profile, cancellation);
         var storedLogo = Journal.DurableState.State.Profile?.Logo;
         var isLogoForeign = await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation);
-        var alt = await AltTextChange.Find(GrainFactory, by, profile.Picture, pictureAlt, cancellation);
+        var alt = await AltTextChange.Prepare(GrainFactory, by, profile.Picture, pictureAlt, cancellation);
         var isNameTaken = !isLogoForeign && await IsNameTaken(by, profile.Name, cancellation);
         CentreContext context = new(isPictureForeign, isLogoForeign, isNameTaken, alt.IsEmpty ? null : pictureAlt);
 
         var outcome = erasesEarlier
-            ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
+            ? await RecordAndEraseEarlierProfiles(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
 
-        await alt.Announce(outcome.Succeeded);
+        await alt.AnnounceIfSaved(outcome.Succeeded);
         await outbox.DispatchSoon(Id, Journal, cancellation);
-        return outcome.Select(View);
+        return outcome.Select(ToView);
 
         Decision<CentreEvent> Decide(Centre centre) =>
             alt.AddStatementsTo(centre.Put(by, Id, profile, context), clock.Now());
@@ -153,7 +153,7 @@ internal sealed class CentreGrain(
         picture is { Value.Length: > 0 } id && (await GrainFactory.Picture(id).Get(cancellation)).Value?.Owner != Id;
 
     private async Task<bool> IsNameTaken(Caller by, string name, CancellationToken cancellation) =>
-        Journal.DurableState.State.NeedsUnusedName(by, name) && await names.IsOfMemberOrNetwork(name, cancellation);
+        Journal.DurableState.State.NeedsUnusedName(by, name) && await names.IsTakenByMemberOrNetwork(name, cancellation);
 
     /// <summary>Clients send back what they read, including the computed summary of the opening hours. Stored as text, it would go stale.</summary>
     private async Task<CentreProfile> WithoutComputedHours(CentreProfile profile, CancellationToken cancellation)
@@ -187,7 +187,7 @@ internal sealed class CentreGrain(
     }
 
     /// <summary>Records a decision, and erases the texts of all earlier profiles in the same transaction.</summary>
-    private Task<Outcome<Versioned<Centre>>> EraseEarlier(
+    private Task<Outcome<Versioned<Centre>>> RecordAndEraseEarlierProfiles(
         Command command,
         Func<Centre, Decision<CentreEvent>> decide,
         string reason,
@@ -198,15 +198,15 @@ internal sealed class CentreGrain(
 
         async Task<ErasurePlan<CentreEvent>> PlanErasure(Centre before, ImmutableArray<CentreEvent> events)
         {
-            var replaced = await ErasedTexts.Replaced(
+            var replaced = await ErasedTexts.FindReplacedHashes(
                 Journal,
                 events,
                 it => it is CentreCreated or CentreChanged,
                 cancellation
             );
-            return new(before.Redact(command.By, Id, replaced, reason), ErasedTexts.Of(Journal.Stream, replaced));
+            return new(before.Redact(command.By, Id, replaced, reason), ErasedTexts.ExtrasForErasure(Journal.Stream, replaced));
         }
     }
 
-    private CentreView View(Versioned<Centre> current) => CentreQueries.View(Id, current.Version, current.State, clock);
+    private CentreView ToView(Versioned<Centre> current) => CentreQueries.ToView(Id, current.Version, current.State, clock);
 }

@@ -15,7 +15,7 @@ internal static class CentreNames
             IEnumerable<OrganisationId> centres,
             CancellationToken cancellation
         ) =>
-            InBatches(centres, async it =>
+            LookUpInBatches(centres, async it =>
                 await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value
             );
 
@@ -42,7 +42,7 @@ internal static class CentreNames
     }
 
     /// <summary>Limits the number of concurrent calls, because the list can have any length.</summary>
-    private static async Task<ImmutableArray<string>> InBatches(
+    private static async Task<ImmutableArray<string>> LookUpInBatches(
         IEnumerable<OrganisationId> all,
         Func<OrganisationId, Task<string>> name
     )

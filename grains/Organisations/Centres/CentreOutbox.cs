@@ -14,7 +14,7 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
     /// <summary>The message for a change of the profile; null for none. A new centre has no opening hours yet.</summary>
-    public static string? MessageFor(CentreProfile? before, CentreProfile? after)
+    public static string? OutboxMessageForChange(CentreProfile? before, CentreProfile? after)
     {
         CentreMessage message = new(
             before?.Contact?.Telephone != after?.Contact?.Telephone,
@@ -24,7 +24,7 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
     }
 
     /// <summary>The message for a closing; null if it names no new successor.</summary>
-    public static string? MessageFor(CentreClosing? before, CentreClosing? after) =>
+    public static string? OutboxMessageForChange(CentreClosing? before, CentreClosing? after) =>
         after?.Successor is { } successor && successor != before?.Successor
             ? JournalJson.Write(new CentreMessage(Telephone: false, Address: false, successor))
             : null;
@@ -39,7 +39,7 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
 
         return _dispatcher.DispatchAndWaitBriefly(
             journal,
-            (version, message) => Tell(id, version, message),
+            (version, message) => DeliverMessage(id, version, message),
             e => DeliveryFailed(e, id),
             cancellation
         );
@@ -53,20 +53,20 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
     ) =>
         _dispatcher.DispatchAll(
             journal,
-            (version, message) => Tell(id, version, message),
+            (version, message) => DeliverMessage(id, version, message),
             e => DeliveryFailed(e, id),
             cancellation
         );
 
-    private Task Tell(OrganisationId id, long version, string message)
+    private Task DeliverMessage(OrganisationId id, long version, string message)
     {
         var changed = JournalJson.Read<CentreMessage>(message);
         return changed.Successor is { } successor
-            ? PassLeads(id, successor)
+            ? PassLeadsToSuccessor(id, successor)
             : grains.Hours(id).FollowContact(new(version, changed.Telephone, changed.Address), CancellationToken.None);
     }
 
-    private async Task PassLeads(OrganisationId closed, OrganisationId successor)
+    private async Task PassLeadsToSuccessor(OrganisationId closed, OrganisationId successor)
     {
         foreach (var consultation in await grains.ConsultationQueries.Unsubmitted(closed, CancellationToken.None))
         {

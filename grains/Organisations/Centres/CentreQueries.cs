@@ -16,7 +16,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     : Grain,
         ICentreQueries
 {
-    public static CentreView View(OrganisationId id, long version, Centre centre, TimeProvider clock) =>
+    public static CentreView ToView(OrganisationId id, long version, Centre centre, TimeProvider clock) =>
         new(
             id,
             version,
@@ -50,13 +50,13 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             where.ToStatement(
                 $"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.AddParameter((long)limit)}"
             ),
-            View,
+            ToView,
             cancellation
         );
     }
 
     public async Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation) =>
-        [.. (await FormerRegions.Read(readModel, cancellation)).Select(it => it.Region).Distinct()];
+        [.. (await FormerRegions.ReadFormerRegions(readModel, cancellation)).Select(it => it.Region).Distinct()];
 
     public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation)
     {
@@ -75,7 +75,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     public Task<ImmutableArray<OrganisationId>> Missing(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation
-    ) => existing.Missing(ids, cancellation);
+    ) => existing.FindUnknownIds(ids, cancellation);
 
     public Task<ImmutableArray<OrganisationId>> Closed(
         ImmutableArray<OrganisationId> ids,
@@ -133,18 +133,18 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
                 """
             ),
             row =>
-                View(row).ShownWith(row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null),
+                ToView(row).WithShownContact(row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null),
             cancellation
         );
 
-    private CentreView View(IRow row)
+    private CentreView ToView(IRow row)
     {
         Centre centre = new()
         {
             Profile = JournalJson.Read<CentreProfile>(row.Text("profile")),
             Closing = row.TextOrNull("closing") is { } closing ? JournalJson.Read<CentreClosing>(closing) : null,
         };
-        return View(new(row.Text("id")), row.Long("version"), centre, clock);
+        return ToView(new(row.Text("id")), row.Long("version"), centre, clock);
     }
 
     private static CentreNotice ReadNotice(IRow row) =>

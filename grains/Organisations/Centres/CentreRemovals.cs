@@ -11,13 +11,13 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
     private const string ClosedDown = "closed-down";
     private const string SucceededBy = "succeeded-by";
 
-    public IEnumerable<Removal> In(Transition<Centre, CentreEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<Centre, CentreEvent> change) =>
         [
-            .. Removal.When(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
-            .. Removal.Between(Succession(change.Before), Succession(change.After)),
+            .. Removal.ForFlagChange(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
+            .. Removal.DifferenceBetween(SuccessorRemovals(change.Before), SuccessorRemovals(change.After)),
         ];
 
-    public Decision<CentreEvent> Repeat(Centre state, Removal removal, RemovalContext context) =>
+    public Decision<CentreEvent> RepeatRemoval(Centre state, Removal removal, RemovalContext context) =>
         (removal.Kind, state.Closing) switch
         {
             (ClosedDown, null) => new CentreClosed(new(context.Now, Successor: null)),
@@ -30,11 +30,11 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
             _ => Decision.AlreadySo,
         };
 
-    public OrganisationId? RequiredCentre(Removal removal) => removal.Kind == SucceededBy ? new(removal.Subject) : null;
+    public OrganisationId? RequiredOpenCentre(Removal removal) => removal.Kind == SucceededBy ? new(removal.Subject) : null;
 
     public OrganisationId? OwnerOfErased(Centre state, ImmutableArray<string> hashes, string id) =>
         state.Profile is { Name: "" } ? new(id) : null;
 
-    private static Removal[] Succession(Centre centre) =>
+    private static Removal[] SuccessorRemovals(Centre centre) =>
         centre.Closing?.Successor is { } successor ? [new(SucceededBy, successor.Value)] : [];
 }

@@ -11,7 +11,7 @@ namespace NetworkBackend.Centres;
 /// <summary>The SQL that updates the read model, in the transaction that records an event of a centre.</summary>
 internal static class CentreRows
 {
-    public static List<Statement> Of(AppliedEvent<Centre, CentreEvent> applied)
+    public static List<Statement> StatementsFor(AppliedEvent<Centre, CentreEvent> applied)
     {
         var id = applied.Id;
         var before = applied.Before.Profile;
@@ -19,14 +19,14 @@ internal static class CentreRows
         List<Statement> rows = [];
         if (applied.Change is CentreCreated)
         {
-            rows.Add(Organisations.Take(id, "centre"));
+            rows.Add(Organisations.ReserveId(id, "centre"));
         }
 
         rows.Add(Upsert(id, applied.Version, after, applied.After.Closing));
         if (applied.Change is not CentreRedacted)
         {
             rows.Add(
-                PublicChanges.Of(
+                PublicChanges.InsertPublic(
                     applied.Change is CentreCreated ? "centre.created" : "centre.changed",
                     "centre",
                     id,
@@ -36,13 +36,13 @@ internal static class CentreRows
             );
         }
 
-        rows.AddRange(PictureUses.Rows("centre", id, PictureOf(applied.Before), PictureOf(applied.After)));
-        rows.AddRange(FormerRegions.Rows(id, before?.Region, after.Region));
-        rows.AddRange(Logos.Rows("centre", id, before?.Logo, after.Logo));
+        rows.AddRange(PictureUses.StatementsFor("centre", id, PictureOf(applied.Before), PictureOf(applied.After)));
+        rows.AddRange(FormerRegions.RowsForChange(id, before?.Region, after.Region));
+        rows.AddRange(Logos.UseStatements("centre", id, before?.Logo, after.Logo));
 
         var documentBefore = SearchDocumentOf(id, applied.Before);
         var documentAfter = SearchDocumentOf(id, applied.After);
-        rows.AddRange(SearchDocument.Rows($"centre/o:{id}", id, documentBefore, documentAfter));
+        rows.AddRange(SearchDocument.RowsForChange($"centre/o:{id}", id, documentBefore, documentAfter));
         return rows;
     }
 

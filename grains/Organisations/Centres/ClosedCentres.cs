@@ -39,7 +39,7 @@ internal static class ClosedCentres
             [] => [],
 
             // The usual case needs no round trip to the database. For many, one query is cheaper than activating them all.
-            { Length: <= MaxGrainCalls } => await AskEach(grains, named, cancellation),
+            { Length: <= MaxGrainCalls } => await FilterClosed(grains, named, cancellation),
             _ => await grains.CentreQueries.Closed(named, cancellation),
         };
     }
@@ -47,7 +47,7 @@ internal static class ClosedCentres
     /// <summary>Refuses a decision with which a closed centre would begin or join something. Other refusals, and what is so already, come first.</summary>
     /// <param name="closed">The closed centres.</param>
     /// <param name="joining">The organisations that begin or join something with an event.</param>
-    public static Decision<TEvent> UnlessClosed<TEvent>(
+    public static Decision<TEvent> RefuseIfCentreClosed<TEvent>(
         this Decision<TEvent> decision,
         ImmutableArray<OrganisationId> closed,
         Func<TEvent, IEnumerable<OrganisationId>> joining
@@ -66,7 +66,7 @@ internal static class ClosedCentres
                 + "Leave them out, or ask an operator to open them again.",
         };
 
-    private static async Task<ImmutableArray<OrganisationId>> AskEach(
+    private static async Task<ImmutableArray<OrganisationId>> FilterClosed(
         IGrainFactory grains,
         ImmutableArray<OrganisationId> centres,
         CancellationToken cancellation

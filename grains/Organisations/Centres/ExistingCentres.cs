@@ -14,7 +14,7 @@ internal sealed class ExistingCentres(IReadModel readModel) : ISingleton
     private readonly ConcurrentDictionary<OrganisationId, bool> _known = [];
 
     /// <summary>The ids that belong to no centre.</summary>
-    public async Task<ImmutableArray<OrganisationId>> Missing(
+    public async Task<ImmutableArray<OrganisationId>> FindUnknownIds(
         ImmutableArray<OrganisationId> ids,
         CancellationToken cancellation
     )

@@ -10,7 +10,7 @@ internal static class FormerRegions
 {
     public const string Table = "former_region";
 
-    public static IEnumerable<Statement> Rows(string centre, string? before, string? after)
+    public static IEnumerable<Statement> RowsForChange(string centre, string? before, string? after)
     {
         if (before is null || before == after)
         {
@@ -25,7 +25,7 @@ internal static class FormerRegions
         ];
     }
 
-    public static async Task<ImmutableArray<(OrganisationId Centre, string Region)>> Read(
+    public static async Task<ImmutableArray<(OrganisationId Centre, string Region)>> ReadFormerRegions(
         IReadModel readModel,
         CancellationToken cancellation
     )

@@ -132,13 +132,13 @@ internal sealed record ApiKey
     /// <param name="session">The id of the session's key.</param>
     /// <param name="personsRole">The person's current role; null if the link belongs to no person.</param>
     public Decision<KeyEvent> SignIn(string presented, KeyId session, Role? personsRole, DateTimeOffset now) =>
-        Request?.Purpose != KeyPurpose.SignInLink || !Matches(presented) || personsRole == Role.None || !IsValidAt(now)
+        Request?.Purpose != KeyPurpose.SignInLink || !MatchesSecret(presented) || personsRole == Role.None || !IsValidAt(now)
             ? KeyRefusals.LinkEnded
             : new KeyRotated(session, now);
 
     /// <summary>Where the link leads. Whoever has the complete link may know that, also when it no longer works.</summary>
     public Outcome<SignInLinkTarget> LinkTarget(string presented, Role? personsRole, DateTimeOffset now) =>
-        Request is { Purpose: KeyPurpose.SignInLink } request && Matches(presented)
+        Request is { Purpose: KeyPurpose.SignInLink } request && MatchesSecret(presented)
             ? new SignInLinkTarget(request.Organisation, IsValidAt(now) && personsRole != Role.None)
             {
                 Person = request.Person,
@@ -155,11 +155,11 @@ internal sealed record ApiKey
         };
 
     /// <summary>The public key of a passkey that signs in: it is valid, and still gives its person a role.</summary>
-    public Outcome<string> ValidPasskey(Role? personsRole, DateTimeOffset now) =>
+    public Outcome<string> ValidPublicKey(Role? personsRole, DateTimeOffset now) =>
         Passkey is { } passkey && IsValidAt(now) && personsRole != Role.None ? passkey : KeyRefusals.LinkEnded;
 
     /// <summary>The permissions of a session: one device, with the person's role at the time of each request.</summary>
-    public KeyRequest SessionFor(SessionDevice device, DateTimeOffset now) =>
+    public KeyRequest SessionRequestFor(SessionDevice device, DateTimeOffset now) =>
         Request! with
         {
             Label = device.Name,
@@ -197,7 +197,7 @@ internal sealed record ApiKey
     /// <summary>Authenticates the caller. The refusal is always the same, so that it reveals nothing about the key.</summary>
     public Outcome<Caller> Authenticate(KeyId id, string presented, Role? personsRole, DateTimeOffset now)
     {
-        if (!Matches(presented) || Request is not { Purpose: not KeyPurpose.SignInLink } request)
+        if (!MatchesSecret(presented) || Request is not { Purpose: not KeyPurpose.SignInLink } request)
         {
             return KeyRefusals.Unknown;
         }
@@ -223,7 +223,7 @@ internal sealed record ApiKey
         !by.Scopes.IsDefaultOrEmpty
         && (request.Scopes.IsDefaultOrEmpty || request.Scopes.Except(by.Scopes).Except(Caller.NoPermissions).Any());
 
-    private bool Matches(string presented) =>
+    private bool MatchesSecret(string presented) =>
         CryptographicOperations.FixedTimeEquals(
             Encoding.ASCII.GetBytes(HashOf(presented)),
             Encoding.ASCII.GetBytes(Hash)
@@ -245,7 +245,7 @@ internal sealed record ApiKey
             _ => this,
         };
 
-    public KeyView View(KeyId id, string? secret, PersonId? issuedBy) =>
+    public KeyView ToView(KeyId id, string? secret, PersonId? issuedBy) =>
         new(id, Request!, Issued, Revoked, secret, issuedBy) { Retires = Retires, Successor = Successor };
 }
 

@@ -11,7 +11,7 @@ namespace NetworkBackend.Keys;
 internal interface IKeySecrets
 {
     /// <summary>The whole key: <c>rbs_{suffix of the id}_{32 characters of a-z 2-7}</c>, 160 bits.</summary>
-    string For(KeyId id, string command);
+    string DeriveKeySecret(KeyId id, string command);
 }
 
 /// <summary>Holds one API key, sign-in link, session or passkey, and authenticates requests with it.</summary>
@@ -28,7 +28,7 @@ internal sealed class KeyGrain(
     private KeyId Id => new(IdText);
 
     public Task<Outcome<KeyView>> Issue(Command command, KeyRequest request, CancellationToken cancellation) =>
-        IssueWithSecret(command, request, secrets.For(Id, command.Id), cancellation);
+        IssueWithSecret(command, request, secrets.DeriveKeySecret(Id, command.Id), cancellation);
 
     public Task<Outcome<KeyView>> IssueAfter(
         Command command,
@@ -49,7 +49,7 @@ internal sealed class KeyGrain(
     public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation)
     {
         var outcome = await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation);
-        return outcome.Select(it => it.State.View(Id, secret: null, issuedBy: null));
+        return outcome.Select(it => it.State.ToView(Id, secret: null, issuedBy: null));
     }
 
     public async Task<Outcome<KeyView>> RevokeWithSuccessors(Command command, CancellationToken cancellation)
@@ -87,7 +87,7 @@ internal sealed class KeyGrain(
             return refusal;
         }
 
-        var request = key.Request! with { Label = await KeyLabels.Of(readModel, Id, cancellation) };
+        var request = key.Request! with { Label = await KeyLabels.ReadLabel(readModel, Id, cancellation) };
         var issued = await GrainFactory
             .ApiKey(successor)
             .Inherit(command.Step("successor"), request, key.First ?? Id, cancellation);
@@ -133,7 +133,7 @@ internal sealed class KeyGrain(
         var link = Journal.DurableState.State;
         DeactivateSoonIfUnknown();
 
-        var role = await PersonsRole(link.Request, cancellation);
+        var role = await LoadPersonRole(link.Request, cancellation);
         if (link.Successor != session && link.SignIn(presented, session, role, clock.Now()).Refusal is { } refusal)
         {
             return refusal;
@@ -142,7 +142,7 @@ internal sealed class KeyGrain(
         command = command with { By = new(link.Request!.Person, link.Request.Organisation, link.Request.Role, [], Id) };
         var begun = await GrainFactory
             .ApiKey(session)
-            .Succeed(command with { Id = $"{command.Id}:session" }, link.SessionFor(device, clock.Now()), cancellation);
+            .Succeed(command with { Id = $"{command.Id}:session" }, link.SessionRequestFor(device, clock.Now()), cancellation);
         if (!begun.Succeeded)
         {
             return begun.Refusal;
@@ -170,7 +170,7 @@ internal sealed class KeyGrain(
         var link = Journal.DurableState.State;
         DeactivateSoonIfUnknown();
 
-        var role = await PersonsRole(link.Request, cancellation);
+        var role = await LoadPersonRole(link.Request, cancellation);
         var found = link.LinkTarget(presented, role, clock.Now());
         if (!found.Succeeded)
         {
@@ -180,7 +180,7 @@ internal sealed class KeyGrain(
         var target = found.Value;
         if (link.Request?.SignInAddress is { } address)
         {
-            var page = await SignInAddressRows.PageOf(readModel, address, Id, cancellation);
+            var page = await SignInAddressRows.ReadRequestedPage(readModel, address, Id, cancellation);
             target = target with { IsMailed = true, Page = page };
         }
 
@@ -205,7 +205,7 @@ internal sealed class KeyGrain(
         )
         {
             Purpose = KeyPurpose.Passkey,
-            Generation = await GrainFactory.GenerationFor(
+            Generation = await GrainFactory.GenerationForNewCredential(
                 command.By,
                 command.By.Person,
                 command.By.Organisation,
@@ -215,10 +215,10 @@ internal sealed class KeyGrain(
         var outcome = await Record(
             command,
             it => it.AddPasskey(command.By, request, passkey, clock.Now()),
-            Labelled(request),
+            ExtrasWithLabel(request),
             cancellation
         );
-        return outcome.Select(it => it.State.View(Id, null, command.By.Person));
+        return outcome.Select(it => it.State.ToView(Id, null, command.By.Person));
     }
 
     public async Task<Outcome<string>> Passkey(CancellationToken cancellation)
@@ -226,8 +226,8 @@ internal sealed class KeyGrain(
         var key = Journal.DurableState.State;
         DeactivateSoonIfUnknown();
 
-        var role = await PersonsRole(key.Request, cancellation);
-        return key.ValidPasskey(role, clock.Now());
+        var role = await LoadPersonRole(key.Request, cancellation);
+        return key.ValidPublicKey(role, clock.Now());
     }
 
     public async Task<Outcome<KeyView>> SignInWithPasskey(
@@ -240,14 +240,14 @@ internal sealed class KeyGrain(
         var key = Journal.DurableState.State;
         DeactivateSoonIfUnknown();
 
-        var role = await PersonsRole(key.Request, cancellation);
-        if (key.ValidPasskey(role, clock.Now()).Refusal is { } refusal)
+        var role = await LoadPersonRole(key.Request, cancellation);
+        if (key.ValidPublicKey(role, clock.Now()).Refusal is { } refusal)
         {
             return refusal;
         }
 
         command = command with { By = new(key.Request!.Person, key.Request.Organisation, key.Request.Role, [], Id) };
-        return await GrainFactory.ApiKey(session).Succeed(command, key.SessionFor(device, clock.Now()), cancellation);
+        return await GrainFactory.ApiKey(session).Succeed(command, key.SessionRequestFor(device, clock.Now()), cancellation);
     }
 
     public async Task<Outcome<KeyView>> Current(Caller by, CancellationToken cancellation)
@@ -256,7 +256,7 @@ internal sealed class KeyGrain(
         DeactivateSoonIfUnknown();
 
         return key.Request is not null && by.Key == Id
-            ? await WithLabel(key.View(Id, secret: null, issuedBy: null), cancellation)
+            ? await WithLabel(key.ToView(Id, secret: null, issuedBy: null), cancellation)
             : KeyRefusals.NotFound;
     }
 
@@ -265,11 +265,11 @@ internal sealed class KeyGrain(
         var key = Journal.DurableState.State;
         DeactivateSoonIfUnknown();
 
-        var access = await PersonsAccess(key.Request, cancellation);
+        var access = await LoadPersonAccess(key.Request, cancellation);
         var outcome = key.Authenticate(Id, presented, access?.Role, clock.GetUtcNow());
         if (outcome.Succeeded)
         {
-            _ = use.Now(Id); // in the background; never throws
+            _ = use.RecordUse(Id); // in the background; never throws
         }
 
         return outcome.Select(it => it with { Generation = access?.Generation });
@@ -282,7 +282,7 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var generation = await GrainFactory.GenerationFor(
+        var generation = await GrainFactory.GenerationForNewCredential(
             command.By,
             request.Person,
             request.Organisation,
@@ -294,10 +294,10 @@ internal sealed class KeyGrain(
         var outcome = await Record(
             command,
             it => it.Issue(command.By, request, hash, context, clock.Now()),
-            Labelled(request),
+            ExtrasWithLabel(request),
             cancellation
         );
-        return await Issued(outcome, secret, command, cancellation);
+        return await ToIssuedKeyView(outcome, secret, command, cancellation);
     }
 
     private async Task<Outcome<KeyView>> IssueSuccessor(
@@ -307,20 +307,20 @@ internal sealed class KeyGrain(
         CancellationToken cancellation
     )
     {
-        var secret = secrets.For(Id, command.Id);
+        var secret = secrets.DeriveKeySecret(Id, command.Id);
         var outcome = await Record(
             command,
             it => it.Succeed(request, ApiKey.HashOf(secret), clock.Now(), first),
-            Labelled(request),
+            ExtrasWithLabel(request),
             cancellation
         );
-        return await Issued(outcome, secret, command, cancellation);
+        return await ToIssuedKeyView(outcome, secret, command, cancellation);
     }
 
-    private AppendExtras Labelled(KeyRequest request) => new([], [KeyLabels.Remember(Id, request)]);
+    private AppendExtras ExtrasWithLabel(KeyRequest request) => new([], [KeyLabels.InsertLabel(Id, request)]);
 
     /// <summary>The new key. A repeated request returns it again, unless it has been revoked.</summary>
-    private Task<Outcome<KeyView>> Issued(
+    private Task<Outcome<KeyView>> ToIssuedKeyView(
         Outcome<Versioned<ApiKey>> outcome,
         string secret,
         Command command,
@@ -328,7 +328,7 @@ internal sealed class KeyGrain(
     ) =>
         outcome.Then(current =>
             WithLabel(
-                current.State.View(Id, Journal.DurableState.State.Revoked is null ? secret : null, command.By.Person),
+                current.State.ToView(Id, Journal.DurableState.State.Revoked is null ? secret : null, command.By.Person),
                 cancellation
             )
         );
@@ -336,14 +336,14 @@ internal sealed class KeyGrain(
     private async Task<KeyView> WithLabel(KeyView view, CancellationToken cancellation) =>
         view with
         {
-            Request = view.Request with { Label = await KeyLabels.Of(readModel, Id, cancellation) },
+            Request = view.Request with { Label = await KeyLabels.ReadLabel(readModel, Id, cancellation) },
         };
 
     /// <summary>The current role of the key's person; null if the key belongs to no person.</summary>
-    private async ValueTask<Role?> PersonsRole(KeyRequest? request, CancellationToken cancellation) =>
-        (await PersonsAccess(request, cancellation))?.Role;
+    private async ValueTask<Role?> LoadPersonRole(KeyRequest? request, CancellationToken cancellation) =>
+        (await LoadPersonAccess(request, cancellation))?.Role;
 
-    private async ValueTask<PersonAccess?> PersonsAccess(KeyRequest? request, CancellationToken cancellation) =>
+    private async ValueTask<PersonAccess?> LoadPersonAccess(KeyRequest? request, CancellationToken cancellation) =>
         request?.Person is { } person ? await GrainFactory.Person(person).AccessWith(Id, request, cancellation) : null;
 
     private async Task<KeyContext> LoadContext(KeyRequest request, CancellationToken cancellation)
@@ -355,7 +355,7 @@ internal sealed class KeyGrain(
             return new(OrganisationExists: false, Role.None, personExists);
         }
 
-        var exists = await GrainFactory.HasOrganisation(organisation, cancellation);
+        var exists = await GrainFactory.OrganisationExists(organisation, cancellation);
         var role = request.Person is { } person
             ? await GrainFactory.Person(person).RoleFor(organisation, cancellation)
             : Role.None;

@@ -8,7 +8,7 @@ namespace NetworkBackend.Keys;
 internal static class KeyLabels
 {
     /// <summary>Stores the label of a new key, unless its person was erased in the meantime.</summary>
-    public static Statement Remember(KeyId key, KeyRequest request)
+    public static Statement InsertLabel(KeyId key, KeyRequest request)
     {
         if (request.Person is not { } person)
         {
@@ -27,7 +27,7 @@ internal static class KeyLabels
     }
 
     /// <summary>The label of a key; empty if it was erased.</summary>
-    public static async Task<string> Of(IReadModel readModel, KeyId key, CancellationToken cancellation)
+    public static async Task<string> ReadLabel(IReadModel readModel, KeyId key, CancellationToken cancellation)
     {
         var labels = await readModel.Query(
             $"SELECT label FROM key_label WHERE id = {key.Value}",
@@ -38,7 +38,7 @@ internal static class KeyLabels
     }
 
     /// <summary>Erases the labels of a person's keys, and the digests of the requests that had them.</summary>
-    public static ImmutableArray<Statement> Forget(PersonId person) =>
+    public static ImmutableArray<Statement> EraseForPerson(PersonId person) =>
         [
             Statement.Erasing(
                 $"DELETE FROM key_label WHERE id IN (SELECT id FROM key_row WHERE person = {person.Value})"

@@ -11,12 +11,12 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
 {
     private const string Issued = "key.issued";
 
-    public async Task<ImmutableArray<AuditEntry>> AddTo(
+    public async Task<ImmutableArray<AuditEntry>> AddDetailsTo(
         ImmutableArray<AuditEntry> events,
         CancellationToken cancellation
     )
     {
-        var keys = events.Where(it => it.Type == Issued).Select(IdIn).ToArray();
+        var keys = events.Where(it => it.Type == Issued).Select(KeyIdOf).ToArray();
         if (keys.Length == 0)
         {
             return events;
@@ -32,7 +32,7 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
 
         AuditEntry Labelled(AuditEntry entry)
         {
-            if (entry.Type == Issued && labels.TryGetValue(IdIn(entry), out var label))
+            if (entry.Type == Issued && labels.TryGetValue(KeyIdOf(entry), out var label))
             {
                 return entry with { Data = WithLabel(entry.Data, label) };
             }
@@ -41,7 +41,7 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
         }
     }
 
-    private static string IdIn(AuditEntry issued) => issued.Stream.Split('/')[1];
+    private static string KeyIdOf(AuditEntry issued) => issued.Stream.Split('/')[1];
 
     private static string WithLabel(string data, string label)
     {

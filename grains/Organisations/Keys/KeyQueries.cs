@@ -37,7 +37,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         );
         return await readModel.Query(
             where.ToStatement($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.AddParameter((long)limit)}"),
-            View,
+            ReadKey,
             cancellation
         );
     }
@@ -57,7 +57,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             $"{Select} WHERE k.organisation = @p0 AND k.person IS NULL AND k.revoked IS NULL ORDER BY k.issued DESC, k.id",
             [organisation.Value]
         );
-        var keys = await readModel.Query(query, View, cancellation);
+        var keys = await readModel.Query(query, ReadKey, cancellation);
         var now = clock.GetUtcNow();
         return keys.RemoveAll(it => it.Request.Expires <= now || it.Retires <= now);
     }
@@ -78,13 +78,13 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
             { IsOperator: true } => new($"{Select} WHERE k.organisation IS NULL AND k.person IS NULL {end}", []),
             _ => null,
         };
-        var keys = query is null ? [] : await readModel.Query(query, View, cancellation);
+        var keys = query is null ? [] : await readModel.Query(query, ReadKey, cancellation);
         var now = clock.GetUtcNow();
         var signIns = keys.Where(it => it.Request.Purpose is KeyPurpose.Session or KeyPurpose.Passkey);
         List<KeyView> valid = [];
         foreach (var key in signIns.Where(it => !HasExpired(it, now)))
         {
-            if (!await HasEnded(key, cancellation))
+            if (!await HasLostAccess(key, cancellation))
             {
                 valid.Add(key);
             }
@@ -101,7 +101,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
                 by.Generation,
                 cancellation
             ),
-            { Person: { } person } => await Operates(readModel, person, clock.GetUtcNow(), cancellation)
+            { Person: { } person } => await HasOperatorKey(readModel, person, clock.GetUtcNow(), cancellation)
                 ? Role.Operator
                 : Role.None,
             { Key: { } key } => await RoleOfKey(key, cancellation),
@@ -109,19 +109,19 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         };
 
     /// <summary>The keys that belong to a person.</summary>
-    public static Task<ImmutableArray<KeyView>> Of(
+    public static Task<ImmutableArray<KeyView>> KeysOfPerson(
         IReadModel readModel,
         PersonId person,
         CancellationToken cancellation
     ) =>
         readModel.Query(
             new Statement($"{Select} WHERE k.person = @p0 ORDER BY k.id", [person.Value]),
-            View,
+            ReadKey,
             cancellation
         );
 
     /// <summary>True if the person has an operator's key that is valid, or a session that began with one.</summary>
-    public static async Task<bool> Operates(
+    public static async Task<bool> HasOperatorKey(
         IReadModel readModel,
         PersonId person,
         DateTimeOffset now,
@@ -130,7 +130,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
     {
         var areValid = await readModel.Query(
             $"SELECT request, retires FROM key_row WHERE person = {person.Value} AND organisation IS NULL AND revoked IS NULL",
-            row => Holds(row, now),
+            row => IsStillValid(row, now),
             cancellation
         );
         return areValid.Contains(true);
@@ -138,12 +138,12 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     /// <summary>True while a key that was not revoked is valid.</summary>
     /// <param name="row">With the columns <c>request</c> and <c>retires</c>.</param>
-    public static bool Holds(IRow row, DateTimeOffset now) =>
+    public static bool IsStillValid(IRow row, DateTimeOffset now) =>
         !(row.TimeOrNull("retires") <= now) && !(JournalJson.Read<KeyRequest>(row.Text("request")).Expires <= now);
 
     public static bool HasExpired(KeyView key, DateTimeOffset now) => key.Request.Expires <= now || key.Retires <= now;
 
-    private async Task<bool> HasEnded(KeyView key, CancellationToken cancellation) =>
+    private async Task<bool> HasLostAccess(KeyView key, CancellationToken cancellation) =>
         key.Request.Person is { } person
         && await GrainFactory.Person(person).AccessWith(key.Id, key.Request, cancellation) is { Role: Role.None };
 
@@ -153,7 +153,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         return generation < access.OldestGeneration ? Role.None : access.Role;
     }
 
-    private static KeyView View(IRow row) =>
+    private static KeyView ReadKey(IRow row) =>
         new(
             new(row.Text("id")),
             JournalJson.Read<KeyRequest>(row.Text("request")) with
@@ -173,7 +173,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     private async Task<Role> RoleOfKey(KeyId id, CancellationToken cancellation)
     {
-        var keys = await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [id.Value]), View, cancellation);
+        var keys = await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [id.Value]), ReadKey, cancellation);
         return keys.SingleOrDefault() switch
         {
             { Request.Purpose: KeyPurpose.Session } session => session.Request.Role,

@@ -9,7 +9,7 @@ internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
     private const string Revoked = "revoked";
     private const string Replaced = "replaced";
 
-    public IEnumerable<Removal> In(Transition<ApiKey, KeyEvent> change) =>
+    public IEnumerable<Removal> RemovalsIn(Transition<ApiKey, KeyEvent> change) =>
         [
             .. change.Events.OfType<KeyRevoked>().Select(_ => new Removal(Revoked)),
             .. change
@@ -17,20 +17,20 @@ internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
                 .Select(it => new Removal(Replaced, $"{it.Successor},{it.Until.ToUnixTimeSeconds()}")),
         ];
 
-    public Decision<KeyEvent> Repeat(ApiKey state, Removal removal, RemovalContext context)
+    public Decision<KeyEvent> RepeatRemoval(ApiKey state, Removal removal, RemovalContext context)
     {
         if (state.Revoked is not null)
         {
             return Decision.AlreadySo;
         }
 
-        if (removal is not { Kind: Replaced, Parts: [var successor, _] })
+        if (removal is not { Kind: Replaced, SubjectParts: [var successor, _] })
         {
             return new KeyRevoked(context.Now);
         }
 
         // The successor is lost, so a program needs the old key for the rest of the overlap.
-        var until = removal.TimeAt(1);
+        var until = removal.TimeInSubjectPart(1);
         return until > context.Now ? new KeyRotated(new(successor), until) : new KeyRevoked(context.Now);
     }
 }

@@ -13,7 +13,7 @@ internal sealed partial class KeyUsage(IEventStore store, TimeProvider clock, IL
     private readonly ConcurrentDictionary<KeyId, DateTimeOffset> written = new();
 
     /// <summary>Records a use of the key. Never throws, because authentication must not fail because of it.</summary>
-    public async Task Now(KeyId key)
+    public async Task RecordUse(KeyId key)
     {
         var now = clock.Now();
         DateTimeOffset hour = new(now.Ticks - (now.Ticks % grain.Ticks), TimeSpan.Zero);

@@ -40,7 +40,7 @@ internal sealed record Member
     {
         var profile = MemberProfileFields.All.KeepOmitted(sent, Profile) with
         {
-            Logo = Logos.After(sent.Logo, Profile?.Logo),
+            Logo = Logos.ResolveLogo(sent.Logo, Profile?.Logo),
         };
         var hasMunicipalityDates = profile.MunicipalityFrom is not null || profile.MunicipalityTo is not null;
         return Profile switch
@@ -54,7 +54,7 @@ internal sealed record Member
             _ when profile.Municipality is { } code && !IsMunicipalityNumber(code) => MemberRefusals.NotAMunicipality,
             _ when hasMunicipalityDates && profile.Municipality is null => MemberRefusals.NoMunicipality,
             _ when profile.MunicipalityTo < profile.MunicipalityFrom => MemberRefusals.MunicipalityEndsBeforeItBegins,
-            _ when profile.Site is { } site && !HttpUrl.Is(site) => MemberRefusals.NotASite,
+            _ when profile.Site is { } site && !HttpUrl.IsValid(site) => MemberRefusals.NotASite,
             _ when context.IsNameTaken => MemberRefusals.NameTaken,
             _ when MemberProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
             _ when context.IsLogoForeign => PictureRefusals.NoSuchLogo,
@@ -66,7 +66,7 @@ internal sealed record Member
 
     /// <summary>True if a leader gives it another name, not just another spelling. Operators may add two municipalities called Våler.</summary>
     public bool NeedsUnusedName(Caller by, string name) =>
-        !by.IsOperator && Profile is not null && NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(name);
+        !by.IsOperator && Profile is not null && NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(name);
 
     public Member With(MemberEvent change) =>
         change switch

@@ -43,5 +43,5 @@ internal sealed class MemberDefinition : IAggregateDefinition<Member, MemberEven
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Member, MemberEvent> applied) => [new(applied.Id)];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Member, MemberEvent> applied) => [.. MemberRows.Of(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Member, MemberEvent> applied) => [.. MemberRows.StatementsFor(applied)];
 }

@@ -11,18 +11,18 @@ internal sealed class MemberEdits : IEditedTexts<Member, MemberEvent>
 {
     private static readonly ImmutableArray<TextField<MemberProfile>> erasable = MemberProfileFields.All.Erasable();
 
-    public Statement AddTask(Member state, RemovalContext context, string field) =>
-        RemovalRows.AddTask(new(context.Id), RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement AddEmptiedFieldTask(Member state, RemovalContext context, string field) =>
+        RemovalRows.AddStaffTask(new(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<MemberEvent> Redaction(ImmutableArray<string> hashes) => [new MemberRedacted(hashes)];
+    public IEnumerable<MemberEvent> RedactionEvents(ImmutableArray<string> hashes) => [new MemberRedacted(hashes)];
 
-    public IEnumerable<FieldText> Fields(Member state, ImmutableDictionary<string, StoredText> texts, DateOnly today) =>
-        FieldText.Of(erasable, state.Profile!);
+    public IEnumerable<FieldText> FieldTextsOf(Member state, ImmutableDictionary<string, StoredText> texts, DateOnly today) =>
+        FieldText.ListFrom(erasable, state.Profile!);
 
-    public (MemberEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    public (MemberEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         Member state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
         DateTimeOffset now
-    ) => (new MemberChanged(FieldText.Without(field, erasable, state.Profile!)), []);
+    ) => (new MemberChanged(FieldText.WithFieldEmptied(field, erasable, state.Profile!)), []);
 }

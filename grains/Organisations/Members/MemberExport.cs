@@ -2,8 +2,8 @@ using NetworkBackend.Changes;
 
 namespace NetworkBackend.Members;
 
-internal sealed class MemberExport(HistoricalStates<Member, MemberEvent> members) : IExported<MemberView>
+internal sealed class MemberExport(HistoricalStates<Member, MemberEvent> members) : IExportSource<MemberView>
 {
-    public Task<ExportSlice<MemberView>> Read(ExportRange range, CancellationToken cancellation) =>
-        members.Slice(range, _ => true, it => new MemberView(new(it.Id), it.Version, it.Then.Profile!), cancellation);
+    public Task<ExportSlice<MemberView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        members.ReadPublicSlice(range, _ => true, it => new MemberView(new(it.Id), it.Version, it.StateAtPosition.Profile!), cancellation);
 }

@@ -32,13 +32,13 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         var outcome = await RecordAndErase(
             command,
             Decide,
-            (_, events) => EraseReplaced(events, cancellation),
+            (_, events) => PlanErasureOfReplacedTexts(events, cancellation),
             revisionOf: it => it,
             cancellation
         );
 
         // If the transaction finds the name taken, answer with the same text as the decision.
-        return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code ? MemberRefusals.NameTaken : outcome.Select(View);
+        return outcome.Refusal?.Code == MemberRefusals.NameTaken.Code ? MemberRefusals.NameTaken : outcome.Select(ToView);
 
         Decision<MemberEvent> Decide(Member member)
         {
@@ -50,13 +50,13 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
 
             return decision with
             {
-                ExtraStatements = [NetworkNames.RequireUnused(profile.Name, Id)],
+                ExtraStatements = [NetworkNames.RequireUnusedNameStatement(profile.Name, Id)],
             };
         }
     }
 
     public async Task<Outcome<MemberView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? View(current) : MemberRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? ToView(current) : MemberRefusals.NotFound;
 
     protected override void OnRecorded(AppendExtras extras)
     {
@@ -64,16 +64,16 @@ internal sealed class MemberGrain(IJournal<Member, MemberEvent> journal, Network
         GrainFactory.HouseWatch.LookNow(CancellationToken.None).Ignore();
     }
 
-    private MemberView View(Versioned<Member> current) => new(Id, current.Version, current.State.Profile!);
+    private MemberView ToView(Versioned<Member> current) => new(Id, current.Version, current.State.Profile!);
 
     /// <summary>Plans to erase the texts that the new profile replaces, because they can name people.</summary>
-    private async Task<ErasurePlan<MemberEvent>> EraseReplaced(
+    private async Task<ErasurePlan<MemberEvent>> PlanErasureOfReplacedTexts(
         ImmutableArray<MemberEvent> events,
         CancellationToken cancellation
     )
     {
-        var replaced = await ErasedTexts.Replaced(Journal, events, _ => true, cancellation);
+        var replaced = await ErasedTexts.FindReplacedHashes(Journal, events, _ => true, cancellation);
         ImmutableArray<MemberEvent> redactions = replaced.IsEmpty ? [] : [new MemberRedacted(replaced)];
-        return new(redactions, ErasedTexts.Of(Journal.Stream, replaced));
+        return new(redactions, ErasedTexts.ExtrasForErasure(Journal.Stream, replaced));
     }
 }

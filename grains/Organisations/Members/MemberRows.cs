@@ -8,7 +8,7 @@ namespace NetworkBackend.Members;
 /// <summary>The SQL that updates the read model, in the transaction that records an event of a member.</summary>
 internal static class MemberRows
 {
-    public static List<Statement> Of(AppliedEvent<Member, MemberEvent> applied)
+    public static List<Statement> StatementsFor(AppliedEvent<Member, MemberEvent> applied)
     {
         var id = applied.Id;
         var before = applied.Before.Profile;
@@ -16,25 +16,25 @@ internal static class MemberRows
         List<Statement> rows = [];
         if (applied.Change is MemberCreated)
         {
-            rows.Add(Organisations.Take(id, "member"));
+            rows.Add(Organisations.ReserveId(id, "member"));
         }
 
         if (before?.OrganisationNumber != after.OrganisationNumber)
         {
-            rows.AddRange(ReplaceNumber(id, after.OrganisationNumber));
+            rows.AddRange(ReplaceOrganisationNumber(id, after.OrganisationNumber));
         }
 
         rows.Add(Upsert(id, applied.Version, after));
         if (before is not null && before.Kind != after.Kind)
         {
-            rows.AddRange(NetworkCounts.ChangeKind(id, before.Kind, after.Kind));
+            rows.AddRange(NetworkCounts.KindChangeStatements(id, before.Kind, after.Kind));
         }
 
-        rows.AddRange(Logos.Rows("member", id, before?.Logo, after.Logo));
+        rows.AddRange(Logos.UseStatements("member", id, before?.Logo, after.Logo));
         if (applied.Change is not MemberRedacted)
         {
             rows.Add(
-                PublicChanges.Of(
+                PublicChanges.InsertPublic(
                     applied.Change is MemberCreated ? "member.created" : "member.changed",
                     "member",
                     id,
@@ -51,14 +51,14 @@ internal static class MemberRows
         Statement.Of(
             $"""
             INSERT INTO member_row (id, version, kind, profile, name_key)
-            VALUES ({id}, {version}, {profile.Kind}, {JournalJson.Write(profile)}, {NetworkNames.KeyOf(profile.Name)})
+            VALUES ({id}, {version}, {profile.Kind}, {JournalJson.Write(profile)}, {NetworkNames.ComparisonKeyOf(profile.Name)})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, kind = excluded.kind, profile = excluded.profile,
               name_key = excluded.name_key
             """
         );
 
     /// <summary>Refuses the whole command if another member has the organisation number.</summary>
-    private static IEnumerable<Statement> ReplaceNumber(string id, string? number)
+    private static IEnumerable<Statement> ReplaceOrganisationNumber(string id, string? number)
     {
         yield return Statement.Of($"DELETE FROM organisation_number WHERE organisation = {id}");
         if (number is not null)

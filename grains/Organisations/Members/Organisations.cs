@@ -7,14 +7,14 @@ namespace NetworkBackend.Members;
 internal static class Organisations
 {
     /// <summary>Reserves an id for an organisation. Fails if it is taken.</summary>
-    public static Statement Take(string id, string kind) =>
+    public static Statement ReserveId(string id, string kind) =>
         Statement.Of(
             $"INSERT INTO organisation (id, kind) VALUES ({id}, {kind}) ON CONFLICT (id) DO NOTHING",
             "organisation.id_taken"
         );
 
     /// <summary>True if a centre or a member has this id.</summary>
-    public static async Task<bool> HasOrganisation(
+    public static async Task<bool> OrganisationExists(
         this IGrainFactory grains,
         OrganisationId id,
         CancellationToken cancellation

@@ -19,12 +19,12 @@ internal sealed partial class FounderOutbox(IGrainFactory grains, TimeProvider c
     ) =>
         _dispatcher.DispatchAll(
             journal,
-            (_, _) => Appoint(id, journal.DurableState.State.Founder!.Value),
+            (_, _) => AppointCoordinator(id, journal.DurableState.State.Founder!.Value),
             e => DeliveryFailed(e, id),
             cancellation
         );
 
-    private async Task Appoint(NetworkId id, OrganisationId founder)
+    private async Task AppointCoordinator(NetworkId id, OrganisationId founder)
     {
         Command command = new(Caller.System, $"network:{id}:founder", "");
         var synced = await grains

@@ -8,21 +8,21 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Networks;
 
 /// <summary>Facts that a membership needs for a decision: the state of the network and the organisation, and the caller's permissions.</summary>
-/// <param name="IsClosed">The network's last day has passed.</param>
-/// <param name="ForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
-/// <param name="ForMember">The caller may act for the organisation.</param>
+/// <param name="IsNetworkClosed">The network's last day has passed.</param>
+/// <param name="MayActForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
+/// <param name="MayActForMember">The caller may act for the organisation.</param>
 /// <param name="IsOperator">The caller is an operator, who may import past memberships.</param>
 /// <param name="ClosedCentre">The organisation, if it is a centre that has closed down.</param>
-/// <param name="IsUnattended">The organisation has no editor or leader. Loaded only for recording its yes.</param>
+/// <param name="HasNoEditorOrLeader">The organisation has no editor or leader. Loaded only for recording its yes.</param>
 internal sealed record MembershipContext(
     bool NetworkExists,
-    bool IsClosed,
+    bool IsNetworkClosed,
     bool OrganisationExists,
-    bool ForNetwork,
-    bool ForMember,
+    bool MayActForNetwork,
+    bool MayActForMember,
     bool IsOperator,
     OrganisationId? ClosedCentre = null,
-    bool IsUnattended = false
+    bool HasNoEditorOrLeader = false
 );
 
 /// <summary>The membership of one organisation in one network.</summary>
@@ -56,9 +56,9 @@ internal sealed record Membership
         State switch
         {
             _ when CheckBothExist(context) is { } refusal => refusal,
-            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
             _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
-            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
             MembershipState.Invited when Role == role => Decision.AlreadySo,
             MembershipState.Active => MembershipRefusals.IsMember,
             MembershipState.Applied => MembershipRefusals.HasApplied,
@@ -71,9 +71,9 @@ internal sealed record Membership
         State switch
         {
             _ when CheckBothExist(context) is { } refusal => refusal,
-            _ when !context.ForMember => MembershipRefusals.NotForTheMember,
+            _ when !context.MayActForMember => MembershipRefusals.NotForTheMember,
             _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
-            _ when context.IsClosed => MembershipRefusals.Closed,
+            _ when context.IsNetworkClosed => MembershipRefusals.Closed,
             MembershipState.Applied when Role == role => Decision.AlreadySo,
             MembershipState.Active => MembershipRefusals.IsMember,
             MembershipState.Invited => MembershipRefusals.IsInvited,
@@ -88,12 +88,12 @@ internal sealed record Membership
             _ when CheckBothExist(context) is { } refusal => refusal,
             _ when since is not null && !context.IsOperator => MembershipRefusals.SinceNotAllowed,
             _ when since > today => MembershipRefusals.SinceInTheFuture,
-            MembershipState.Active when context.ForMember || context.ForNetwork => Decision.AlreadySo,
-            MembershipState.Invited when !context.ForMember => MembershipRefusals.NotForTheMember,
-            MembershipState.Applied when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            MembershipState.Active when context.MayActForMember || context.MayActForNetwork => Decision.AlreadySo,
+            MembershipState.Invited when !context.MayActForMember => MembershipRefusals.NotForTheMember,
+            MembershipState.Applied when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
             not (MembershipState.Invited or MembershipState.Applied) => MembershipRefusals.NothingToAccept,
-            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
-            _ when Overlaps(since) => MembershipRefusals.SinceOverlaps,
+            _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when OverlapsPreviousPeriod(since) => MembershipRefusals.SinceOverlaps,
             _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
             _ => new MembershipAgreed(since ?? today),
         };
@@ -114,23 +114,23 @@ internal sealed record Membership
         AssignRole(context, role, since: null, today)
             .UnlessRefused(State == MembershipState.Active ? null : MembershipRefusals.NotFound);
 
-    /// <summary>The network records the organisation's yes. It can take that back also after its last day.</summary>
+    /// <summary>The network records the organisation's acceptance. It can take that back also after its last day.</summary>
     public Decision<MembershipEvent> RecordYes(MembershipContext context, RecordedYes yes) =>
         yes.TakesPart switch
         {
             _ when CheckBothExist(context) is { } refusal => refusal,
-            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
             _ when State == MembershipState.None => MembershipRefusals.NotFound,
             _ when yes.TakesPart == HasRecordedYes => Decision.AlreadySo,
             false => new YesRecorded(TakesPart: false),
-            _ when CheckRecordable(context.IsUnattended) is { } refusal => refusal,
-            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when CheckCanRecordAcceptance(context.HasNoEditorOrLeader) is { } refusal => refusal,
+            _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
             _ when context.ClosedCentre is { } closed => ClosedCentres.RefusalFor(closed),
             _ => new YesRecorded(TakesPart: true),
         };
 
-    /// <summary>Why nobody can say yes for the organisation; null if the network can.</summary>
-    public Refusal? CheckRecordable(bool isUnattended) =>
+    /// <summary>Why nobody can record an acceptance for the organisation; null if the network can.</summary>
+    public Refusal? CheckCanRecordAcceptance(bool isUnattended) =>
         State switch
         {
             MembershipState.Active => MembershipRefusals.IsMember,
@@ -146,12 +146,12 @@ internal sealed record Membership
         State switch
         {
             _ when CheckBothExist(context) is { } refusal => refusal,
-            _ when !context.ForMember && !context.ForNetwork => MembershipRefusals.NotForTheMember,
+            _ when !context.MayActForMember && !context.MayActForNetwork => MembershipRefusals.NotForTheMember,
             MembershipState.Left => Decision.AlreadySo,
             MembershipState.None => MembershipRefusals.NotFound,
-            _ when HasRecordedYes && context.ForMember => new MemberLeft(today) { IsDeclined = true },
-            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
-            MembershipState.Invited when !context.ForNetwork => new MemberLeft(today) { IsDeclined = true },
+            _ when HasRecordedYes && context.MayActForMember => new MemberLeft(today) { IsDeclined = true },
+            _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
+            MembershipState.Invited when !context.MayActForNetwork => new MemberLeft(today) { IsDeclined = true },
             _ => new MemberLeft(today),
         };
 
@@ -204,7 +204,7 @@ internal sealed record Membership
         };
 
     /// <summary>A former member is shown as it was when it left, until it is accepted again.</summary>
-    public Membership ForOutsiders()
+    public Membership AsSeenByOutsiders()
     {
         if (State == MembershipState.Active || Periods is not [.., var (since, until)])
         {
@@ -221,7 +221,7 @@ internal sealed record Membership
         };
     }
 
-    public MembershipView View(NetworkId network, OrganisationId member, long version) =>
+    public MembershipView ToView(NetworkId network, OrganisationId member, long version) =>
         new(network, member, version, Role, State, Since, Until) { HasRecordedYes = HasRecordedYes };
 
     private Decision<MembershipEvent> AssignRole(
@@ -233,17 +233,17 @@ internal sealed record Membership
         State switch
         {
             _ when CheckBothExist(context) is { } refusal => refusal,
-            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
             _ when !Roles.Contains(role) => MembershipRefusals.UnknownRole,
             _ when since is not null && !context.IsOperator => MembershipRefusals.SinceNotAllowed,
             _ when since > today => MembershipRefusals.SinceInTheFuture,
-            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
             MembershipState.Active when Role == role => Decision.AlreadySo,
             MembershipState.Active => new MembershipRoleChanged(role),
             MembershipState.Invited when !context.IsOperator && Role == role => Decision.AlreadySo,
             MembershipState.None or MembershipState.Left or MembershipState.Invited when !context.IsOperator =>
                 new MemberInvited(role),
-            _ when Overlaps(since) => MembershipRefusals.SinceOverlaps,
+            _ when OverlapsPreviousPeriod(since) => MembershipRefusals.SinceOverlaps,
             MembershipState.None or MembershipState.Left => ImmutableArray.Create<MembershipEvent>(
                 new MemberInvited(role),
                 new MembershipAgreed(since ?? today)
@@ -256,7 +256,7 @@ internal sealed record Membership
         };
 
     /// <summary>True if the date lies before the end of the previous membership.</summary>
-    private bool Overlaps(DateOnly? since) => Periods is [.., { Until: { } until }] && since < until;
+    private bool OverlapsPreviousPeriod(DateOnly? since) => Periods is [.., { Until: { } until }] && since < until;
 
     private static Refusal? CheckBothExist(MembershipContext context) =>
         context switch

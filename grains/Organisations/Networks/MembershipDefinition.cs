@@ -41,7 +41,7 @@ internal sealed class MembershipDefinition : IAggregateDefinition<Membership, Me
         [new(SplitId(applied.Id).Member)];
 
     public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Membership, MembershipEvent> applied) =>
-        [.. MembershipRows.Of(applied)];
+        [.. MembershipRows.StatementsFor(applied)];
 
     public static (string Network, string Member) SplitId(string id)
     {

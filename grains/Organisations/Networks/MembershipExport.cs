@@ -3,15 +3,15 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Networks;
 
 internal sealed class MembershipExport(HistoricalStates<Membership, MembershipEvent> memberships)
-    : IExported<MembershipView>
+    : IExportSource<MembershipView>
 {
-    public Task<ExportSlice<MembershipView>> Read(ExportRange range, CancellationToken cancellation) =>
-        memberships.Slice(
+    public Task<ExportSlice<MembershipView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        memberships.ReadPublicSlice(
             range,
             it => it.TookPartAs is not null,
             past =>
                 past.Id.Split('/') is [var network, var member]
-                    ? past.Then.ForOutsiders().View(new(network), new(member), past.Version)
+                    ? past.StateAtPosition.AsSeenByOutsiders().ToView(new(network), new(member), past.Version)
                     : throw new InvalidOperationException($"no membership is called {past.Id}"),
             cancellation
         );

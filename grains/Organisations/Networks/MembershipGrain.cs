@@ -20,13 +20,13 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
     public Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation) =>
-        Record(command, (it, context) => it.Invite(context, role), cancellation);
+        RecordAndView(command, (it, context) => it.Invite(context, role), cancellation);
 
     public Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation) =>
-        Record(command, (it, context) => it.Apply(context, role), cancellation);
+        RecordAndView(command, (it, context) => it.Apply(context, role), cancellation);
 
     public Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation) =>
-        Record(command, (it, context) => it.Accept(context, since, Today), cancellation);
+        RecordAndView(command, (it, context) => it.Accept(context, since, Today), cancellation);
 
     public async Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation)
     {
@@ -41,7 +41,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         {
             { Succeeded: false } => (SyncResult.Refused, Journal.DurableState.State),
             { Position: 0 } => (SyncResult.Unchanged, outcome.Value!.State),
-            _ => await Recorded(outcome.Position, context.IsOperator, cancellation),
+            _ => await FindSyncResultAt(outcome.Position, context.IsOperator, cancellation),
         };
         return new(
             Member,
@@ -53,13 +53,13 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     }
 
     public Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation) =>
-        Record(command, (it, context) => it.Leave(context, Today), cancellation);
+        RecordAndView(command, (it, context) => it.Leave(context, Today), cancellation);
 
     public Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation) =>
-        Record(command, (it, context) => KeepCoordinator(it, it.Leave(context, Today)), cancellation);
+        RecordAndView(command, (it, context) => RequireRemainingCoordinator(it, it.Leave(context, Today)), cancellation);
 
     public Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation) =>
-        Record(command, (it, context) => KeepCoordinator(it, it.ChangeRole(context, role, Today)), cancellation);
+        RecordAndView(command, (it, context) => RequireRemainingCoordinator(it, it.ChangeRole(context, role, Today)), cancellation);
 
     public async Task<Outcome<MembershipView>> RecordYes(
         Command command,
@@ -68,15 +68,15 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     )
     {
         var unattended = await GrainFactory.UpdateQueries.Unattended([Member], cancellation);
-        return await Record(
+        return await RecordAndView(
             command,
-            (it, context) => it.RecordYes(context with { IsUnattended = !unattended.IsEmpty }, yes),
+            (it, context) => it.RecordYes(context with { HasNoEditorOrLeader = !unattended.IsEmpty }, yes),
             cancellation
         );
     }
 
     /// <summary>Each membership is a grain of its own, so only the transaction can know that another coordinator stays.</summary>
-    private Decision<MembershipEvent> KeepCoordinator(Membership before, Decision<MembershipEvent> decision)
+    private Decision<MembershipEvent> RequireRemainingCoordinator(Membership before, Decision<MembershipEvent> decision)
     {
         var isCoordinator = before is { State: MembershipState.Active, Role: MembershipView.Coordinator };
         if (decision.Events.IsEmpty || !isCoordinator)
@@ -90,7 +90,7 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         };
     }
 
-    private async Task<Outcome<MembershipView>> Record(
+    private async Task<Outcome<MembershipView>> RecordAndView(
         Command command,
         Func<Membership, MembershipContext, Decision<MembershipEvent>> decide,
         CancellationToken cancellation
@@ -98,11 +98,11 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     {
         var context = await LoadContext(command.By, cancellation);
         var outcome = await Record(command, it => decide(it, context), AppendExtras.None, cancellation);
-        return outcome.Select(it => it.State.View(Network, Member, it.Version));
+        return outcome.Select(it => it.State.ToView(Network, Member, it.Version));
     }
 
     /// <summary>The result recorded at a position and the state after it, so that a repeated request returns the same.</summary>
-    private async Task<(SyncResult Result, Membership After)> Recorded(
+    private async Task<(SyncResult Result, Membership After)> FindSyncResultAt(
         long position,
         bool isOperator,
         CancellationToken cancellation
@@ -124,15 +124,15 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     {
         // Not from the network's grain, which may be waiting for this one.
         var network = (await GrainFactory.NetworkQueries.Standings([Network], Member, cancellation))[0];
-        var exists = await GrainFactory.HasOrganisation(Member, cancellation);
+        var exists = await GrainFactory.OrganisationExists(Member, cancellation);
         var actsForNetwork = await GrainFactory.MayActFor(by, Network, cancellation);
         var closed = await GrainFactory.ClosedAmong([Member], by, cancellation);
         return new(
             NetworkExists: network.Exists,
-            IsClosed: network.IsClosed,
+            IsNetworkClosed: network.IsClosed,
             OrganisationExists: exists,
-            ForNetwork: actsForNetwork,
-            ForMember: by.MayLead(Member),
+            MayActForNetwork: actsForNetwork,
+            MayActForMember: by.MayLead(Member),
             IsOperator: by.IsOperator,
             ClosedCentre: closed.IsEmpty ? null : Member
         );

@@ -12,7 +12,7 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
     private const string Declined = "invitation-declined";
     private const string Coordinator = "coordinator";
 
-    public IEnumerable<Removal> In(Transition<Membership, MembershipEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Membership, MembershipEvent> change)
     {
         var before = change.Before;
         var after = change.After;
@@ -49,7 +49,7 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
         }
     }
 
-    public Decision<MembershipEvent> Repeat(Membership state, Removal removal, RemovalContext context) =>
+    public Decision<MembershipEvent> RepeatRemoval(Membership state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
             Declined when !state.HasDeclined => new MemberLeft(state.Until ?? context.Today) { IsDeclined = true },

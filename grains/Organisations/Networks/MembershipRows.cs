@@ -7,7 +7,7 @@ namespace NetworkBackend.Networks;
 /// <summary>The SQL that updates the read model, in the transaction that records an event of a membership.</summary>
 internal static class MembershipRows
 {
-    public static List<Statement> Of(AppliedEvent<Membership, MembershipEvent> applied)
+    public static List<Statement> StatementsFor(AppliedEvent<Membership, MembershipEvent> applied)
     {
         var (network, member) = MembershipDefinition.SplitId(applied.Id);
         var before = applied.Before;
@@ -15,12 +15,12 @@ internal static class MembershipRows
         List<Statement> rows = [Upsert(network, member, applied.Version, after)];
         if (before.TookPartAs != after.TookPartAs)
         {
-            rows.AddRange(NetworkCounts.CountRole(network, member, before.TookPartAs, after.TookPartAs!));
+            rows.AddRange(NetworkCounts.CountRoleStatements(network, member, before.TookPartAs, after.TookPartAs!));
         }
 
         if (PublicChangeType(applied.Change, before.State) is { } type)
         {
-            rows.Add(PublicChanges.Of(type, "membership", applied.Id, applied.Version, applied.At));
+            rows.Add(PublicChanges.InsertPublic(type, "membership", applied.Id, applied.Version, applied.At));
         }
 
         return rows;

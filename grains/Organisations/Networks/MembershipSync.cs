@@ -6,16 +6,16 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Networks;
 
 /// <summary>Facts that a synchronisation needs for a decision.</summary>
-/// <param name="IsClosed">The network's last day has passed.</param>
-/// <param name="ForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
+/// <param name="IsNetworkClosed">The network's last day has passed.</param>
+/// <param name="MayActForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
 /// <param name="IsOperator">The caller is an operator.</param>
-/// <param name="Unknown">The ids in the list that belong to no organisation.</param>
+/// <param name="UnknownOrganisations">The ids in the list that belong to no organisation.</param>
 internal sealed record SyncContext(
     bool NetworkExists,
-    bool IsClosed,
-    bool ForNetwork,
+    bool IsNetworkClosed,
+    bool MayActForNetwork,
     bool IsOperator,
-    ImmutableArray<OrganisationId> Unknown
+    ImmutableArray<OrganisationId> UnknownOrganisations
 );
 
 /// <summary>A synchronisation of a network's memberships with a list. The list is validated as a whole and then applied entry by entry.</summary>
@@ -33,8 +33,8 @@ internal sealed record MembershipSync
         {
             true => Decision.AlreadySo,
             _ when !context.NetworkExists => NetworkRefusals.NotFound,
-            _ when !context.ForNetwork => MembershipRefusals.NotForTheNetwork,
-            _ when context.IsClosed && !context.IsOperator => MembershipRefusals.Closed,
+            _ when !context.MayActForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when context.IsNetworkClosed && !context.IsOperator => MembershipRefusals.Closed,
             _ when CheckEntries(context, entries, today) is { } refusal => refusal,
             _ => new SyncBegun(entries.Length),
         };
@@ -60,25 +60,25 @@ internal sealed record MembershipSync
         };
 
     private static Refusal? CheckEntries(SyncContext context, ImmutableArray<SyncEntry> entries, DateOnly today) =>
-        RefuseEntries(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !context.IsOperator)
-        ?? RefuseEntries(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role))
-        ?? RefuseEntries(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today)
+        CheckEachEntry(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !context.IsOperator)
+        ?? CheckEachEntry(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role))
+        ?? CheckEachEntry(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today)
         ?? CheckDuplicates(entries)
-        ?? CheckKnown(entries, context.Unknown);
+        ?? CheckOrganisationsExist(entries, context.UnknownOrganisations);
 
     private static Refusal? CheckDuplicates(ImmutableArray<SyncEntry> entries)
     {
         HashSet<OrganisationId> seen = [];
-        return RefuseEntries(entries, MembershipRefusals.ListedTwice, it => !seen.Add(it.Member));
+        return CheckEachEntry(entries, MembershipRefusals.ListedTwice, it => !seen.Add(it.Member));
     }
 
-    private static Refusal? CheckKnown(ImmutableArray<SyncEntry> entries, ImmutableArray<OrganisationId> unknown)
+    private static Refusal? CheckOrganisationsExist(ImmutableArray<SyncEntry> entries, ImmutableArray<OrganisationId> unknown)
     {
         var missing = unknown.ToHashSet();
-        return RefuseEntries(entries, MembershipRefusals.NoSuchOrganisation, it => missing.Contains(it.Member));
+        return CheckEachEntry(entries, MembershipRefusals.NoSuchOrganisation, it => missing.Contains(it.Member));
     }
 
-    private static Refusal? RefuseEntries(
+    private static Refusal? CheckEachEntry(
         ImmutableArray<SyncEntry> entries,
         Refusal refusal,
         Func<SyncEntry, bool> isWrong

@@ -38,7 +38,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
             return begun.Refusal;
         }
 
-        var results = journal.DurableState.State.Results ?? await Apply(command, entries, cancellation);
+        var results = journal.DurableState.State.Results ?? await ApplyToMemberships(command, entries, cancellation);
         if (results.Any(it => it.Code == CommonRefusals.InProgress.Code))
         {
             return CommonRefusals.InProgress; // another activation is applying the list
@@ -50,7 +50,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
     }
 
     /// <summary>Applies the caller's own organisation last, because that change can end the caller's permission to act for the network.</summary>
-    private async Task<ImmutableArray<SyncedMember>> Apply(
+    private async Task<ImmutableArray<SyncedMember>> ApplyToMemberships(
         Command command,
         ImmutableArray<SyncEntry> entries,
         CancellationToken cancellation
@@ -61,14 +61,14 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         SyncEntry[] own = [.. entries.Where(it => it.Member == command.By.Organisation)];
         foreach (var batch in others.Chunk(MaxConcurrentCalls).Append(own))
         {
-            results.AddRange(await Task.WhenAll(batch.Select(it => Apply(command, it, cancellation))));
+            results.AddRange(await Task.WhenAll(batch.Select(it => ApplyToMemberships(command, it, cancellation))));
         }
 
         var places = entries.Index().ToDictionary(it => it.Item.Member, it => it.Index);
         return [.. results.OrderBy(it => places[it.Member])];
     }
 
-    private Task<SyncedMember> Apply(Command command, SyncEntry entry, CancellationToken cancellation) =>
+    private Task<SyncedMember> ApplyToMemberships(Command command, SyncEntry entry, CancellationToken cancellation) =>
         GrainFactory
             .Membership(Network, entry.Member)
             .Sync(

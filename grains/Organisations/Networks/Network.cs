@@ -10,13 +10,13 @@ namespace NetworkBackend.Networks;
 
 /// <summary>The facts that <see cref="Network.Put"/> needs from the clock and from other grains.</summary>
 /// <param name="Today">The day in Norway.</param>
-/// <param name="Coordinates">The caller leads one of its coordinators.</param>
+/// <param name="LeadsCoordinator">The caller leads one of its coordinators.</param>
 /// <param name="IsNameTaken">Another network or an organisation has the requested name.</param>
 /// <param name="IsLogoForeign">The new logo is unknown, or the caller may not edit for its owner.</param>
 /// <param name="ClosedCentre">The caller's organisation, if it is a centre that has closed down.</param>
 internal readonly record struct NetworkContext(
     DateOnly Today,
-    bool Coordinates,
+    bool LeadsCoordinator,
     bool IsNameTaken,
     bool IsLogoForeign = false,
     OrganisationId? ClosedCentre = null
@@ -41,11 +41,11 @@ internal sealed record Network
         {
             // False is stored as null, as in earlier releases, so that sending their profile back changes nothing.
             MembersPublish = membersPublish is true ? true : null,
-            Logo = Logos.After(sent.Logo, Profile?.Logo),
+            Logo = Logos.ResolveLogo(sent.Logo, Profile?.Logo),
         };
         return Profile switch
         {
-            _ when !by.IsOperator && CheckLeader(by, profile, context) is { } refusal => refusal,
+            _ when !by.IsOperator && CheckNonOperatorRules(by, profile, context) is { } refusal => refusal,
             _ when string.IsNullOrWhiteSpace(profile.Name) => NetworkRefusals.NoName,
             _ when profile.To < profile.From => NetworkRefusals.EndsBeforeItBegins,
             _ when profile is { Kind: NetworkKind.Learning, To: null } => NetworkRefusals.NoEnd,
@@ -60,7 +60,7 @@ internal sealed record Network
 
     /// <summary>True if the network would get another name, and not just another spelling.</summary>
     public bool IsRenamedBy(NetworkProfile profile) =>
-        Profile is null || NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(profile.Name);
+        Profile is null || NetworkNames.ComparisonKeyOf(Profile.Name) != NetworkNames.ComparisonKeyOf(profile.Name);
 
     public Network With(NetworkEvent change) =>
         change switch
@@ -71,11 +71,11 @@ internal sealed record Network
         };
 
     /// <summary>The rules for everybody except operators.</summary>
-    private Refusal? CheckLeader(Caller by, NetworkProfile profile, NetworkContext context) =>
+    private Refusal? CheckNonOperatorRules(Caller by, NetworkProfile profile, NetworkContext context) =>
         Profile switch
         {
             null when by.Role != Role.Leader || profile.Kind == NetworkKind.National => NetworkRefusals.NotTheOperator,
-            { } current when !context.Coordinates || NeedsOperator(current, profile, context.Today) =>
+            { } current when !context.LeadsCoordinator || IsOperatorOnlyChange(current, profile, context.Today) =>
                 NetworkRefusals.NotTheOperator,
             _ when context.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
 
@@ -84,7 +84,7 @@ internal sealed record Network
             _ => null,
         };
 
-    private static bool NeedsOperator(NetworkProfile current, NetworkProfile next, DateOnly today)
+    private static bool IsOperatorOnlyChange(NetworkProfile current, NetworkProfile next, DateOnly today)
     {
         var isClosed = current.To < today;
         var changesPeriod = current.From != next.From || current.To != next.To;

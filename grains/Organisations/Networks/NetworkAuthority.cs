@@ -32,7 +32,7 @@ internal static class NetworkAuthority
             return by.IsOperator;
         }
 
-        var national = await grains.National(cancellation);
+        var national = await grains.OpenNationalNetworks(cancellation);
         var coordinates = await Task.WhenAll(
             national.Select(it => grains.NetworkQueries.Coordinates(it.Id, organisation, cancellation))
         );
@@ -40,7 +40,7 @@ internal static class NetworkAuthority
     }
 
     /// <summary>The open national networks. Usually there is one.</summary>
-    public static async Task<ImmutableArray<NetworkView>> National(
+    public static async Task<ImmutableArray<NetworkView>> OpenNationalNetworks(
         this IGrainFactory grains,
         CancellationToken cancellation
     ) => [.. (await grains.NetworkQueries.National(cancellation)).Where(it => !it.IsClosed)];
@@ -48,7 +48,7 @@ internal static class NetworkAuthority
     /// <summary>
     /// True if an item other than news may newly name these networks. Operators may name any that exists.
     /// </summary>
-    public static async Task<bool> MayName(
+    public static async Task<bool> MayAddNetworks(
         this IGrainFactory grains,
         Caller by,
         OrganisationId poster,
@@ -96,7 +96,7 @@ internal static class NetworkAuthority
             return tooLong;
         }
 
-        var outcome = await record(WrittenText.Salted(removal.Reason.Trim()));
+        var outcome = await record(WrittenText.ToSalted(removal.Reason.Trim()));
         return outcome.Select(_ => removal);
     }
 }

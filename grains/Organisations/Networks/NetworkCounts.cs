@@ -10,9 +10,9 @@ namespace NetworkBackend.Networks;
 internal static class NetworkCounts
 {
     /// <summary>Counts an organisation that joins for the first time, or in another role than before.</summary>
-    public static ImmutableArray<Statement> CountRole(string network, string member, string? before, string role) =>
+    public static ImmutableArray<Statement> CountRoleStatements(string network, string member, string? before, string role) =>
         [
-            before is null ? CountKind(network, member) : UncountRole(network, before),
+            before is null ? IncrementKindStatement(network, member) : DecrementRoleStatement(network, before),
             Statement.Of(
                 $"""
                 INSERT INTO network_count (network, what, word, number) VALUES ({network}, 'role', {role}, 1)
@@ -22,7 +22,7 @@ internal static class NetworkCounts
         ];
 
     /// <summary>Updates the counts after a change of an organisation's kind.</summary>
-    public static ImmutableArray<Statement> ChangeKind(string member, string before, string kind) =>
+    public static ImmutableArray<Statement> KindChangeStatements(string member, string before, string kind) =>
         [
             Statement.Of(
                 $"""
@@ -39,7 +39,7 @@ internal static class NetworkCounts
             ),
         ];
 
-    private static Statement CountKind(string network, string member) =>
+    private static Statement IncrementKindStatement(string network, string member) =>
         Statement.Of(
             $"""
             INSERT INTO network_count (network, what, word, number)
@@ -49,7 +49,7 @@ internal static class NetworkCounts
             """
         );
 
-    private static Statement UncountRole(string network, string role) =>
+    private static Statement DecrementRoleStatement(string network, string role) =>
         Statement.Of(
             $"UPDATE network_count SET number = number - 1 WHERE network = {network} AND what = 'role' AND word = {role}"
         );

@@ -49,5 +49,5 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public IEnumerable<OrganisationId> AffectedOrganisations(AppliedEvent<Network, NetworkEvent> applied) => [];
 
-    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Network, NetworkEvent> applied) => [.. NetworkRows.Of(applied)];
+    public ImmutableArray<Statement> ReadModelRows(AppliedEvent<Network, NetworkEvent> applied) => [.. NetworkRows.StatementsFor(applied)];
 }

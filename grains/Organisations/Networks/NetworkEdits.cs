@@ -11,27 +11,27 @@ internal sealed class NetworkEdits : IEditedTexts<Network, NetworkEvent>
 {
     private static readonly ImmutableArray<TextField<NetworkProfile>> erasable = NetworkProfileFields.All.Erasable();
 
-    public Statement AddTask(Network state, RemovalContext context, string field) =>
+    public Statement AddEmptiedFieldTask(Network state, RemovalContext context, string field) =>
         Statement.Of(
             $"""
             INSERT INTO restore_task (organisation, type, stream, detail)
             SELECT member, {RestoreTaskTypes.Texts}, {context.Stream}, {field} FROM membership_row
-            WHERE network = {context.Id} AND role = 'coordinator' AND state = 'active' ON CONFLICT DO NOTHING
+            WHERE network = {context.ResourceId} AND role = 'coordinator' AND state = 'active' ON CONFLICT DO NOTHING
             """
         );
 
-    public IEnumerable<NetworkEvent> Redaction(ImmutableArray<string> hashes) => [new NetworkRedacted(hashes)];
+    public IEnumerable<NetworkEvent> RedactionEvents(ImmutableArray<string> hashes) => [new NetworkRedacted(hashes)];
 
-    public IEnumerable<FieldText> Fields(
+    public IEnumerable<FieldText> FieldTextsOf(
         Network state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
-    ) => FieldText.Of(erasable, state.Profile!);
+    ) => FieldText.ListFrom(erasable, state.Profile!);
 
-    public (NetworkEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    public (NetworkEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         Network state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
         DateTimeOffset now
-    ) => (new NetworkChanged(FieldText.Without(field, erasable, state.Profile!)), []);
+    ) => (new NetworkChanged(FieldText.WithFieldEmptied(field, erasable, state.Profile!)), []);
 }

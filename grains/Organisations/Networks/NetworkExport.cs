@@ -3,13 +3,13 @@ using NetworkBackend.Changes;
 namespace NetworkBackend.Networks;
 
 internal sealed class NetworkExport(HistoricalStates<Network, NetworkEvent> networks, TimeProvider clock)
-    : IExported<NetworkView>
+    : IExportSource<NetworkView>
 {
-    public Task<ExportSlice<NetworkView>> Read(ExportRange range, CancellationToken cancellation) =>
-        networks.Slice(
+    public Task<ExportSlice<NetworkView>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        networks.ReadPublicSlice(
             range,
             _ => true,
-            it => NetworkQueries.View(new(it.Id), it.Version, it.Then.Profile!, clock),
+            it => NetworkQueries.ToView(new(it.Id), it.Version, it.StateAtPosition.Profile!, clock),
             cancellation
         );
 }

@@ -28,7 +28,7 @@ internal sealed class NetworkGrain(
         var outcome = await RecordAndErase(
             command,
             Decide,
-            (_, events) => EraseReplaced(events, cancellation),
+            (_, events) => PlanErasureOfReplacedTexts(events, cancellation),
             revisionOf: it => it,
             cancellation
         );
@@ -37,14 +37,14 @@ internal sealed class NetworkGrain(
         // If the transaction finds the name taken, answer with the same text as the decision.
         return outcome.Refusal?.Code == NetworkRefusals.NameTaken.Code
             ? NetworkRefusals.NameTaken
-            : outcome.Select(View);
+            : outcome.Select(ToView);
 
         Decision<NetworkEvent> Decide(Network network)
         {
             var decision = network.Put(by, profile, context);
             if (by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile))
             {
-                return decision with { ExtraStatements = [NetworkNames.RequireUnused(profile.Name, Id, caller)] };
+                return decision with { ExtraStatements = [NetworkNames.RequireUnusedNameStatement(profile.Name, Id, caller)] };
             }
 
             return decision;
@@ -54,7 +54,7 @@ internal sealed class NetworkGrain(
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     public async Task<Outcome<NetworkView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? View(current) : NetworkRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? ToView(current) : NetworkRefusals.NotFound;
 
     private async Task<NetworkContext> LoadContext(Caller by, NetworkProfile profile, CancellationToken cancellation)
     {
@@ -62,24 +62,24 @@ internal sealed class NetworkGrain(
         var storedLogo = Journal.DurableState.State.Profile?.Logo;
         return new(
             Today: Oslo.DayOf(clock.GetUtcNow()),
-            Coordinates: await GrainFactory.MayActFor(by, Id, cancellation),
+            LeadsCoordinator: await GrainFactory.MayActFor(by, Id, cancellation),
             IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation),
             IsLogoForeign: await GrainFactory.IsForeignLogo(by, profile.Logo, storedLogo, cancellation),
             ClosedCentre: closed is [var centre] ? centre : null
         );
     }
 
-    private NetworkView View(Versioned<Network> current) =>
-        NetworkQueries.View(Id, current.Version, current.State.Profile!, clock);
+    private NetworkView ToView(Versioned<Network> current) =>
+        NetworkQueries.ToView(Id, current.Version, current.State.Profile!, clock);
 
     /// <summary>Plans to erase the texts that the new profile replaces, because they can name people.</summary>
-    private async Task<ErasurePlan<NetworkEvent>> EraseReplaced(
+    private async Task<ErasurePlan<NetworkEvent>> PlanErasureOfReplacedTexts(
         ImmutableArray<NetworkEvent> events,
         CancellationToken cancellation
     )
     {
-        var replaced = await ErasedTexts.Replaced(Journal, events, _ => true, cancellation);
+        var replaced = await ErasedTexts.FindReplacedHashes(Journal, events, _ => true, cancellation);
         ImmutableArray<NetworkEvent> redactions = replaced.IsEmpty ? [] : [new NetworkRedacted(replaced)];
-        return new(redactions, ErasedTexts.Of(Journal.Stream, replaced));
+        return new(redactions, ErasedTexts.ExtrasForErasure(Journal.Stream, replaced));
     }
 }

@@ -13,12 +13,12 @@ namespace NetworkBackend.Networks;
 [GrainType("network-queries"), StatelessWorker, Reentrant]
 internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) : Grain, INetworkQueries
 {
-    public static NetworkView View(NetworkId id, long version, NetworkProfile profile, TimeProvider clock) =>
+    public static NetworkView ToView(NetworkId id, long version, NetworkProfile profile, TimeProvider clock) =>
         new(
             id,
             version,
             profile,
-            profile.To is { } last && Oslo.DayOf(clock.GetUtcNow()) > last ? Oslo.EndOf(last) : null
+            profile.To is { } last && Oslo.DayOf(clock.GetUtcNow()) > last ? Oslo.EndOfDay(last) : null
         );
 
     public Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation) =>
@@ -44,7 +44,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         Conditions where = new(("member >", after));
-        return Memberships(network, filter, where, limit, cancellation);
+        return ListMemberships(network, filter, where, limit, cancellation);
     }
 
     public Task<Outcome<MembershipView>> Membership(
@@ -61,7 +61,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         MembershipFilter any = new(State: null, Role: null) { SeenBy = by };
-        var found = await Memberships(network, any, new(("member =", member.Value)), limit: 1, cancellation);
+        var found = await ListMemberships(network, any, new(("member =", member.Value)), limit: 1, cancellation);
         return found is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
@@ -80,7 +80,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             LEFT JOIN member_row o ON o.id = m.member LEFT JOIN centre_row c ON c.id = m.member
             ORDER BY m.member
             """,
-            Participant,
+            ReadParticipant,
             cancellation
         );
 
@@ -96,7 +96,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
                 .Where(it => it.What == dimension)
                 .ToImmutableSortedDictionary(it => it.Word, it => it.Number, StringComparer.Ordinal);
         var updates = await readModel.Query(
-            PublicUpdates(network),
+            SelectPublicUpdates(network),
             row => (Number: row.Long("number"), First: row.TimeOrNull("first"), Last: row.TimeOrNull("last")),
             cancellation
         );
@@ -125,14 +125,14 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             ReadNetwork,
             cancellation
         );
-        var joined = await Joined(ids, organisation, cancellation);
+        var joined = await ActiveRolesAmong(ids, organisation, cancellation);
         var known = views.ToDictionary(it => it.Id);
         return
         [
             .. from id in ids
             let network = known.GetValueOrDefault(id)
             let role = joined.FirstOrDefault(it => it.Network == id.Value).Role
-            select StandingOf(id, network, role),
+            select MembershipFactsOf(id, network, role),
         ];
     }
 
@@ -140,7 +140,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         ImmutableArray<NetworkId> ids,
         OrganisationId organisation,
         CancellationToken cancellation
-    ) => !(await Joined(ids, organisation, cancellation)).IsEmpty;
+    ) => !(await ActiveRolesAmong(ids, organisation, cancellation)).IsEmpty;
 
     public async Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation)
     {
@@ -164,36 +164,36 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             row =>
                 JournalJson
                     .Read<Membership>(row.Text("membership"))
-                    .View(new(row.Text("network")), organisation, row.Long("version")),
+                    .ToView(new(row.Text("network")), organisation, row.Long("version")),
             cancellation
         );
 
     public Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation) =>
-        Allowed(organisation, isNews: false, cancellation);
+        NetworksAllowingPosts(organisation, isNews: false, cancellation);
 
     public Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation) =>
-        Allowed(organisation, isNews: true, cancellation);
+        NetworksAllowingPosts(organisation, isNews: true, cancellation);
 
     public async Task<ImmutableArray<Participant>> RecordedParticipants(
         NetworkId network,
         CancellationToken cancellation
     )
     {
-        var invited = await Invited(network, cancellation);
+        var invited = await ListInvited(network, cancellation);
         return [.. invited.Where(it => it.Membership.HasRecordedYes).Select(it => it.Participant)];
     }
 
     public async Task<ImmutableArray<OrganisationId>> Recordable(NetworkId network, CancellationToken cancellation)
     {
-        var invited = await Invited(network, cancellation);
+        var invited = await ListInvited(network, cancellation);
         var unanswered = invited
-            .Where(it => !it.Membership.HasRecordedYes && it.Membership.CheckRecordable(isUnattended: true) is null)
+            .Where(it => !it.Membership.HasRecordedYes && it.Membership.CheckCanRecordAcceptance(isUnattended: true) is null)
             .Select(it => it.Participant.Organisation)
             .ToImmutableArray();
         return unanswered.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(unanswered, cancellation);
     }
 
-    private Task<ImmutableArray<(Membership Membership, Participant Participant)>> Invited(
+    private Task<ImmutableArray<(Membership Membership, Participant Participant)>> ListInvited(
         NetworkId network,
         CancellationToken cancellation
     )
@@ -217,7 +217,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         }
     }
 
-    private static NetworkStanding StandingOf(NetworkId id, NetworkView? network, string? role) =>
+    private static NetworkStanding MembershipFactsOf(NetworkId id, NetworkView? network, string? role) =>
         new(
             id,
             Exists: network is not null,
@@ -229,7 +229,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             Coordinates = role == MembershipView.Coordinator,
         };
 
-    private async Task<ImmutableArray<NetworkId>> Allowed(
+    private async Task<ImmutableArray<NetworkId>> NetworksAllowingPosts(
         OrganisationId organisation,
         bool isNews,
         CancellationToken cancellation
@@ -245,20 +245,20 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
         var isCentre = (await GrainFactory.CentreQueries.Missing([organisation], cancellation)).IsEmpty;
-        return [.. joined.Where(it => PostingRule.Of(it, isCentre, isNews) == Posting.Allowed).Select(it => it.Id)];
+        return [.. joined.Where(it => PostingRule.PermissionFor(it, isCentre, isNews) == PostingPermission.Allowed).Select(it => it.Id)];
 
         NetworkStanding Standing(IRow row)
         {
             NetworkId id = new(row.Text("id"));
             var profile = JournalJson.Read<NetworkProfile>(row.Text("profile"));
-            return StandingOf(id, View(id, row.Long("version"), profile, clock), row.Text("role"));
+            return MembershipFactsOf(id, ToView(id, row.Long("version"), profile, clock), row.Text("role"));
         }
     }
 
     /// <summary>
     /// The networks, out of those given, in which the organisation is an active member. Looked up by key, so that its other memberships cost nothing.
     /// </summary>
-    private Task<ImmutableArray<(string Network, string Role)>> Joined(
+    private Task<ImmutableArray<(string Network, string Role)>> ActiveRolesAmong(
         ImmutableArray<NetworkId> ids,
         OrganisationId organisation,
         CancellationToken cancellation
@@ -273,7 +273,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             cancellation
         );
 
-    private async Task<ImmutableArray<MembershipView>> Memberships(
+    private async Task<ImmutableArray<MembershipView>> ListMemberships(
         NetworkId network,
         MembershipFilter filter,
         Conditions where,
@@ -307,8 +307,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         {
             OrganisationId member = new(row.Text("member"));
             var membership = JournalJson.Read<Membership>(row.Text("membership"));
-            var shown = seesAll || member == own ? membership : membership.ForOutsiders();
-            return shown.View(network, member, row.Long("version"));
+            var shown = seesAll || member == own ? membership : membership.AsSeenByOutsiders();
+            return shown.ToView(network, member, row.Long("version"));
         }
     }
 
@@ -328,7 +328,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     }
 
     /// <summary>The public updates of a network. The nested query looks them up by key and keeps the planner from scanning all updates.</summary>
-    private static Statement PublicUpdates(NetworkId network) =>
+    private static Statement SelectPublicUpdates(NetworkId network) =>
         Statement.Of(
             $"""
             SELECT COUNT(p.published) AS number, MIN(p.published) AS first, MAX(p.published) AS last
@@ -337,7 +337,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             """
         );
 
-    private static Participant Participant(IRow row)
+    private static Participant ReadParticipant(IRow row)
     {
         var membership = JournalJson.Read<Membership>(row.Text("membership"));
         var (name, kind) = ReadNameAndKind(row);
@@ -345,7 +345,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     }
 
     private NetworkView ReadNetwork(IRow row) =>
-        View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock);
+        ToView(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock);
 
     private static (string Name, string Kind) ReadNameAndKind(IRow row)
     {

@@ -8,15 +8,15 @@ internal sealed class NetworkRemovals : IRemovals<Network, NetworkEvent>
 {
     private const string CentresOnly = "centres-only";
 
-    public IEnumerable<Removal> In(Transition<Network, NetworkEvent> change) =>
-        Removal.When(CentresOnly, IsForCentres(change.Before), IsForCentres(change.After));
+    public IEnumerable<Removal> RemovalsIn(Transition<Network, NetworkEvent> change) =>
+        Removal.ForFlagChange(CentresOnly, IsForCentresOnly(change.Before), IsForCentresOnly(change.After));
 
-    public Decision<NetworkEvent> Repeat(Network state, Removal removal, RemovalContext context) =>
+    public Decision<NetworkEvent> RepeatRemoval(Network state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
-            CentresOnly when !IsForCentres(state) => new NetworkChanged(state.Profile! with { MembersPublish = null }),
+            CentresOnly when !IsForCentresOnly(state) => new NetworkChanged(state.Profile! with { MembersPublish = null }),
             _ => Decision.AlreadySo,
         };
 
-    private static bool IsForCentres(Network network) => network.Profile!.MembersPublish is not true;
+    private static bool IsForCentresOnly(Network network) => network.Profile!.MembersPublish is not true;
 }

@@ -10,7 +10,7 @@ namespace NetworkBackend.Networks;
 /// <summary>The SQL that updates the read model, in the transaction that records an event of a network.</summary>
 internal static class NetworkRows
 {
-    public static List<Statement> Of(AppliedEvent<Network, NetworkEvent> applied)
+    public static List<Statement> StatementsFor(AppliedEvent<Network, NetworkEvent> applied)
     {
         var id = applied.Id;
         var before = applied.Before.Profile;
@@ -19,7 +19,7 @@ internal static class NetworkRows
         if (applied.Change is not NetworkRedacted)
         {
             rows.Add(
-                PublicChanges.Of(
+                PublicChanges.InsertPublic(
                     applied.Change is NetworkCreated ? "network.created" : "network.changed",
                     "network",
                     id,
@@ -29,17 +29,17 @@ internal static class NetworkRows
             );
         }
 
-        rows.AddRange(Logos.Rows("network", id, before?.Logo, after.Logo));
+        rows.AddRange(Logos.UseStatements("network", id, before?.Logo, after.Logo));
 
         var documentBefore = SearchDocumentOf(id, applied.Before);
         var documentAfter = SearchDocumentOf(id, applied.After);
-        rows.AddRange(SearchDocument.Rows($"network/n:{id}", id, documentBefore, documentAfter));
+        rows.AddRange(SearchDocument.RowsForChange($"network/n:{id}", id, documentBefore, documentAfter));
         return rows;
     }
 
     private static Statement Upsert(string id, long version, NetworkProfile profile)
     {
-        var nameKey = NetworkNames.KeyOf(profile.Name);
+        var nameKey = NetworkNames.ComparisonKeyOf(profile.Name);
         return Statement.Of(
             $"""
             INSERT INTO network_row (id, version, profile, name_key, kind)

@@ -18,7 +18,7 @@ internal static class RemovedNetworks
     /// <summary>The kind of step that a restore repeats.</summary>
     public const string Step = "removed-by-network";
 
-    public static bool Has(this ImmutableArray<RemovedNetwork> all, NetworkId? network) =>
+    public static bool HasNetwork(this ImmutableArray<RemovedNetwork> all, NetworkId? network) =>
         all.Any(it => it.Network == network);
 
     public static IEnumerable<string> ReasonHashes(this IEnumerable<RemovedNetwork> all) =>
@@ -30,14 +30,14 @@ internal static class RemovedNetworks
     ) => [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
 
     /// <summary>Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.</summary>
-    public static Decision<TEvent> Acknowledge<TEvent>(
+    public static Decision<TEvent> AcknowledgeReason<TEvent>(
         this ImmutableArray<RemovedNetwork> all,
         NetworkId network,
         string stream,
         TEvent acknowledged
     )
     {
-        var erasure = ErasedTexts.Delete(stream, all.Where(it => it.Network == network).ReasonHashes());
+        var erasure = ErasedTexts.DeleteReplacedStatements(stream, all.Where(it => it.Network == network).ReasonHashes());
         if (erasure.IsEmpty)
         {
             return Decision.AlreadySo;
@@ -46,13 +46,13 @@ internal static class RemovedNetworks
         return new([acknowledged], Refusal: null) { ExtraStatements = erasure };
     }
 
-    public static IEnumerable<Removal> Steps(
+    public static IEnumerable<Removal> NewRemovals(
         ImmutableArray<RemovedNetwork> before,
         ImmutableArray<RemovedNetwork> after
-    ) => after.Where(it => !before.Has(it.Network)).Select(it => new Removal(Step, it.Network.Value));
+    ) => after.Where(it => !before.HasNetwork(it.Network)).Select(it => new Removal(Step, it.Network.Value));
 
     /// <summary>The rows of the owner's tasks. They follow an item that gets another owner.</summary>
-    public static IEnumerable<Statement> Rows(
+    public static IEnumerable<Statement> OwnerTaskRows(
         this ImmutableArray<RemovedNetwork> all,
         string stream,
         string item,

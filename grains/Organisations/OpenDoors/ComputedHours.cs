@@ -7,7 +7,7 @@ namespace NetworkBackend.OpenDoors;
 internal static class ComputedHours
 {
     /// <summary>The same centre with its opening hours as one line, from <see cref="IDoorQueries.Summaries"/>.</summary>
-    public static CentreView With(this CentreView centre, ImmutableArray<HoursLine> hours)
+    public static CentreView WithComputedHours(this CentreView centre, ImmutableArray<HoursLine> hours)
     {
         var contact = centre.Profile.Contact ?? CentreContact.None;
         var hasOwnText = contact.OpeningHours is { Length: > 0 };

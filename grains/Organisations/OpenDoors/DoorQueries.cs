@@ -9,44 +9,44 @@ namespace NetworkBackend.OpenDoors;
 
 /// <summary>Answers which centres are open, and where people can go.</summary>
 [GrainType("door-queries"), StatelessWorker, Reentrant]
-internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Grain, IDoorQueries
+internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource copy) : Grain, IDoorQueries
 {
     public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) =>
-        (await StreetAt(now, cancellation)).Doors;
+        (await OpenCentresAt(now, cancellation)).InDisplayOrder;
 
     public async Task<ImmutableArray<Door>> Some(
         ImmutableArray<OrganisationId> centres,
         DateTimeOffset now,
         CancellationToken cancellation
-    ) => [.. (await StreetAt(now, cancellation)).Of(centres)];
+    ) => [.. (await OpenCentresAt(now, cancellation)).StatusesOf(centres)];
 
     public async Task<ImmutableArray<Door>> ToVisit(
         ImmutableArray<OrganisationId> preferred,
         int most,
         DateTimeOffset now,
         CancellationToken cancellation
-    ) => [.. (await StreetAt(now, cancellation)).ToVisit(preferred).Take(most)];
+    ) => [.. (await OpenCentresAt(now, cancellation)).CentresToVisit(preferred).Take(most)];
 
     public async Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
     {
-        var sources = await copy.Current(cancellation);
-        var street = sources.StreetAt(now);
-        if (street.Of([centre]).FirstOrDefault() is not { } door)
+        var sources = await copy.CurrentDirectory(cancellation);
+        var street = sources.OpenCentresAt(now);
+        if (street.StatusesOf([centre]).FirstOrDefault() is not { } door)
         {
             return null;
         }
 
         var today = Oslo.DayOf(now);
-        var house = sources.Houses[centre];
+        var house = sources.CentresById[centre];
         CentreDoors doors = house.Hours is { } hours
-            ? new(door, DoorDays.Week(hours, today), DoorDays.Exceptions(hours, today), hours.FirstVisit, hours.Checked)
+            ? new(door, OpeningDays.WeekFrom(hours, today), OpeningDays.UpcomingExceptions(hours, today), hours.FirstVisit, hours.Checked)
             : new(door, Days: [], Exceptions: [], FirstVisit: null, Checked: null);
-        return doors with { Answering = street.AnsweringNear(house) };
+        return doors with { Answering = street.NearestAnsweredTelephone(house) };
     }
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
-        Whereabouts.Sought(place) is { } sought
-            ? sought.With((await StreetAt(now, cancellation)).From(sought.Place))
+        PlaceLocator.FindSoughtPlace(place) is { } sought
+            ? sought.WithCentres((await OpenCentresAt(now, cancellation)).ByDistanceFrom(sought.Place))
             : null;
 
     public async Task<ImmutableArray<OpenHouse>> OpenOn(
@@ -57,8 +57,8 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
         CancellationToken cancellation
     )
     {
-        var directory = await copy.Current(cancellation);
-        return [.. days.SelectMany(day => directory.OpenOn(day, centres, now).Take(mostOfADay))];
+        var directory = await copy.CurrentDirectory(cancellation);
+        return [.. days.SelectMany(day => directory.CentresOpenOn(day, centres, now).Take(mostOfADay))];
     }
 
     public async Task<ImmutableArray<HoursLine>> Summaries(
@@ -72,7 +72,7 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
         var lines = await readModel.Query(
             where.ToStatement($"SELECT centre, hours FROM opening_hours WHERE {where}"),
             row =>
-                HoursSummary.Of(JournalJson.Read<CentreHours>(row.Text("hours")), today) is { } text
+                HoursSummary.Format(JournalJson.Read<CentreHours>(row.Text("hours")), today) is { } text
                     ? new HoursLine(new(row.Text("centre")), text)
                     : null,
             cancellation
@@ -81,8 +81,8 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
     }
 
     public async Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation) =>
-        Forecasts.Of((await copy.Current(cancellation)).Houses.Values, now);
+        OpeningForecasts.Compute((await copy.CurrentDirectory(cancellation)).CentresById.Values, now);
 
-    private async Task<OpenCentres> StreetAt(DateTimeOffset now, CancellationToken cancellation) =>
-        (await copy.Current(cancellation)).StreetAt(now);
+    private async Task<OpenCentres> OpenCentresAt(DateTimeOffset now, CancellationToken cancellation) =>
+        (await copy.CurrentDirectory(cancellation)).OpenCentresAt(now);
 }

@@ -32,7 +32,7 @@ namespace NetworkBackend.OpenDoors;
 internal static class HoursContact
 {
     /// <summary>The contact details that people see.</summary>
-    public static CentreContact Shown(CentreHours? stored, CentreContact? profile) =>
+    public static CentreContact ShownContact(CentreHours? stored, CentreContact? profile) =>
         (profile ?? CentreContact.None) with
         {
             Telephone = stored?.Telephone ?? profile?.Telephone,
@@ -40,21 +40,21 @@ internal static class HoursContact
         };
 
     /// <summary>What hours that were sent change: nothing that is left out, or sent back as it is shown.</summary>
-    public static ContactChange ChangeIn(CentreHours sent, CentreContact shown) =>
+    public static ContactChange ContactChangeIn(CentreHours sent, CentreContact shown) =>
         new(
-            Differs(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null,
-            Differs(sent.Address, shown.Address ?? "") ? sent.Address : null
+            IsGivenAndDifferent(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null,
+            IsGivenAndDifferent(sent.Address, shown.Address ?? "") ? sent.Address : null
         );
 
     /// <summary>What the profile stores after somebody edited what was shown, and which values of the hours' own that replaces.</summary>
-    public static (CentreContact Profile, ContactChange Hours) Edited(
+    public static (CentreContact Profile, ContactChange Hours) ApplyEdit(
         CentreContact typed,
         CentreContact shown,
         CentreContact stored
     )
     {
-        var telephone = Edited(typed.Telephone, shown.Telephone, stored.Telephone);
-        var address = Edited(typed.Address, shown.Address, stored.Address);
+        var telephone = ApplyEdit(typed.Telephone, shown.Telephone, stored.Telephone);
+        var address = ApplyEdit(typed.Address, shown.Address, stored.Address);
         return (
             typed with
             {
@@ -66,32 +66,32 @@ internal static class HoursContact
     }
 
     /// <summary>What the profile has where the hours have something else; null if they agree.</summary>
-    public static CentreContact? InProfile(CentreHours stored, CentreContact? profile)
+    public static CentreContact? DifferingProfileContact(CentreHours stored, CentreContact? profile)
     {
         CentreContact other = new(
-            Telephone: Other(profile?.Telephone, stored.Telephone),
-            Address: Other(profile?.Address, stored.Address)
+            Telephone: ProfileValueIfDifferent(profile?.Telephone, stored.Telephone),
+            Address: ProfileValueIfDifferent(profile?.Address, stored.Address)
         );
         return other == CentreContact.None ? null : other;
     }
 
     /// <summary>The same hours without their own value of what the profile has anew.</summary>
-    public static CentreHours Following(this CentreHours stored, ContactChanged changed) =>
+    public static CentreHours WithoutReplacedContact(this CentreHours stored, ContactChanged changed) =>
         stored with
         {
             Telephone = changed.Telephone ? null : stored.Telephone,
             Address = changed.Address ? null : stored.Address,
         };
 
-    /// <summary>The news of a change that the centre has made.</summary>
-    public static ContactChanged MadeIn(this ContactChange change, long centreVersion) =>
+    /// <summary>The notification of a change that the centre has made.</summary>
+    public static ContactChanged ToContactChanged(this ContactChange change, long centreVersion) =>
         new(centreVersion, Telephone: change.Telephone is not null, Address: change.Address is not null);
 
     /// <summary>The centre as pages show it. A text about its opening hours could contradict the weekly times, which somebody checks.</summary>
-    public static CentreView ShownWith(this CentreView centre, CentreHours? hours)
+    public static CentreView WithShownContact(this CentreView centre, CentreHours? hours)
     {
         var hasTimes = hours is { Week.Times.IsEmpty: false };
-        var contact = Shown(hours, centre.Profile.Contact) with
+        var contact = ShownContact(hours, centre.Profile.Contact) with
         {
             OpeningHours = hasTimes ? null : centre.Profile.Contact?.OpeningHours,
         };
@@ -102,7 +102,7 @@ internal static class HoursContact
         };
     }
 
-    private static (string? Profile, string? Hours) Edited(string? typed, string? shown, string? stored) =>
+    private static (string? Profile, string? Hours) ApplyEdit(string? typed, string? shown, string? stored) =>
         typed switch
         {
             _ when typed == shown => (stored ?? typed, null),
@@ -110,8 +110,8 @@ internal static class HoursContact
             _ => (typed, typed ?? ""),
         };
 
-    private static string? Other(string? inProfile, string? inHours) =>
-        !string.IsNullOrWhiteSpace(inProfile) && Differs(inHours, inProfile) ? inProfile : null;
+    private static string? ProfileValueIfDifferent(string? inProfile, string? inHours) =>
+        !string.IsNullOrWhiteSpace(inProfile) && IsGivenAndDifferent(inHours, inProfile) ? inProfile : null;
 
-    private static bool Differs(string? text, string other) => text is not null && text.Trim() != other.Trim();
+    private static bool IsGivenAndDifferent(string? text, string other) => text is not null && text.Trim() != other.Trim();
 }

@@ -46,14 +46,14 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
                 """
             ),
             // The centre's contact details show the hours, so the centre has changed, although its own revision is the same.
-            PublicChanges.Of("hours.changed", "centre", applied.Id, applied.Version, applied.At),
+            PublicChanges.InsertPublic("hours.changed", "centre", applied.Id, applied.Version, applied.At),
             Statement.Of(
                 $"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {applied.Id}) WHERE seq = {EventPosition.OfThisEvent}"
             ),
-            .. Deadlines.Of(
+            .. Deadlines.RowsForChange(
                 $"hours/o:{applied.Id}",
-                applied.Before.Hours?.Week.ForgetsAt,
-                applied.After.Hours?.Week.ForgetsAt
+                applied.Before.Hours?.Week.NextForgetTime,
+                applied.After.Hours?.Week.NextForgetTime
             ),
         ];
 }

@@ -12,34 +12,34 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
 {
     private static readonly ImmutableArray<TextField<CentreHours>> erasable = CentreHoursFields.All.Erasable();
 
-    public Statement AddTask(OpeningHours state, RemovalContext context, string field) =>
-        RemovalRows.AddTask(new(context.Id), RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement AddEmptiedFieldTask(OpeningHours state, RemovalContext context, string field) =>
+        RemovalRows.AddStaffTask(new(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<string> Hashes(OpeningHours state) => state.Hours is { } hours ? HoursTexts.In(hours) : [];
+    public IEnumerable<string> TextHashesOf(OpeningHours state) => state.Hours is { } hours ? HoursTexts.HashesIn(hours) : [];
 
-    public IEnumerable<FieldText> Fields(
+    public IEnumerable<FieldText> FieldTextsOf(
         OpeningHours state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
     )
     {
-        var hours = HoursTexts.Whole(state.Hours!, texts.GetValueOrDefault);
+        var hours = HoursTexts.WithTexts(state.Hours!, texts.GetValueOrDefault);
         return
         [
-            .. FieldText.Of(hours.Week.KeptOn(today)),
-            .. FieldText.Of(erasable, hours with { Week = WeeklyTimes.None }),
+            .. FieldText.ListFrom(hours.Week.WithoutExpiredExceptions(today)),
+            .. FieldText.ListFrom(erasable, hours with { Week = WeeklyTimes.None }),
         ];
     }
 
-    public (HoursEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    public (HoursEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         OpeningHours state,
         ImmutableDictionary<string, StoredText> texts,
         string field,
         DateTimeOffset now
     )
     {
-        var hours = HoursTexts.Whole(state.Hours!, texts.GetValueOrDefault);
-        var left = FieldText.Without(field, erasable, hours) with { Week = FieldText.Without(field, hours.Week) };
-        return (new HoursWritten(HoursTexts.Hashed(left)), HoursTexts.Of(left));
+        var hours = HoursTexts.WithTexts(state.Hours!, texts.GetValueOrDefault);
+        var left = FieldText.WithFieldEmptied(field, erasable, hours) with { Week = FieldText.WithFieldEmptied(field, hours.Week) };
+        return (new HoursWritten(HoursTexts.WithHashes(left)), HoursTexts.ToStoredTexts(left));
     }
 }

@@ -5,17 +5,17 @@ namespace NetworkBackend.OpenDoors;
 
 /// <summary>The opening hours in exports. They are the current ones, because the texts of earlier ones are erased.</summary>
 internal sealed class HoursExport(HistoricalStates<OpeningHours, HoursEvent> hours, IGrainFactory grains)
-    : IExported<ExportedHours>
+    : IExportSource<ExportedHours>
 {
-    public Task<ExportSlice<ExportedHours>> Read(ExportRange range, CancellationToken cancellation) =>
-        hours.Slice(
+    public Task<ExportSlice<ExportedHours>> ReadSlice(ExportRange range, CancellationToken cancellation) =>
+        hours.ReadPublicSlice(
             range,
             isPublic: it => it.Hours is not null,
-            view: it => Current(new(it.Id), cancellation),
+            view: it => LoadCurrentHours(new(it.Id), cancellation),
             sizeOfTexts: _ => 0,
             cancellation
         );
 
-    private async Task<ExportedHours> Current(OrganisationId centre, CancellationToken cancellation) =>
+    private async Task<ExportedHours> LoadCurrentHours(OrganisationId centre, CancellationToken cancellation) =>
         new(centre, (await grains.Hours(centre).Get(cancellation)).Value!);
 }

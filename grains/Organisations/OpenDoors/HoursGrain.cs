@@ -21,7 +21,7 @@ internal sealed class HoursGrain(
 {
     private OrganisationId Id => new(IdText);
 
-    protected override DateTimeOffset? NextDue => Journal.DurableState.State.Hours?.Week.ForgetsAt;
+    protected override DateTimeOffset? NextDeadline => Journal.DurableState.State.Hours?.Week.NextForgetTime;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
@@ -35,17 +35,17 @@ internal sealed class HoursGrain(
         }
 
         var today = Today;
-        if (hours.Week.Error() is null)
+        if (hours.Week.Check() is null)
         {
-            hours = hours with { Week = hours.Week.KeptOn(Oslo.DayOf(ClockWatch.TrustedNow)) };
+            hours = hours with { Week = hours.Week.WithoutExpiredExceptions(Oslo.DayOf(ClockWatch.TrustedNow)) };
         }
 
-        var stored = await Stored(cancellation);
+        var stored = await LoadStoredHours(cancellation);
         hours = CentreHoursFields.All.KeepOmitted(hours, stored);
         HoursContext context = new(hours, stored);
-        var texts = HoursTexts.Of(hours);
-        var hashed = HoursTexts.Hashed(hours);
-        var contact = await ChangeContact(
+        var texts = HoursTexts.ToStoredTexts(hours);
+        var hashed = HoursTexts.WithHashes(hours);
+        var contact = await ChangeProfileContact(
             command,
             hours,
             it => it.Put(command.By, Id, hashed, today, context),
@@ -59,21 +59,21 @@ internal sealed class HoursGrain(
 
         var outcome = await Record(
             command,
-            it => it.Put(command.By, Id, hashed, today, context with { Contact = contact?.Value }),
+            it => it.Put(command.By, Id, hashed, today, context with { ContactChanges = contact?.Value }),
             AppendExtras.None with
             {
                 Texts = texts,
-                ExtraStatements = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))],
+                ExtraStatements = [ErasedTexts.EraseAllExcept(Journal.Stream, texts.Select(it => it.Hash))],
             },
             cancellation
         );
-        return await outcome.Then(it => View(it, cancellation));
+        return await outcome.Then(it => LoadView(it, cancellation));
     }
 
     public async Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation)
     {
-        HoursContext context = new(hours, await Stored(cancellation));
-        return Journal.DurableState.State.Put(by, Id, HoursTexts.Hashed(hours), Today, context).Refusal;
+        HoursContext context = new(hours, await LoadStoredHours(cancellation));
+        return Journal.DurableState.State.Put(by, Id, HoursTexts.WithHashes(hours), Today, context).Refusal;
     }
 
     public async Task<Outcome<HoursView>> AddException(
@@ -83,7 +83,7 @@ internal sealed class HoursGrain(
         CancellationToken cancellation
     )
     {
-        var hours = await Stored(cancellation) ?? new(WeeklyTimes.None, Visits.WalkIn);
+        var hours = await LoadStoredHours(cancellation) ?? new(WeeklyTimes.None, Visits.WalkIn);
         var week = hours.Week.Add(exception, overlap, Today);
         return week.Succeeded ? await Put(command, hours with { Week = week.Value }, cancellation) : week.Refusal;
     }
@@ -99,7 +99,7 @@ internal sealed class HoursGrain(
         {
             await Record(
                 command,
-                it => it.Follow(right.MadeIn(centre.Value.Version)),
+                it => it.FollowContact(right.ToContactChanged(centre.Value.Version)),
                 AppendExtras.SkipIfNoEvents,
                 cancellation
             );
@@ -113,22 +113,22 @@ internal sealed class HoursGrain(
     {
         // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
         var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
-        return Record(new(Caller.System, id, ""), it => it.Follow(changed), AppendExtras.SkipIfNoEvents, cancellation);
+        return Record(new(Caller.System, id, ""), it => it.FollowContact(changed), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
     {
         var today = Today;
-        var outcome = await Record(command, it => it.Check(command.By, Id, today), AppendExtras.None, cancellation);
-        return await outcome.Then(it => View(it, cancellation));
+        var outcome = await Record(command, it => it.ConfirmHours(command.By, Id, today), AppendExtras.None, cancellation);
+        return await outcome.Then(it => LoadView(it, cancellation));
     }
 
     public async Task<Outcome<HoursView>> Get(CancellationToken cancellation) =>
-        await LoadCurrent(cancellation) is { } current ? await View(current, cancellation) : HoursRefusals.NotFound;
+        await LoadCurrent(cancellation) is { } current ? await LoadView(current, cancellation) : HoursRefusals.NotFound;
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
-        if (await Stored(cancellation) is { } left)
+        if (await LoadStoredHours(cancellation) is { } left)
         {
             await Put(command, left with { Telephone = null, Address = null }, cancellation);
         }
@@ -141,18 +141,18 @@ internal sealed class HoursGrain(
     }
 
     /// <summary>Forgets days that differed long ago, with their reasons.</summary>
-    protected override async Task HandleDue(CancellationToken cancellation)
+    protected override async Task RecordDueEvents(CancellationToken cancellation)
     {
         var version = Journal.DurableState.Version;
         var hours = Journal.DurableState.State.Hours!;
         var today = Today;
-        var kept = HoursTexts.In(hours with { Week = hours.Week.KeptOn(today) });
+        var kept = HoursTexts.HashesIn(hours with { Week = hours.Week.WithoutExpiredExceptions(today) });
         await Record(
             new(Caller.System, $"hours:{Id}:tidy@{version}", "", version),
-            it => it.Tidy(today),
+            it => it.ForgetPastExceptions(today),
             AppendExtras.None with
             {
-                ExtraStatements = [ErasedTexts.EraseOthers(Journal.Stream, kept)],
+                ExtraStatements = [ErasedTexts.EraseAllExcept(Journal.Stream, kept)],
             },
             cancellation
         );
@@ -162,7 +162,7 @@ internal sealed class HoursGrain(
     /// Writes a new telephone number or address into the centre's profile, unless the hours that come with it will be refused. Null if there is none, or if
     /// the command was carried out before: repeating it must not undo a later change.
     /// </summary>
-    private async Task<Outcome<ContactChanged>?> ChangeContact(
+    private async Task<Outcome<ContactChanged>?> ChangeProfileContact(
         Command command,
         CentreHours sent,
         Func<OpeningHours, Decision<HoursEvent>> decide,
@@ -176,7 +176,7 @@ internal sealed class HoursGrain(
 
         await Journal.ReadNewEvents(cancellation);
         var (state, version) = Journal.DurableState;
-        var change = HoursContact.ChangeIn(sent, HoursContact.Shown(state.Hours, await ProfileContact(cancellation)));
+        var change = HoursContact.ContactChangeIn(sent, HoursContact.ShownContact(state.Hours, await LoadProfileContact(cancellation)));
         if (change == ContactChange.None || await store.FindCommand(command.Id, cancellation) is not null)
         {
             return null;
@@ -189,16 +189,16 @@ internal sealed class HoursGrain(
         }
 
         var centre = await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), change, cancellation);
-        return centre.Select(it => change.MadeIn(it.Version));
+        return centre.Select(it => change.ToContactChanged(it.Version));
     }
 
-    private async Task<CentreHours?> Stored(CancellationToken cancellation) =>
+    private async Task<CentreHours?> LoadStoredHours(CancellationToken cancellation) =>
         await LoadCurrent(cancellation) is { } current
-            ? await HoursTexts.Read(store, Journal.Stream, current.State.Hours!, cancellation)
+            ? await HoursTexts.ReadWithTexts(store, Journal.Stream, current.State.Hours!, cancellation)
             : null;
 
     /// <summary>Not from the centre's grain, which may be waiting for this one.</summary>
-    private async Task<CentreContact?> ProfileContact(CancellationToken cancellation)
+    private async Task<CentreContact?> LoadProfileContact(CancellationToken cancellation)
     {
         var profiles = await readModel.Query(
             $"SELECT profile FROM centre_row WHERE id = {IdText}",
@@ -208,11 +208,11 @@ internal sealed class HoursGrain(
         return profiles.FirstOrDefault()?.Contact;
     }
 
-    private async Task<HoursView> View(Versioned<OpeningHours> current, CancellationToken cancellation)
+    private async Task<HoursView> LoadView(Versioned<OpeningHours> current, CancellationToken cancellation)
     {
-        var hours = await HoursTexts.Read(store, Journal.Stream, current.State.Hours!, cancellation);
-        var profile = await ProfileContact(cancellation);
-        var shown = HoursContact.Shown(hours, profile);
+        var hours = await HoursTexts.ReadWithTexts(store, Journal.Stream, current.State.Hours!, cancellation);
+        var profile = await LoadProfileContact(cancellation);
+        var shown = HoursContact.ShownContact(hours, profile);
         return new(
             current.Version,
             hours with
@@ -220,9 +220,9 @@ internal sealed class HoursGrain(
                 Telephone = shown.Telephone,
                 Address = shown.Address,
             },
-            Seasons.Question(hours, Today),
-            DoorDays.NeedsCheck(hours, Today),
-            HoursContact.InProfile(hours, profile)
+            Seasons.UnansweredQuestion(hours, Today),
+            OpeningDays.AreHoursDueForCheck(hours, Today),
+            HoursContact.DifferingProfileContact(hours, profile)
         );
     }
 }

@@ -7,13 +7,13 @@ namespace NetworkBackend.OpenDoors;
 /// <summary>Days on which a centre has closed.</summary>
 internal sealed class HoursRemovals : IRemovals<OpeningHours, HoursEvent>
 {
-    public IEnumerable<Removal> In(Transition<OpeningHours, HoursEvent> change) =>
-        ClosedDayRemovals.Between(change.Before.Hours!.Week, change.After.Hours!.Week, change.Today);
+    public IEnumerable<Removal> RemovalsIn(Transition<OpeningHours, HoursEvent> change) =>
+        ClosedDayRemovals.RemovalsBetween(change.Before.Hours!.Week, change.After.Hours!.Week, change.Today);
 
-    public Decision<HoursEvent> Repeat(OpeningHours state, Removal removal, RemovalContext context)
+    public Decision<HoursEvent> RepeatRemoval(OpeningHours state, Removal removal, RemovalContext context)
     {
         var hours = state.Hours!;
-        var week = ClosedDayRemovals.Repeat(hours.Week, removal, context.Today);
+        var week = ClosedDayRemovals.RepeatClosing(hours.Week, removal, context.Today);
         return week == hours.Week ? Decision.AlreadySo : new HoursWritten(hours with { Week = week });
     }
 }

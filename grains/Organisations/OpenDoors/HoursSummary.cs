@@ -25,7 +25,7 @@ internal static class HoursSummary
     private static readonly string[] weeksOfMonth = ["første", "andre", "tredje", "fjerde", "siste"];
 
     /// <summary>The line on a day; null for a centre that cannot be visited, or has no times.</summary>
-    public static string? Of(CentreHours hours, DateOnly today)
+    public static string? Format(CentreHours hours, DateOnly today)
     {
         if (hours.Visits == Visits.NoVisits || hours.Week.Times.IsEmpty)
         {
@@ -34,15 +34,15 @@ internal static class HoursSummary
 
         var isChecked =
             hours.Checked is { } on
-            && today.DayNumber - on.DayNumber < DoorDays.DaysUntilUnchecked
+            && today.DayNumber - on.DayNumber < OpeningDays.DaysUntilUnchecked
             && !(today > hours.Week.Until);
-        var times = string.Join(", ", hours.Week.Times.Select(it => $"{Days(it)} {Times(it)}"));
+        var times = string.Join(", ", hours.Week.Times.Select(it => $"{FormatDays(it)} {FormatTimeRange(it)}"));
         return !isChecked
             ? RingFirst
             : $"{char.ToUpperInvariant(times[0])}{times[1..]}{(hours.Visits == Visits.RingFirst ? $". {RingFirst}" : "")}";
     }
 
-    private static string Days(WeeklyTime time)
+    private static string FormatDays(WeeklyTime time)
     {
         int[] days = [.. time.Days.Select(it => week.IndexOf(it)).Distinct().Order()];
         var rhythm = time switch
@@ -60,16 +60,16 @@ internal static class HoursSummary
         return $"{rhythm}{listed}{(time.OfMonth is null ? "" : " i måneden")}";
     }
 
-    private static string Times(WeeklyTime time)
+    private static string FormatTimeRange(WeeklyTime time)
     {
         if (time.Ends != TimeOnly.MinValue)
         {
-            return $"kl. {Time(time.Starts)}–{Time(time.Ends)}";
+            return $"kl. {FormatTime(time.Starts)}–{FormatTime(time.Ends)}";
         }
 
-        return time.Starts == TimeOnly.MinValue ? "hele døgnet" : $"kl. {Time(time.Starts)}–24";
+        return time.Starts == TimeOnly.MinValue ? "hele døgnet" : $"kl. {FormatTime(time.Starts)}–24";
     }
 
-    private static string Time(TimeOnly time) =>
+    private static string FormatTime(TimeOnly time) =>
         time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 }

@@ -9,11 +9,11 @@ internal static class HoursTasks
 {
     private const string Unchecked = "Stemmer tidene?";
 
-    public static IEnumerable<WaitingTask> Of(HoursView hours)
+    public static IEnumerable<WaitingTask> WaitingTasksFor(HoursView hours)
     {
         if (hours.Question is { } question)
         {
-            yield return new(WaitingTypes.HoursInSeason, Title(question), NoonOf(question.From.AddDays(-1)))
+            yield return new(WaitingTypes.HoursInSeason, NorwegianTitle(question), NoonOf(question.From.AddDays(-1)))
             {
                 EnglishTitle = EnglishTitle(question),
             };
@@ -36,7 +36,7 @@ internal static class HoursTasks
             yield return new(
                 WaitingTypes.HoursUnchecked,
                 Unchecked,
-                hours.Hours.Checked is { } on ? NoonOf(on.AddDays(DoorDays.DaysUntilUnchecked - 1)) : null
+                hours.Hours.Checked is { } on ? NoonOf(on.AddDays(OpeningDays.DaysUntilUnchecked - 1)) : null
             )
             {
                 EnglishTitle = "Are the hours right?",
@@ -45,9 +45,9 @@ internal static class HoursTasks
     }
 
     /// <summary>A deadline at which people are at work; midnight would be read as the next day.</summary>
-    private static DateTimeOffset NoonOf(DateOnly day) => Oslo.InstantAt(day.ToDateTime(new TimeOnly(12, 0)));
+    private static DateTimeOffset NoonOf(DateOnly day) => Oslo.InstantOfLocalTime(day.ToDateTime(new TimeOnly(12, 0)));
 
-    private static string Title(SeasonQuestion question)
+    private static string NorwegianTitle(SeasonQuestion question)
     {
         var name = question.Season switch
         {

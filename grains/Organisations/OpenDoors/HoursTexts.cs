@@ -13,38 +13,38 @@ internal static class HoursTexts
     private static readonly ImmutableArray<TextField<CentreHours>> erasable = CentreHoursFields.All.Erasable();
 
     /// <summary>The texts of opening hours.</summary>
-    public static ImmutableArray<StoredText> Of(CentreHours hours) =>
-        [.. Written(hours).Select(it => WrittenText.Of("", it)).DistinctBy(it => it.Hash)];
+    public static ImmutableArray<StoredText> ToStoredTexts(CentreHours hours) =>
+        [.. ErasableTextsOf(hours).Select(it => WrittenText.ToStored("", it)).DistinctBy(it => it.Hash)];
 
     /// <summary>The same hours with the hash of each text.</summary>
-    public static CentreHours Hashed(CentreHours hours) => Replaced(hours, it => WrittenText.Hash("", it));
+    public static CentreHours WithHashes(CentreHours hours) => MapTexts(hours, it => WrittenText.Hash("", it));
 
     /// <summary>The hours from an event with their texts. A text that was erased is missing.</summary>
-    public static async Task<CentreHours> Read(
+    public static async Task<CentreHours> ReadWithTexts(
         IEventStore store,
         string stream,
         CentreHours hashed,
         CancellationToken cancellation
     )
     {
-        string[] hashes = [.. In(hashed)];
+        string[] hashes = [.. HashesIn(hashed)];
         if (hashes.Length == 0)
         {
             return hashed;
         }
 
         var texts = await store.ReadTexts(stream, hashes, cancellation);
-        return Replaced(hashed, it => texts.GetValueOrDefault(it)?.Body);
+        return MapTexts(hashed, it => texts.GetValueOrDefault(it)?.Body);
     }
 
     /// <summary>The same with texts that have been read already.</summary>
-    public static CentreHours Whole(CentreHours hashed, Func<string, StoredText?> text) =>
-        Replaced(hashed, it => text(it)?.Body);
+    public static CentreHours WithTexts(CentreHours hashed, Func<string, StoredText?> text) =>
+        MapTexts(hashed, it => text(it)?.Body);
 
     /// <summary>The hashes in hours from an event.</summary>
-    public static IEnumerable<string> In(CentreHours hashed) => Written(hashed).Distinct();
+    public static IEnumerable<string> HashesIn(CentreHours hashed) => ErasableTextsOf(hashed).Distinct();
 
-    private static IEnumerable<string> Written(CentreHours hours) => erasable.Values(hours);
+    private static IEnumerable<string> ErasableTextsOf(CentreHours hours) => erasable.Values(hours);
 
-    private static CentreHours Replaced(CentreHours hours, Func<string, string?> text) => erasable.Map(hours, text);
+    private static CentreHours MapTexts(CentreHours hours, Func<string, string?> text) => erasable.Map(hours, text);
 }

@@ -19,12 +19,12 @@ internal sealed record CentreWithHours(OrganisationId Id, CentreProfile Profile,
 
     /// <summary>Where it is: the post town of its address, or its town. Null if neither is known.</summary>
     public Place? Place { get; } =
-        Whereabouts.Of(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
+        PlaceLocator.Locate(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
 
     public string? Town => Profile.Place ?? Place?.Name;
 
     /// <summary>When its profile or its hours last changed.</summary>
-    public DateTimeOffset Changed { get; init; }
+    public DateTimeOffset LastChanged { get; init; }
 
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
     public double DistanceTo(CentreWithHours other)
@@ -67,8 +67,8 @@ internal sealed class OpenCentres
     /// <param name="walkIns">What people can just come to in each house for the rest of the day.</param>
     public OpenCentres(IEnumerable<CentreWithHours> houses, DateTimeOffset now, ILookup<OrganisationId, WalkInItem>? walkIns = null)
     {
-        (CentreWithHours House, Door Door)[] doors = [.. houses.Select(it => (it, HouseDoor.At(it, walkIns?[it.Id] ?? [], now)))];
-        answering = [.. doors.Where(it => AnswersTelephone(it.Door)).Select(it => it.House)];
+        (CentreWithHours House, Door Door)[] doors = [.. houses.Select(it => (it, CentreOpeningStatus.ComputeAt(it, walkIns?[it.Id] ?? [], now)))];
+        answering = [.. doors.Where(it => IsOpenWithRealTelephone(it.Door)).Select(it => it.House)];
         var towns = doors.ToLookup(it => it.Door.Town, StringComparer.OrdinalIgnoreCase);
         (CentreWithHours House, Door Door)[] all = [.. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door)))];
         byState =
@@ -77,7 +77,7 @@ internal sealed class OpenCentres
                 .ThenBy(it => order.IndexOf(it.Door.State))
                 .Select(it => (it.Door, it.House.Place)),
         ];
-        Doors =
+        InDisplayOrder =
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
                 .ThenBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
@@ -86,48 +86,48 @@ internal sealed class OpenCentres
                 .ThenBy(it => it.House.Profile.Name, byName)
                 .Select(it => it.Door),
         ];
-        positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
+        positions = InDisplayOrder.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
         computed = now;
-        ChangesAt = Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min();
+        NextChangeAt = InDisplayOrder.Select(it => it.ChangesAt).Append(Oslo.EndOfDay(Oslo.DayOf(now))).Min();
 
         Door WithNeighbours(CentreWithHours house, Door door) =>
             door with
             {
-                Instead = door.Telephone is null ? AnsweringNear(house) : null,
+                Instead = door.Telephone is null ? NearestAnsweredTelephone(house) : null,
                 SharesTown = door.Town is not null && towns[door.Town].Count() > 1,
             };
     }
 
-    /// <summary>First the doors to go to now, then later today, and last those that say "ring first" and have no number.</summary>
-    public ImmutableArray<Door> Doors { get; }
+    /// <summary>First the centres to go to now, then later today, and last those that say "ring first" and have no number.</summary>
+    public ImmutableArray<Door> InDisplayOrder { get; }
 
-    /// <summary>When the first door changes; midnight at the latest.</summary>
-    public DateTimeOffset ChangesAt { get; }
+    /// <summary>When the first centre opens or closes; midnight at the latest.</summary>
+    public DateTimeOffset NextChangeAt { get; }
 
-    public bool IsRightAt(DateTimeOffset now) => computed <= now && now < ChangesAt;
+    public bool IsValidAt(DateTimeOffset now) => computed <= now && now < NextChangeAt;
 
-    /// <summary>The doors of some centres, in the order of <see cref="Doors"/>.</summary>
-    public IEnumerable<Door> Of(IEnumerable<OrganisationId> centres) =>
-        centres.Where(positions.ContainsKey).Select(it => positions[it]).Distinct().Order().Select(it => Doors[it]);
+    /// <summary>The opening statuses of some centres, in display order.</summary>
+    public IEnumerable<Door> StatusesOf(IEnumerable<OrganisationId> centres) =>
+        centres.Where(positions.ContainsKey).Select(it => positions[it]).Distinct().Order().Select(it => InDisplayOrder[it]);
 
-    /// <summary>The doors that people can go to: open ones if there are any, and among them those of the preferred centres first.</summary>
-    public IEnumerable<Door> ToVisit(IEnumerable<OrganisationId> preferred)
+    /// <summary>The centres that people can go to: open ones if there are any, and among them the preferred centres first.</summary>
+    public IEnumerable<Door> CentresToVisit(IEnumerable<OrganisationId> preferred)
     {
-        var isAnyOpen = Doors is [{ CanWalkIn: true }, ..];
-        return Of(preferred)
-            .Concat(Doors)
+        var isAnyOpen = InDisplayOrder is [{ CanWalkIn: true }, ..];
+        return StatusesOf(preferred)
+            .Concat(InDisplayOrder)
             .Where(it => isAnyOpen ? it.CanWalkIn : it.TakesVisitors)
             .DistinctBy(it => it.Centre);
     }
 
-    /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
-    public ImmutableArray<Door> From(Place here) => NearestDoors.From(here, byState);
+    /// <summary>All centres by their distance from a place, nearest first. Those of which nobody knows where they are come last.</summary>
+    public ImmutableArray<Door> ByDistanceFrom(Place here) => NearestCentres.SortByDistanceFrom(here, byState);
 
     /// <summary>The nearest centre that is open by its hours and has a telephone number; null if there is none.</summary>
-    public OtherTelephone? AnsweringNear(CentreWithHours house) =>
+    public OtherTelephone? NearestAnsweredTelephone(CentreWithHours house) =>
         answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 
     /// <summary>Examples have the number 00 00 00 00, which nobody answers.</summary>
-    private static bool AnswersTelephone(Door door) =>
+    private static bool IsOpenWithRealTelephone(Door door) =>
         door.State == DoorState.Open && door.Telephone.AsSpan().ContainsAnyInRange('1', '9');
 }

@@ -30,10 +30,10 @@ internal sealed record HoursChecked(DateOnly On) : HoursEvent;
 internal sealed record HoursTidied(DateOnly On) : HoursEvent;
 
 /// <summary>The facts that <see cref="OpeningHours.Put"/> needs. The state has only hashes, so the texts come from here.</summary>
-/// <param name="Sent">The new hours with their texts.</param>
-/// <param name="Stored">The current hours with their texts; null if there are none.</param>
-/// <param name="Contact">What the new hours have changed in the centre's profile; null for nothing.</param>
-internal readonly record struct HoursContext(CentreHours? Sent, CentreHours? Stored, ContactChanged? Contact = null);
+/// <param name="SentHours">The new hours with their texts.</param>
+/// <param name="StoredHours">The current hours with their texts; null if there are none.</param>
+/// <param name="ContactChanges">What the new hours have changed in the centre's profile; null for nothing.</param>
+internal readonly record struct HoursContext(CentreHours? SentHours, CentreHours? StoredHours, ContactChanged? ContactChanges = null);
 
 /// <summary>The state of a centre's opening hours.</summary>
 internal sealed record OpeningHours
@@ -60,8 +60,8 @@ internal sealed record OpeningHours
         HoursContext context = default
     )
     {
-        var contact = context.Contact;
-        var kept = contact is null ? Hours : Hours?.Following(contact);
+        var contact = context.ContactChanges;
+        var kept = contact is null ? Hours : Hours?.WithoutReplacedContact(contact);
         var stepFree = hours.StepFree ?? Hours?.StepFree;
         var complete = hours with
         {
@@ -75,7 +75,7 @@ internal sealed record OpeningHours
             return HoursRefusals.NotAnEditor;
         }
 
-        if (complete.Week.Error() is { } wrong)
+        if (complete.Week.Check() is { } wrong)
         {
             return wrong;
         }
@@ -85,7 +85,7 @@ internal sealed record OpeningHours
             return HoursRefusals.CheckedLater;
         }
 
-        if (context.Sent is { } sent && CentreHoursFields.All.Check(sent, context.Stored) is { } tooLong)
+        if (context.SentHours is { } sent && CentreHoursFields.All.Check(sent, context.StoredHours) is { } tooLong)
         {
             return tooLong;
         }
@@ -97,13 +97,13 @@ internal sealed record OpeningHours
     }
 
     /// <summary>Shows what the centre's profile has anew. This is a new version, so that entity tags and the change log say so.</summary>
-    public Decision<HoursEvent> Follow(ContactChanged changed) =>
-        Hours is null || (changed.CentreVersion <= CentreVersion && Hours.Following(changed) == Hours)
+    public Decision<HoursEvent> FollowContact(ContactChanged changed) =>
+        Hours is null || (changed.CentreVersion <= CentreVersion && Hours.WithoutReplacedContact(changed) == Hours)
             ? Decision.AlreadySo
             : new HoursFollowed(changed);
 
     /// <summary>Confirms that all of it is right today.</summary>
-    public Decision<HoursEvent> Check(Caller by, OrganisationId centre, DateOnly today) =>
+    public Decision<HoursEvent> ConfirmHours(Caller by, OrganisationId centre, DateOnly today) =>
         Hours switch
         {
             _ when !by.MayEditFor(centre) => HoursRefusals.NotAnEditor,
@@ -113,8 +113,8 @@ internal sealed record OpeningHours
         };
 
     /// <summary>Forgets days that differed long ago.</summary>
-    public Decision<HoursEvent> Tidy(DateOnly today) =>
-        Hours is null || Hours.Week.KeptOn(today) == Hours.Week ? Decision.AlreadySo : new HoursTidied(today);
+    public Decision<HoursEvent> ForgetPastExceptions(DateOnly today) =>
+        Hours is null || Hours.Week.WithoutExpiredExceptions(today) == Hours.Week ? Decision.AlreadySo : new HoursTidied(today);
 
     public OpeningHours With(HoursEvent change) =>
         change switch
@@ -126,11 +126,11 @@ internal sealed record OpeningHours
             },
             HoursFollowed followed => this with
             {
-                Hours = Hours!.Following(followed.Changed),
+                Hours = Hours!.WithoutReplacedContact(followed.Changed),
                 CentreVersion = Math.Max(CentreVersion, followed.Changed.CentreVersion),
             },
             HoursChecked hoursChecked => this with { Hours = Hours! with { Checked = hoursChecked.On } },
-            HoursTidied tidied => this with { Hours = Hours! with { Week = Hours.Week.KeptOn(tidied.On) } },
+            HoursTidied tidied => this with { Hours = Hours! with { Week = Hours.Week.WithoutExpiredExceptions(tidied.On) } },
             _ => this,
         };
 }

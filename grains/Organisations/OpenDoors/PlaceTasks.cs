@@ -13,7 +13,7 @@ internal static class PlaceTasks
     private const string EnglishTitle = "Add the postcode to the address";
 
     /// <summary>Nothing for a centre that has written neither town nor address, or that cannot be visited.</summary>
-    public static IEnumerable<WaitingTask> Of(CentreProfile profile, CentreHours? hours)
+    public static IEnumerable<WaitingTask> MissingPostcodeTasks(CentreProfile profile, CentreHours? hours)
     {
         var address = hours?.Address ?? profile.Contact?.Address;
         if (hours?.Visits == Visits.NoVisits || (profile.Place is null && address is null))
@@ -21,7 +21,7 @@ internal static class PlaceTasks
             return [];
         }
 
-        return Whereabouts.Candidates(profile.Place, address, profile.Region).Length switch
+        return PlaceLocator.FindCandidates(profile.Place, address, profile.Region).Length switch
         {
             0 => [new(WaitingTypes.PlaceUnknown, Title) { EnglishTitle = EnglishTitle }],
             1 => [],

@@ -9,18 +9,18 @@ internal static class Seasons
     private const int WeeksBeforeEaster = 4;
 
     /// <summary>The question that a centre has not answered; null if there is none today.</summary>
-    public static SeasonQuestion? Question(CentreHours hours, DateOnly today)
+    public static SeasonQuestion? UnansweredQuestion(CentreHours hours, DateOnly today)
     {
         if (hours.Visits == Visits.NoVisits || hours.Week.Times.IsEmpty)
         {
             return null;
         }
 
-        return AskedOn(today) is { } question && !IsAnswered(hours.Week, question) ? question : null;
+        return QuestionAskedOn(today) is { } question && !IsAnswered(hours.Week, question) ? question : null;
     }
 
     /// <summary>The season that the desk asks about on a day; null for none.</summary>
-    public static SeasonQuestion? AskedOn(DateOnly today)
+    public static SeasonQuestion? QuestionAskedOn(DateOnly today)
     {
         var easter = PublicHolidays.EasterOf(today.Year);
         var isBeforeEaster = today >= easter.AddDays(-7 * WeeksBeforeEaster) && today < easter;
@@ -38,5 +38,5 @@ internal static class Seasons
         week.Exceptions.Any(it => it.Date <= question.Until && it.Last >= question.From)
         && !Enumerable
             .Range(question.From.DayNumber, question.Until.DayNumber - question.From.DayNumber + 1)
-            .Any(it => DoorDays.IsLeftOpen(week, DateOnly.FromDayNumber(it)));
+            .Any(it => OpeningDays.IsUnansweredEve(week, DateOnly.FromDayNumber(it)));
 }

@@ -48,7 +48,7 @@ internal sealed class ColleaguesGrain(IReadModel readModel, TimeProvider clock) 
     private async Task RevokeEndedKeys(Command command, StaffAccount account, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        var keys = await KeyQueries.Of(readModel, account.Person, cancellation);
+        var keys = await KeyQueries.KeysOfPerson(readModel, account.Person, cancellation);
         var unexpired = keys.Where(it => it.Revoked is null && !KeyQueries.HasExpired(it, now));
         foreach (var key in unexpired.Where(it => it.Request.Organisation == account.Organisation))
         {

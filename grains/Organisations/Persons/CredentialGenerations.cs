@@ -20,9 +20,9 @@ internal sealed record CredentialGenerations(OrganisationId Organisation)
     /// <summary>The session that ended all others. It outlasts its generation and its sign-in address.</summary>
     public KeyId? KeptSession { get; init; }
 
-    public bool Keeps(KeyId key, KeyRequest request) => key == KeptSession && request.Purpose == KeyPurpose.Session;
+    public bool KeepsSession(KeyId key, KeyRequest request) => key == KeptSession && request.Purpose == KeyPurpose.Session;
 
-    public bool HasEnded(KeyRequest request)
+    public bool HasEndedCredential(KeyRequest request)
     {
         var oldestValid = request.Purpose is null ? Oldest : Current;
         return (request.Generation ?? 0) < oldestValid;

@@ -22,10 +22,10 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
     /// <summary>To whom an identity is linked; null for nobody.</summary>
     /// <param name="identity">The identity, in the format of <see cref="IPersonGrain.LinkIdentity"/>.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    public async Task<IdentityLink?> Linked(string identity, CancellationToken cancellation)
+    public async Task<IdentityLink?> FindLink(string identity, CancellationToken cancellation)
     {
         var links = await readModel.Query(
-            $"SELECT person, organisation, credential FROM identity WHERE identity = {Of(identity)} OR identity = {identity}",
+            $"SELECT person, organisation, credential FROM identity WHERE identity = {KeyedHashOf(identity)} OR identity = {identity}",
             row => new IdentityLink(
                 new(row.Text("person")),
                 row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null,
@@ -38,11 +38,11 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
 
     /// <summary>Links an identity to a person. Fails if it is linked already.</summary>
     /// <param name="organisation">The only organisation for which it counts; null for all.</param>
-    public Statement Link(string identity, PersonId person, string issuer, OrganisationId? organisation) =>
+    public Statement LinkStatement(string identity, PersonId person, string issuer, OrganisationId? organisation) =>
         Statement.Of(
             $"""
             INSERT INTO identity (identity, person, issuer, organisation, credential)
-            VALUES ({Of(identity)}, {person.Value}, {issuer}, {organisation?.Value},
+            VALUES ({KeyedHashOf(identity)}, {person.Value}, {issuer}, {organisation?.Value},
               {RandomNumberGenerator.GetHexString(32, lowercase: true)})
             ON CONFLICT (identity) DO NOTHING
             """,
@@ -50,20 +50,20 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
         );
 
     /// <summary>Lets an identity count for another organisation, or for all. Fails if it is not linked any more.</summary>
-    public Statement Move(string identity, OrganisationId? organisation) =>
+    public Statement MoveToOrganisation(string identity, OrganisationId? organisation) =>
         Statement.Of(
-            $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {Of(identity)} OR identity = {identity}",
+            $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {KeyedHashOf(identity)} OR identity = {identity}",
             PersonRefusals.IdentityTaken.Code
         );
 
     /// <summary>Unlinks the identities that count for the account's organisation only.</summary>
-    public static Statement Unlink(StaffAccount account) =>
+    public static Statement UnlinkStatement(StaffAccount account) =>
         Statement.Erasing(
             $"DELETE FROM identity WHERE person = {account.Person.Value} AND organisation = {account.Organisation.Value}"
         );
 
-    /// <summary>The issuers of which <see cref="Unlink"/> leaves the person no identity.</summary>
-    public Task<ImmutableArray<string>> LocalIssuers(StaffAccount account, CancellationToken cancellation) =>
+    /// <summary>The issuers of which <see cref="UnlinkStatement"/> leaves the person no identity.</summary>
+    public Task<ImmutableArray<string>> IssuersLostByUnlinking(StaffAccount account, CancellationToken cancellation) =>
         readModel.Query(
             $"""
             SELECT issuer FROM identity WHERE person = {account.Person.Value}
@@ -74,7 +74,7 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
         );
 
     /// <summary>Replaces the plain hashes of earlier releases by keyed ones. Safe to repeat, and to run in several processes at once.</summary>
-    public async Task Rehash(CancellationToken cancellation)
+    public async Task RehashPlainIdentities(CancellationToken cancellation)
     {
         while (true)
         {
@@ -89,12 +89,12 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
             }
 
             var updates = plain.Select(hash =>
-                Statement.Erasing($"UPDATE identity SET identity = {Of(hash)} WHERE identity = {hash}")
+                Statement.Erasing($"UPDATE identity SET identity = {KeyedHashOf(hash)} WHERE identity = {hash}")
             );
             await store.Write([.. updates], clock.GetUtcNow(), cancellation);
         }
     }
 
-    private string Of(string identity) =>
-        $"{Keyed}{Convert.ToHexStringLower(HMACSHA256.HashData(HMACSHA256.HashData(key.OfSecrets, "whom tokens are about"u8), Encoding.ASCII.GetBytes(identity)))}";
+    private string KeyedHashOf(string identity) =>
+        $"{Keyed}{Convert.ToHexStringLower(HMACSHA256.HashData(HMACSHA256.HashData(key.SecretsKey, "whom tokens are about"u8), Encoding.ASCII.GetBytes(identity)))}";
 }

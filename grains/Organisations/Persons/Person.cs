@@ -84,12 +84,12 @@ internal sealed record Person
 
     public PersonAccess AccessTo(OrganisationId organisation)
     {
-        var generations = GenerationsAt(organisation);
+        var generations = CredentialGenerationsAt(organisation);
         return new(RoleFor(organisation), generations.Current, generations.Oldest);
     }
 
     /// <summary>The access that a key in the person's name gives.</summary>
-    public PersonAccess AccessWith(KeyId key, KeyRequest request, MailSignInOption option)
+    public PersonAccess AccessWithKey(KeyId key, KeyRequest request, MailSignInOption option)
     {
         if (request.Organisation is not { } organisation)
         {
@@ -98,11 +98,11 @@ internal sealed record Person
         }
 
         var access = AccessTo(organisation);
-        var generations = GenerationsAt(organisation);
+        var generations = CredentialGenerationsAt(organisation);
         return request switch
         {
-            _ when generations.Keeps(key, request) => access,
-            _ when generations.HasEnded(request) => access with { Role = Role.None },
+            _ when generations.KeepsSession(key, request) => access,
+            _ when generations.HasEndedCredential(request) => access with { Role = Role.None },
             { SignInAddress: not null } => access with { Role = RoleByMail(key, request, option) },
             _ => access,
         };
@@ -111,7 +111,7 @@ internal sealed record Person
     /// <summary>The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.</summary>
     public Role RoleByMail(KeyId key, KeyRequest request, MailSignInOption option)
     {
-        var address = SignInAddresses.FirstOrDefault(it => it.Covers(key, request));
+        var address = SignInAddresses.FirstOrDefault(it => it.CoversCredential(key, request));
         var isTurnedOff = request.Purpose == KeyPurpose.SignInLink && !option.IsOn;
         return address is null || isTurnedOff ? Role.None : RoleFor(address.Organisation);
     }
@@ -122,7 +122,7 @@ internal sealed record Person
     /// </summary>
     /// <param name="id">The person's id.</param>
     /// <param name="operates">The person has an operator's key.</param>
-    public bool IsOwn(Caller by, PersonId id, bool operates) =>
+    public bool IsSelfOrOperator(Caller by, PersonId id, bool operates) =>
         IsRegistered && (by.IsOperator || (by.Person == id && !ActsElsewhere(by.Organisation, operates)));
 
     /// <summary>
@@ -132,7 +132,7 @@ internal sealed record Person
         by.Organisation switch
         {
             _ when !IsRegistered => PersonRefusals.NotFound,
-            _ when IsOwn(by, id, operates) => null,
+            _ when IsSelfOrOperator(by, id, operates) => null,
             { } organisation
                 when by.MayLead(organisation)
                     && (
@@ -143,7 +143,7 @@ internal sealed record Person
         };
 
     /// <summary>True if only an operator can give the person a role in the organisation, or a higher one.</summary>
-    public bool NeedsOperator(OrganisationId organisation, bool operates) =>
+    public bool NeedsOperatorToGrantRole(OrganisationId organisation, bool operates) =>
         RegisteredFor != organisation || ActsElsewhere(organisation, operates);
 
     public Decision<PersonEvent> Register(Caller by, PersonDetails details) =>
@@ -156,20 +156,20 @@ internal sealed record Person
             _ => new PersonRegistered(by.Organisation),
         };
 
-    public Decision<PersonEvent> RegisterAs(
+    public Decision<PersonEvent> RegisterWithRole(
         Caller by,
         PersonDetails details,
         Authority authority,
         GrantContext facts
     ) =>
         Register(by, details)
-            .Then(events => With(events.Single()).Grant(by, authority.Organisation, authority.Role, facts));
+            .Then(events => With(events.Single()).GrantRole(by, authority.Organisation, authority.Role, facts));
 
     /// <summary>
     /// Corrects the person's details. Leaders may do it too, because a person without an API key cannot, but not while the person acts for
     /// another organisation.
     /// </summary>
-    public Decision<PersonEvent> Correct(Caller by, PersonId id, PersonCorrection correction, bool operates) =>
+    public Decision<PersonEvent> CorrectDetails(Caller by, PersonId id, PersonCorrection correction, bool operates) =>
         CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
@@ -187,12 +187,12 @@ internal sealed record Person
     /// their staff, so otherwise they could act as somebody else's colleague. A lower role is always possible.
     /// </summary>
     /// <param name="facts">What the person does not know.</param>
-    public Decision<PersonEvent> Grant(Caller by, OrganisationId organisation, Role role, GrantContext facts) =>
+    public Decision<PersonEvent> GrantRole(Caller by, OrganisationId organisation, Role role, GrantContext facts) =>
         IsRegistered switch
         {
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
             false => PersonRefusals.NotFound,
-            _ when !by.IsOperator && role > RoleFor(organisation) && NeedsOperator(organisation, facts.Operates) =>
+            _ when !by.IsOperator && role > RoleFor(organisation) && NeedsOperatorToGrantRole(organisation, facts.HasOperatorKey) =>
                 RoleFor(organisation) == Role.None ? PersonRefusals.NotFound : PersonRefusals.NeedsAnOperator,
             _ when IsErased => PersonRefusals.Erased,
             _ when !facts.OrganisationExists => CentreRefusals.NotFound,
@@ -205,7 +205,7 @@ internal sealed record Person
             _ => new AuthorityGranted(organisation, role),
         };
 
-    public Decision<PersonEvent> Revoke(Caller by, OrganisationId organisation) =>
+    public Decision<PersonEvent> RevokeRole(Caller by, OrganisationId organisation) =>
         IsRegistered switch
         {
             _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
@@ -235,7 +235,7 @@ internal sealed record Person
             { } refusal => refusal,
             _ when by.Person != id && !(by.IsOperator && (operates || Authorities.Length > 1)) =>
                 PersonRefusals.NotTheirOwnKey,
-            _ when by.Person == id && !IsOwn(by, id, operates) => PersonRefusals.ActsElsewhere,
+            _ when by.Person == id && !IsSelfOrOperator(by, id, operates) => PersonRefusals.ActsElsewhere,
             _ when IsErased => PersonRefusals.Erased,
             _ when WasSignedOutMeanwhile(by, id) => PersonRefusals.NotTheirOwnKey,
             _ when linked is not null && (linked.Person != id || !HasIdentity(issuer)) => PersonRefusals.IdentityTaken,
@@ -273,7 +273,7 @@ internal sealed record Person
         }
 
         Decision<PersonEvent> confirmed = new SignInAddressConfirmed(address);
-        return confirmed with { ExtraStatements = SignInAddressRows.Confirm(id, address, now) };
+        return confirmed with { ExtraStatements = SignInAddressRows.ConfirmStatements(id, address, now) };
     }
 
     /// <summary>Also withdraws a pending address, which has no event.</summary>
@@ -293,7 +293,7 @@ internal sealed record Person
 
         var hasAddress = SignInAddresses.Any(it => it.Organisation == organisation);
         Decision<PersonEvent> decision = hasAddress ? new SignInAddressRevoked(organisation) : Decision.AlreadySo;
-        return decision with { ExtraStatements = [SignInAddressRows.Revoke(id, organisation)] };
+        return decision with { ExtraStatements = [SignInAddressRows.RevokeStatement(id, organisation)] };
     }
 
     /// <param name="localIssuers">The issuers whose identities all count for this organisation only.</param>
@@ -323,12 +323,12 @@ internal sealed record Person
     public static Decision<PersonEvent> EndCredentials(StaffAccount account, KeyId? keptSession)
     {
         Decision<PersonEvent> signedOut = new SignedOutEverywhere(account.Organisation, keptSession);
-        var address = SignInAddressRows.Revoke(account.Person, account.Organisation);
-        return signedOut with { ExtraStatements = [address, Persons.Identities.Unlink(account)] };
+        var address = SignInAddressRows.RevokeStatement(account.Person, account.Organisation);
+        return signedOut with { ExtraStatements = [address, Persons.Identities.UnlinkStatement(account)] };
     }
 
     /// <summary>The organisation and role for which the person acts. They must choose one if they act for several.</summary>
-    public Outcome<Authority> ActingFor(OrganisationId? chosen) =>
+    public Outcome<Authority> ChooseAuthority(OrganisationId? chosen) =>
         Authorities switch
         {
             [] => PersonRefusals.ActsForNobody,
@@ -346,14 +346,14 @@ internal sealed record Person
         CheckVisible(by, id, operates) switch
         {
             { } refusal => refusal,
-            _ when !IsOwn(by, id, operates) && !Authorities.IsEmpty => PersonRefusals.NotOneself,
+            _ when !IsSelfOrOperator(by, id, operates) && !Authorities.IsEmpty => PersonRefusals.NotOneself,
             _ when IsErased => Decision.AlreadySo,
             _ => new PersonErased(),
         };
 
-    /// <summary>Refuses an export of the data unless <see cref="IsOwn"/> holds.</summary>
+    /// <summary>Refuses an export of the data unless <see cref="IsSelfOrOperator"/> holds.</summary>
     public Refusal? CheckExport(Caller by, PersonId id, bool operates) =>
-        IsOwn(by, id, operates) ? null : CheckVisible(by, id, operates) ?? PersonRefusals.NotOneself;
+        IsSelfOrOperator(by, id, operates) ? null : CheckVisible(by, id, operates) ?? PersonRefusals.NotOneself;
 
     public Person With(PersonEvent change) =>
         change switch
@@ -370,55 +370,55 @@ internal sealed record Person
             },
             AuthorityGranted granted => this with
             {
-                Authorities = [.. Without(granted.Organisation), new(granted.Organisation, granted.Role)],
+                Authorities = [.. AuthoritiesOutside(granted.Organisation), new(granted.Organisation, granted.Role)],
                 FormerOrganisations = FormerOrganisations.Remove(granted.Organisation),
             },
             AuthorityRevoked revoked => this with
             {
-                Authorities = [.. Without(revoked.Organisation)],
+                Authorities = [.. AuthoritiesOutside(revoked.Organisation)],
                 FormerOrganisations = FormerOrganisations.Add(revoked.Organisation),
-                SignInAddresses = AddressesOutside(revoked.Organisation),
+                SignInAddresses = SignInAddressesOutside(revoked.Organisation),
             },
             SignInAddressConfirmed confirmed => this with
             {
-                SignInAddresses = AddressesOutside(confirmed.Address.Organisation).Add(confirmed.Address),
+                SignInAddresses = SignInAddressesOutside(confirmed.Address.Organisation).Add(confirmed.Address),
             },
-            SignInAddressRevoked revoked => this with { SignInAddresses = AddressesOutside(revoked.Organisation) },
-            SignInsEnded ended => this with { Generations = Replacing(GenerationsAt(ended.Organisation).EndSignIns()) },
+            SignInAddressRevoked revoked => this with { SignInAddresses = SignInAddressesOutside(revoked.Organisation) },
+            SignInsEnded ended => this with { Generations = GenerationsWith(CredentialGenerationsAt(ended.Organisation).EndSignIns()) },
             SignedOutEverywhere signedOut => this with
             {
-                Generations = Replacing(GenerationsAt(signedOut.Organisation).EndAll(signedOut.KeptSession)),
-                SignInAddresses = AddressesOutside(signedOut.Organisation),
+                Generations = GenerationsWith(CredentialGenerationsAt(signedOut.Organisation).EndAll(signedOut.KeptSession)),
+                SignInAddresses = SignInAddressesOutside(signedOut.Organisation),
             },
             _ => this,
         };
 
     /// <summary>True for a request of the person that was already authenticated when their credentials ended.</summary>
     private bool WasSignedOutMeanwhile(Caller by, PersonId id) =>
-        by.Person == id && by.Organisation is { } organisation && by.Generation < GenerationsAt(organisation).Oldest;
+        by.Person == id && by.Organisation is { } organisation && by.Generation < CredentialGenerationsAt(organisation).Oldest;
 
-    private CredentialGenerations GenerationsAt(OrganisationId organisation) =>
+    private CredentialGenerations CredentialGenerationsAt(OrganisationId organisation) =>
         Generations.FirstOrDefault(it => it.Organisation == organisation) ?? new(organisation);
 
-    private ImmutableArray<CredentialGenerations> Replacing(CredentialGenerations changed) =>
+    private ImmutableArray<CredentialGenerations> GenerationsWith(CredentialGenerations changed) =>
         Generations.RemoveAll(it => it.Organisation == changed.Organisation).Add(changed);
 
     /// <summary>True if the person has a role in another organisation, or an operator's key.</summary>
     private bool ActsElsewhere(OrganisationId? than, bool operates) =>
         operates || Authorities.Any(it => it.Organisation != than);
 
-    private ImmutableArray<SignInAddress> AddressesOutside(OrganisationId organisation) =>
+    private ImmutableArray<SignInAddress> SignInAddressesOutside(OrganisationId organisation) =>
         SignInAddresses.RemoveAll(it => it.Organisation == organisation);
 
     private bool HasIdentity(string issuer) => Identities.Any(it => it.Issuer == issuer);
 
-    private IEnumerable<Authority> Without(OrganisationId organisation) =>
+    private IEnumerable<Authority> AuthoritiesOutside(OrganisationId organisation) =>
         Authorities.Where(it => it.Organisation != organisation);
 }
 
 /// <summary>Facts from other grains that giving a role needs.</summary>
-/// <param name="Operates">The person has an operator's key.</param>
-internal sealed record GrantContext(bool OrganisationExists, bool Operates = false);
+/// <param name="HasOperatorKey">The person has an operator's key.</param>
+internal sealed record GrantContext(bool OrganisationExists, bool HasOperatorKey = false);
 
 /// <summary>The names of roles in the database.</summary>
 internal static class RoleName
@@ -433,5 +433,5 @@ internal static class RoleName
             _ => "none",
         };
 
-    public static Role Read(string name) => Enum.Parse<Role>(name, ignoreCase: true);
+    public static Role Parse(string name) => Enum.Parse<Role>(name, ignoreCase: true);
 }

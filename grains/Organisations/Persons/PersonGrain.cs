@@ -32,11 +32,11 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        GrantContext context = new(await GrainFactory.HasOrganisation(authority.Organisation, cancellation));
+        GrantContext context = new(await GrainFactory.OrganisationExists(authority.Organisation, cancellation));
         return await Register(
             command,
             details,
-            it => it.RegisterAs(command.By, details, authority, context),
+            it => it.RegisterWithRole(command.By, details, authority, context),
             cancellation
         );
     }
@@ -59,14 +59,14 @@ internal sealed class PersonGrain(
             personal = personal.Add(Statement.Erasing($"UPDATE person SET email = {email} WHERE id = {Id.Value}"));
         }
 
-        var operates = await Operates(command.By, cancellation);
+        var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(
             command,
-            it => it.Correct(command.By, Id, correction, operates),
+            it => it.CorrectDetails(command.By, Id, correction, operates),
             new([], personal),
             cancellation
         );
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     public Task<Outcome<PersonView>> Grant(
@@ -102,42 +102,42 @@ internal sealed class PersonGrain(
     {
         DeactivateSoonIfUnknown();
 
-        var operates = await Operates(by, cancellation);
+        var operates = await HasOperatorKey(by, cancellation);
         return Journal.DurableState.State.CheckVisible(by, Id, operates) is { } refusal
             ? refusal
-            : await View(Journal.DurableState, by, cancellation);
+            : await LoadView(Journal.DurableState, by, cancellation);
     }
 
     public async Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation)
     {
-        var operates = await Operates(by, cancellation);
+        var operates = await HasOperatorKey(by, cancellation);
         var durable = Journal.DurableState;
         if (durable.State.CheckExport(by, Id, operates) is { } refusal)
         {
             return refusal;
         }
 
-        var keys = await KeyQueries.Of(readModel, Id, cancellation);
+        var keys = await KeyQueries.KeysOfPerson(readModel, Id, cancellation);
         var acts = await readModel.Query(
             $"""
             SELECT position, at, type, stream, person, organisation, role FROM journal
             WHERE (person = {Id.Value} OR stream = {Journal.Stream}) AND position < {before} ORDER BY position DESC LIMIT {(long)limit}
             """,
-            ReadAct,
+            ReadPersonAct,
             cancellation
         );
-        var unsaved = await UnsavedTextGrain.Of(readModel, Id, null, cancellation);
-        var addresses = await SignInAddressRows.Of(readModel, Id, cancellation);
+        var unsaved = await UnsavedTextGrain.ReadForPerson(readModel, Id, null, cancellation);
+        var addresses = await SignInAddressRows.ReadForPerson(readModel, Id, cancellation);
 
         // A leader can make a key in a colleague's name, and must not read with it what belongs to an earlier employer.
         bool IsShown(OrganisationId? owner) => by.IsOperator || owner == by.Organisation;
         return new PersonExport(
-            await View(durable, by, cancellation),
+            await LoadView(durable, by, cancellation),
             [.. keys.Where(it => IsShown(it.Request.Organisation))],
             acts
         )
         {
-            Registrations = await Registrants.MadeWith(readModel, by, Id, cancellation),
+            Registrations = await Registrants.FindVisibleToCredential(readModel, by, Id, cancellation),
             Unsaved = [.. unsaved.Where(it => IsShown(it.Organisation))],
             SignInAddresses = [.. addresses.Where(it => IsShown(it.Organisation))],
         };
@@ -154,14 +154,14 @@ internal sealed class PersonGrain(
             ),
             Statement.Erasing($"DELETE FROM identity WHERE person = {Id.Value}"),
             Statement.Erasing($"DELETE FROM attention WHERE person = {Id.Value}"),
-            SignInAddressRows.Forget(Id),
-            UnsavedTextGrain.Forget(Id),
-            .. KeyLabels.Forget(Id),
-            .. Registrants.Forget(Id),
+            SignInAddressRows.EraseForPerson(Id),
+            UnsavedTextGrain.EraseForPerson(Id),
+            .. KeyLabels.EraseForPerson(Id),
+            .. Registrants.Erase(Id),
         ];
-        var operates = await Operates(command.By, cancellation);
+        var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(command, it => it.Erase(command.By, Id, operates), new([], personal), cancellation);
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Outcome<PersonView>> LinkIdentity(
@@ -171,22 +171,22 @@ internal sealed class PersonGrain(
         CancellationToken cancellation
     )
     {
-        var linked = await identities.Linked(identity, cancellation);
+        var linked = await identities.FindLink(identity, cancellation);
         var organisation = command.By.Organisation;
         ImmutableArray<Statement> link = linked switch
         {
-            null => [identities.Link(identity, Id, issuer, organisation)],
-            _ when linked.Person == Id && !linked.CountsFor(organisation) => [identities.Move(identity, organisation)],
+            null => [identities.LinkStatement(identity, Id, issuer, organisation)],
+            _ when linked.Person == Id && !linked.CountsFor(organisation) => [identities.MoveToOrganisation(identity, organisation)],
             _ => [],
         };
-        var operates = await KeyQueries.Operates(readModel, Id, clock.GetUtcNow(), cancellation); // an operator needs to know it, too
+        var operates = await KeyQueries.HasOperatorKey(readModel, Id, clock.GetUtcNow(), cancellation); // an operator needs to know it, too
         var outcome = await Record(
             command,
             it => it.LinkIdentity(command.By, Id, issuer, linked, operates, clock.Now()),
             new([], link),
             cancellation
         );
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Outcome<PersonView>> UnlinkIdentity(
@@ -196,14 +196,14 @@ internal sealed class PersonGrain(
     )
     {
         var unlink = Statement.Erasing($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}");
-        var operates = await Operates(command.By, cancellation);
+        var operates = await HasOperatorKey(command.By, cancellation);
         var outcome = await Record(
             command,
             it => it.UnlinkIdentity(command.By, Id, issuer, operates),
             new([], [unlink]),
             cancellation
         );
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Outcome<PersonView>> ConfirmSignInAddress(
@@ -218,7 +218,7 @@ internal sealed class PersonGrain(
             AppendExtras.None,
             cancellation
         );
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Outcome<PersonView>> RevokeSignInAddress(
@@ -233,7 +233,7 @@ internal sealed class PersonGrain(
             AppendExtras.None,
             cancellation
         );
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     public async Task<Refusal?> EndCredentials(
@@ -243,7 +243,7 @@ internal sealed class PersonGrain(
     )
     {
         StaffAccount account = new(Id, organisation);
-        var issuers = await identities.LocalIssuers(account, cancellation);
+        var issuers = await identities.IssuersLostByUnlinking(account, cancellation);
         var outcome = await Record(
             command,
             it => it.SignOutEverywhere(command.By, account, issuers),
@@ -254,7 +254,7 @@ internal sealed class PersonGrain(
     }
 
     public Task<Outcome<Authority>> ActingFor(OrganisationId? chosen, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.ActingFor(chosen));
+        Task.FromResult(Journal.DurableState.State.ChooseAuthority(chosen));
 
     public Task<Role> RoleFor(OrganisationId organisation, CancellationToken cancellation) =>
         Task.FromResult(Journal.DurableState.State.RoleFor(organisation));
@@ -266,7 +266,7 @@ internal sealed class PersonGrain(
         Task.FromResult(Journal.DurableState.State.AccessTo(organisation));
 
     public Task<PersonAccess> AccessWith(KeyId key, KeyRequest request, CancellationToken cancellation) =>
-        Task.FromResult(Journal.DurableState.State.AccessWith(key, request, mailSignIn));
+        Task.FromResult(Journal.DurableState.State.AccessWithKey(key, request, mailSignIn));
 
     public Task<bool> IsKnown(CancellationToken cancellation)
     {
@@ -287,7 +287,7 @@ internal sealed class PersonGrain(
             INSERT INTO person (id, name, email) VALUES ({Id.Value}, {details.Name}, {details.Email}) ON CONFLICT (id) DO NOTHING
             """
         );
-        return await View(await Record(command, decide, new([], [personal]), cancellation), command.By, cancellation);
+        return await LoadView(await Record(command, decide, new([], [personal]), cancellation), command.By, cancellation);
     }
 
     private async Task<Outcome<PersonView>> Grant(
@@ -299,16 +299,16 @@ internal sealed class PersonGrain(
     {
         var (organisation, role) = authority;
         GrantContext context = new(
-            await GrainFactory.HasOrganisation(organisation, cancellation),
-            await Operates(command.By, cancellation)
+            await GrainFactory.OrganisationExists(organisation, cancellation),
+            await HasOperatorKey(command.By, cancellation)
         );
         var outcome = await Record(
             command,
-            it => it.Grant(command.By, organisation, role, context),
+            it => it.GrantRole(command.By, organisation, role, context),
             new([], rules),
             cancellation
         );
-        return await View(outcome, command.By, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     private async Task<Outcome<PersonView>> Revoke(
@@ -320,13 +320,13 @@ internal sealed class PersonGrain(
     {
         Statement[] erasures =
         [
-            AttentionGrain.Forget(Id, organisation),
-            SignInAddressRows.Forget(Id, organisation),
-            UnsavedTextGrain.Forget(Id, organisation),
+            AttentionGrain.ErasePersonStatement(Id, organisation),
+            SignInAddressRows.EraseForPerson(Id, organisation),
+            UnsavedTextGrain.EraseForPerson(Id, organisation),
         ];
         AppendExtras extras = new([], [.. rules, .. erasures]);
-        var outcome = await Record(command, it => it.Revoke(command.By, organisation), extras, cancellation);
-        return await View(outcome, command.By, cancellation);
+        var outcome = await Record(command, it => it.RevokeRole(command.By, organisation), extras, cancellation);
+        return await LoadView(outcome, command.By, cancellation);
     }
 
     /// <summary>Each leader is a grain of their own, so only the transaction can know that another one stays.</summary>
@@ -337,21 +337,21 @@ internal sealed class PersonGrain(
         );
 
     /// <summary>True if the person has an operator's key. Not looked up for operators, who may do everything anyway.</summary>
-    private async ValueTask<bool> Operates(Caller by, CancellationToken cancellation) =>
-        !by.IsOperator && await KeyQueries.Operates(readModel, Id, clock.GetUtcNow(), cancellation);
+    private async ValueTask<bool> HasOperatorKey(Caller by, CancellationToken cancellation) =>
+        !by.IsOperator && await KeyQueries.HasOperatorKey(readModel, Id, clock.GetUtcNow(), cancellation);
 
-    private Task<Outcome<PersonView>> View(
+    private Task<Outcome<PersonView>> LoadView(
         Outcome<Versioned<Person>> outcome,
         Caller by,
         CancellationToken cancellation
-    ) => outcome.Then(it => View(it, by, cancellation));
+    ) => outcome.Then(it => LoadView(it, by, cancellation));
 
     /// <summary>What the caller may see: a leader does not learn where else a colleague has a role.</summary>
-    private async Task<PersonView> View(Versioned<Person> current, Caller by, CancellationToken cancellation)
+    private async Task<PersonView> LoadView(Versioned<Person> current, Caller by, CancellationToken cancellation)
     {
         var details = await readModel.Query(
             $"SELECT name, email FROM person WHERE id = {Id.Value} AND name IS NOT NULL",
-            PersonQueries.Details,
+            PersonQueries.ReadDetails,
             cancellation
         );
         return new(
@@ -365,7 +365,7 @@ internal sealed class PersonGrain(
         };
     }
 
-    private static PersonAct ReadAct(IRow row) =>
+    private static PersonAct ReadPersonAct(IRow row) =>
         new(
             row.Long("position"),
             row.Time("at"),

@@ -14,10 +14,10 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
     : Grain,
         IPersonQueries
 {
-    public static PersonDetails Details(IRow row) => new(row.Text("name"), row.TextOrNull("email"));
+    public static PersonDetails ReadDetails(IRow row) => new(row.Text("name"), row.TextOrNull("email"));
 
     public Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) =>
-        identities.Linked(identity, cancellation);
+        identities.FindLink(identity, cancellation);
 
     public async Task<Outcome<ImmutableArray<StaffView>>> Staff(
         Caller by,
@@ -32,7 +32,7 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             return PersonRefusals.NotYourStaff;
         }
 
-        var operators = by.MayLead(organisation) ? await Operators(organisation, cancellation) : [];
+        var operators = by.MayLead(organisation) ? await StaffWithOperatorKeys(organisation, cancellation) : [];
 
         // The first event of a person's stream says which organisation registered them.
         return await readModel.Query(
@@ -45,8 +45,8 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             """,
             row => new StaffView(
                 new(row.Text("person")),
-                row.TextOrNull("name") is null ? null : Details(row),
-                RoleName.Read(row.Text("role"))
+                row.TextOrNull("name") is null ? null : ReadDetails(row),
+                RoleName.Parse(row.Text("role"))
             )
             {
                 // As Person.NeedsOperator decides.
@@ -82,7 +82,7 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
     }
 
     /// <summary>The staff who have an operator's key.</summary>
-    private async Task<ImmutableArray<string>> Operators(OrganisationId organisation, CancellationToken cancellation)
+    private async Task<ImmutableArray<string>> StaffWithOperatorKeys(OrganisationId organisation, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
         var keys = await readModel.Query(
@@ -90,7 +90,7 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             SELECT k.person AS person, k.request AS request, k.retires AS retires FROM key_row k JOIN authority_row a ON a.person = k.person
             WHERE a.organisation = {organisation.Value} AND k.organisation IS NULL AND k.revoked IS NULL
             """,
-            row => (Person: row.Text("person"), Holds: KeyQueries.Holds(row, now)),
+            row => (Person: row.Text("person"), Holds: KeyQueries.IsStillValid(row, now)),
             cancellation
         );
         return [.. keys.Where(it => it.Holds).Select(it => it.Person)];

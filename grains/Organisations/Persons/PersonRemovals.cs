@@ -17,7 +17,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     private const string EarlierSignInsEnded = "sign-ins-ended";
     private const string SignedOut = "signed-out-everywhere";
 
-    public IEnumerable<Removal> In(Transition<Person, PersonEvent> change)
+    public IEnumerable<Removal> RemovalsIn(Transition<Person, PersonEvent> change)
     {
         if (change.After.IsErased)
         {
@@ -26,8 +26,8 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
 
         return
         [
-            .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
-            .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
+            .. Removal.ForListChange(RoleRemoved, RoleSubjectsOf(change.Before), RoleSubjectsOf(change.After)),
+            .. Removal.ForLostSubjects(AddressEnded, SignInAddressIds(change.Before), SignInAddressIds(change.After)),
             // Never reversed: the identity that is linked later can be another one.
             .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
             .. change
@@ -39,31 +39,31 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         ];
     }
 
-    public Decision<PersonEvent> Repeat(Person state, Removal removal, RemovalContext context) =>
+    public Decision<PersonEvent> RepeatRemoval(Person state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
-            RoleRemoved when Roles(state).Contains(removal.Subject) => Lower(removal, new(context.Id)),
-            SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => Unlink(
+            RoleRemoved when RoleSubjectsOf(state).Contains(removal.Subject) => LowerRole(removal, new(context.ResourceId)),
+            SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => UnlinkIdentity(
                 removal.Subject,
-                context.Id
+                context.ResourceId
             ),
-            AddressEnded => EndAddress(state, new(removal.Subject)),
+            AddressEnded => EndSignInAddress(state, new(removal.Subject)),
             EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(new(removal.Subject)),
-            SignedOut when state.IsRegistered => SignOut(removal, new(context.Id)),
+            SignedOut when state.IsRegistered => RepeatSignOutEverywhere(removal, new(context.ResourceId)),
             _ => Decision.AlreadySo,
         };
 
     /// <summary>A role includes the lower ones, so a former leader who returns as a reader gets only that back.</summary>
-    private static IEnumerable<string> Roles(Person person) =>
+    private static IEnumerable<string> RoleSubjectsOf(Person person) =>
         from authority in person.Authorities
         from role in new[] { Role.Reader, Role.Editor, Role.Leader }
         where role <= authority.Role
         select $"{authority.Organisation},{RoleName.Of(role)}";
 
-    private static Decision<PersonEvent> Lower(Removal removal, PersonId person)
+    private static Decision<PersonEvent> LowerRole(Removal removal, PersonId person)
     {
-        OrganisationId organisation = new(removal.Parts[0]);
-        var left = Enum.Parse<Role>(removal.Parts[1], ignoreCase: true) - 1;
+        OrganisationId organisation = new(removal.SubjectParts[0]);
+        var left = Enum.Parse<Role>(removal.SubjectParts[1], ignoreCase: true) - 1;
         if (left != Role.None)
         {
             return new AuthorityGranted(organisation, left);
@@ -74,23 +74,23 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         {
             ExtraStatements =
             [
-                AttentionGrain.Forget(person, organisation),
-                SignInAddressRows.Forget(person, organisation),
-                UnsavedTextGrain.Forget(person, organisation),
+                AttentionGrain.ErasePersonStatement(person, organisation),
+                SignInAddressRows.EraseForPerson(person, organisation),
+                UnsavedTextGrain.EraseForPerson(person, organisation),
             ],
         };
     }
 
-    private static Decision<PersonEvent> SignOut(Removal removal, PersonId person)
+    private static Decision<PersonEvent> RepeatSignOutEverywhere(Removal removal, PersonId person)
     {
-        StaffAccount account = new(person, new(removal.Parts[0]));
-        KeyId? keptSession = KeyId.TryFrom(removal.Parts[1], out var session) ? session : null;
+        StaffAccount account = new(person, new(removal.SubjectParts[0]));
+        KeyId? keptSession = KeyId.TryFrom(removal.SubjectParts[1], out var session) ? session : null;
         return Person.EndCredentials(account, keptSession);
     }
 
-    private static IEnumerable<SignInAddressId> AddressIds(Person person) => person.SignInAddresses.Select(it => it.Id);
+    private static IEnumerable<SignInAddressId> SignInAddressIds(Person person) => person.SignInAddresses.Select(it => it.Id);
 
-    private static Decision<PersonEvent> EndAddress(Person person, SignInAddressId id)
+    private static Decision<PersonEvent> EndSignInAddress(Person person, SignInAddressId id)
     {
         if (person.SignInAddresses.FirstOrDefault(it => it.Id == id) is not { } address)
         {
@@ -98,10 +98,10 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
         }
 
         Decision<PersonEvent> revoked = new SignInAddressRevoked(address.Organisation);
-        return revoked with { ExtraStatements = [SignInAddressRows.Delete(id)] };
+        return revoked with { ExtraStatements = [SignInAddressRows.DeleteStatement(id)] };
     }
 
-    private static Decision<PersonEvent> Unlink(string issuer, string person)
+    private static Decision<PersonEvent> UnlinkIdentity(string issuer, string person)
     {
         Decision<PersonEvent> unlinked = new IdentityUnlinked(issuer);
         var deletion = Statement.Of($"DELETE FROM identity WHERE person = {person} AND issuer = {issuer}");

@@ -9,7 +9,7 @@ namespace NetworkBackend.Persons;
 internal sealed record SignInAddress(SignInAddressId Id, OrganisationId Organisation, KeyId Session)
 {
     /// <summary>The confirming session can come from the replaced address. It then continues, and ends with this one.</summary>
-    public bool Covers(KeyId key, KeyRequest request) =>
+    public bool CoversCredential(KeyId key, KeyRequest request) =>
         request.Organisation == Organisation && (request.SignInAddress == Id || key == Session);
 }
 

@@ -9,7 +9,7 @@ namespace NetworkBackend.Persons;
 internal static class SignInAddressRows
 {
     /// <summary>Fails if the address was withdrawn meanwhile, or a colleague has just confirmed the same one.</summary>
-    public static ImmutableArray<Statement> Confirm(PersonId person, SignInAddress address, DateTimeOffset now) =>
+    public static ImmutableArray<Statement> ConfirmStatements(PersonId person, SignInAddress address, DateTimeOffset now) =>
         [
             Statement.Of(
                 $"""
@@ -28,21 +28,21 @@ internal static class SignInAddressRows
             ),
         ];
 
-    /// <summary>A replaced address stays until it has been told, so that an intruder cannot suppress the warning.</summary>
-    public static Statement Revoke(PersonId person, OrganisationId organisation) =>
-        Erasing(
+    /// <summary>A replaced address stays until it has been notified, so that an intruder cannot suppress the warning.</summary>
+    public static Statement RevokeStatement(PersonId person, OrganisationId organisation) =>
+        ErasingStatement(
             $"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value} AND state <> 'replaced'"
         );
 
-    public static Statement Delete(SignInAddressId id) => Erasing($"DELETE FROM sign_in_address WHERE id = {id.Value}");
+    public static Statement DeleteStatement(SignInAddressId id) => ErasingStatement($"DELETE FROM sign_in_address WHERE id = {id.Value}");
 
-    public static Statement Forget(PersonId person, OrganisationId organisation) =>
-        Erasing($"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value}");
+    public static Statement EraseForPerson(PersonId person, OrganisationId organisation) =>
+        ErasingStatement($"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value}");
 
-    public static Statement Forget(PersonId person) =>
-        Erasing($"DELETE FROM sign_in_address WHERE person = {person.Value}");
+    public static Statement EraseForPerson(PersonId person) =>
+        ErasingStatement($"DELETE FROM sign_in_address WHERE person = {person.Value}");
 
-    public static Task<ImmutableArray<PersonSignInAddress>> Of(
+    public static Task<ImmutableArray<PersonSignInAddress>> ReadForPerson(
         IReadModel readModel,
         PersonId person,
         CancellationToken cancellation
@@ -54,7 +54,7 @@ internal static class SignInAddressRows
         );
 
     /// <summary>The page for which a link was requested; null for none.</summary>
-    public static async Task<string?> PageOf(
+    public static async Task<string?> ReadRequestedPage(
         IReadModel readModel,
         SignInAddressId address,
         KeyId link,
@@ -69,5 +69,5 @@ internal static class SignInAddressRows
         return pages.SingleOrDefault();
     }
 
-    private static Statement Erasing(FormattableString sql) => Statement.Of(sql) with { IsErasure = true };
+    private static Statement ErasingStatement(FormattableString sql) => Statement.Of(sql) with { IsErasure = true };
 }

@@ -8,13 +8,13 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Selections;
 
 /// <summary>Turns a selection into criteria. Regions and places become the centres that are there now.</summary>
-internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingleton
+internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel) : ISingleton
 {
-    public async Task<ImmutableArray<Criterion>> Criteria(Selection selection, CancellationToken cancellation) =>
-        [.. Criterion.NamedBy(selection), .. await Located(selection, cancellation)];
+    public async Task<ImmutableArray<Criterion>> CriteriaFor(Selection selection, CancellationToken cancellation) =>
+        [.. Criterion.ExplicitIn(selection), .. await LocationCriteria(selection, cancellation)];
 
     /// <summary>The criteria for the regions and the place. A closed centre keeps its news, so it counts too.</summary>
-    public async Task<ImmutableArray<Criterion>> Located(Selection selection, CancellationToken cancellation)
+    public async Task<ImmutableArray<Criterion>> LocationCriteria(Selection selection, CancellationToken cancellation)
     {
         if (!selection.IsByLocation)
         {
@@ -26,51 +26,51 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
             row => new CentreWithHours(new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
             cancellation
         );
-        var houses = (await copy.Current(cancellation)).Houses.Values.AddRange(closed);
+        var houses = (await copy.CurrentDirectory(cancellation)).CentresById.Values.AddRange(closed);
         return
         [
-            .. InRegions(selection, houses, await InFormerRegions(selection, cancellation)),
-            .. InAreas(selection, houses),
+            .. RegionCriteria(selection, houses, await CentresInFormerRegions(selection, cancellation)),
+            .. AreaCriteria(selection, houses),
         ];
     }
 
     /// <summary>The centres that were in those regions of a selection which have been renamed or merged since.</summary>
-    public async Task<ImmutableArray<OrganisationId>> InFormerRegions(
+    public async Task<ImmutableArray<OrganisationId>> CentresInFormerRegions(
         Selection selection,
         CancellationToken cancellation
     )
     {
-        var former = selection.Regions.IsEmpty ? [] : await FormerRegions.Read(readModel, cancellation);
+        var former = selection.Regions.IsEmpty ? [] : await FormerRegions.ReadFormerRegions(readModel, cancellation);
         return [.. former.Where(it => HasRegion(selection, it.Region)).Select(it => it.Centre)];
     }
 
     /// <summary>The criterion for the regions of a selection, if it has any.</summary>
-    public static IEnumerable<Criterion> InRegions(
+    public static IEnumerable<Criterion> RegionCriteria(
         Selection selection,
         IEnumerable<CentreWithHours> houses,
         IEnumerable<OrganisationId> former
     ) =>
         selection.Regions.IsEmpty
             ? []
-            : [Of(houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id)))];
+            : [CentreCriterionOf(houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id)))];
 
     private static bool HasRegion(Selection selection, string? region) =>
         selection.Regions.Any(it => Selection.IsSameRegion(region, it));
 
-    private static IEnumerable<Criterion> InAreas(Selection selection, IEnumerable<CentreWithHours> houses)
+    private static IEnumerable<Criterion> AreaCriteria(Selection selection, IEnumerable<CentreWithHours> houses)
     {
         if (selection.Place is { } typed)
         {
-            var area = SelectedArea.Of(typed);
-            yield return Of(houses.Where(it => area is not null && area.Contains(it.Place)));
+            var area = SelectedArea.FromText(typed);
+            yield return CentreCriterionOf(houses.Where(it => area is not null && area.Contains(it.Place)));
         }
 
-        if (SelectedArea.OfCounties(selection.Counties) is { } counties)
+        if (SelectedArea.FromCounties(selection.Counties) is { } counties)
         {
-            yield return Of(houses.Where(it => counties.Contains(it.Place)));
+            yield return CentreCriterionOf(houses.Where(it => counties.Contains(it.Place)));
         }
     }
 
-    private static Criterion Of(IEnumerable<CentreWithHours> houses) =>
+    private static Criterion CentreCriterionOf(IEnumerable<CentreWithHours> houses) =>
         new(Criterion.Centre, [.. houses.Select(it => it.Id.Value)]);
 }

@@ -32,22 +32,22 @@ internal sealed class AuditListQuery
         var (source, order) = filter switch
         {
             { Stream: { } stream } => (
-                $"journal s WHERE s.stream = {_where.AddParameter(stream)}{UpTo(page, stream)}",
+                $"journal s WHERE s.stream = {_where.AddParameter(stream)}{EarlierVersionsCondition(page, stream)}",
                 "version"
             ),
             { Organisation: { } id } => (
-                $"audit_row s WHERE s.organisation = {_where.AddParameter(id.Value)} AND {Between(after, before)}",
+                $"audit_row s WHERE s.organisation = {_where.AddParameter(id.Value)} AND {PositionRangeCondition(after, before)}",
                 "position"
             ),
             { Person: { } id } => (
-                $"journal s WHERE s.person = {_where.AddParameter(id.Value)} AND {Between(after, before)}",
+                $"journal s WHERE s.person = {_where.AddParameter(id.Value)} AND {PositionRangeCondition(after, before)}",
                 "position"
             ),
             { Type: { } type } => (
-                $"journal s WHERE s.type = {_where.AddParameter(type)} AND s.{(type is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}",
+                $"journal s WHERE s.type = {_where.AddParameter(type)} AND s.{(type is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {PositionRangeCondition(after, before)}",
                 "position"
             ),
-            _ => ($"journal s WHERE {Between(after, before)}", "position"),
+            _ => ($"journal s WHERE {PositionRangeCondition(after, before)}", "position"),
         };
         var isByRow = filter is { Stream: null, Organisation: not null };
         var window = string.Create(
@@ -57,7 +57,7 @@ internal sealed class AuditListQuery
         var known = filter is { Stream: not null, Organisation: { } organisation }
             ? $"EXISTS (SELECT 1 FROM audit_row k WHERE k.organisation = {_where.AddParameter(organisation.Value)} AND k.position = w.position)"
             : null;
-        Seen = _where.ToStatement(
+        ScanExtentQuery = _where.ToStatement(
             $"SELECT COUNT(*) AS number, MIN({(known is null ? "w.position" : $"CASE WHEN {known} THEN w.position END")}) AS oldest FROM ({window}) w"
         );
 
@@ -68,14 +68,14 @@ internal sealed class AuditListQuery
         _where.AddIfGiven("w.at >=", filter.From);
         _where.AddIfGiven("w.at <", filter.To);
         _where.Add(isByRow ? "w.position = a.position" : null);
-        IsExact =
+        MatchesAllScanned =
             filter is { From: null, To: null }
             && filter
                 is { Person: null, Type: null, Stream: null, Organisation: not null }
                     or { Person: null, Type: null, Organisation: null, Stream: not null }
                     or { Person: not null, Type: null, Stream: null, Organisation: null }
                     or { Type: not null, Person: null, Stream: null, Organisation: null };
-        Rows = _where.ToStatement(
+        EventPageQuery = _where.ToStatement(
             $"""
             SELECT w.position AS position, w.version AS version, w.stream AS stream, w.type AS type, w.payload AS payload,
               {EventTexts.StoredTextsSql("w")} AS texts, w.person AS person,
@@ -88,16 +88,16 @@ internal sealed class AuditListQuery
     }
 
     /// <summary>Selects the page of events.</summary>
-    public Statement Rows { get; }
+    public Statement EventPageQuery { get; }
 
     /// <summary>Selects the number of scanned events, and the position of the oldest one that the caller may see.</summary>
-    public Statement Seen { get; }
+    public Statement ScanExtentQuery { get; }
 
     /// <summary>True if the filter matches all scanned events, so that an incomplete page is the last one.</summary>
-    public bool IsExact { get; }
+    public bool MatchesAllScanned { get; }
 
     /// <summary>Without statistics, PostgreSQL takes any range with two ends for narrow, and sorts all of it.</summary>
-    private string Between(long after, long before) =>
+    private string PositionRangeCondition(long after, long before) =>
         after > 0
             ? $"s.position > {_where.AddParameter(after)} AND s.position < {_where.AddParameter(before)}"
             : $"s.position < {_where.AddParameter(before)}";
@@ -105,7 +105,7 @@ internal sealed class AuditListQuery
     /// <summary>
     /// The condition on a stream, which is ordered by version: only versions before the last event returned. A position in another stream matches nothing.
     /// </summary>
-    private string UpTo(long before, string stream) =>
+    private string EarlierVersionsCondition(long before, string stream) =>
         before == long.MaxValue
             ? ""
             : $" AND s.version < (SELECT b.version FROM journal b WHERE b.position = {_where.AddParameter(before)} AND b.stream = {_where.AddParameter(stream)})";

@@ -14,7 +14,7 @@ namespace NetworkBackend.Shared.Audit;
 [GrainType("audit-queries"), StatelessWorker(4)]
 internal sealed class AuditQueries(
     IReadModel readModel,
-    IVerification verification,
+    IEventLogVerifier verification,
     IEnumerable<IConcept> concepts,
     IErasableDetails details
 ) : Grain, IAuditQueries
@@ -43,7 +43,7 @@ internal sealed class AuditQueries(
             return new AuditPage(Entries: [], Next: null);
         }
 
-        var (after, until) = await Positions(filter, cancellation);
+        var (after, until) = await PositionRangeFor(filter, cancellation);
         var query = new AuditListQuery(
             filter with
             {
@@ -55,11 +55,11 @@ internal sealed class AuditQueries(
             before,
             limit + 1
         );
-        var found = await details.AddTo(await readModel.Query(query.Rows, View, cancellation), cancellation);
-        found = await AuditVisibility.Apply(GrainFactory, by, found, cancellation);
+        var found = await details.AddDetailsTo(await readModel.Query(query.EventPageQuery, ReadAuditEntry, cancellation), cancellation);
+        found = await AuditVisibility.HideOthersUnpublishedTexts(GrainFactory, by, found, cancellation);
         return found.Length > limit
             ? new AuditPage(found[..limit], found[limit - 1].Position)
-            : new AuditPage(found, query.IsExact ? null : await Rest(query, cancellation));
+            : new AuditPage(found, query.MatchesAllScanned ? null : await ContinuationPosition(query, cancellation));
     }
 
     public async Task<Outcome<VerifiedSlice>> Verify(
@@ -75,7 +75,7 @@ internal sealed class AuditQueries(
         }
 
         var name = stream is null ? null : StreamOf(stream);
-        if (stream is not null && (name is null || !await Concerns(by, name, cancellation)))
+        if (stream is not null && (name is null || !await MaySeeStream(by, name, cancellation)))
         {
             return AuditRefusals.NoStream;
         }
@@ -83,19 +83,19 @@ internal sealed class AuditQueries(
         var found = await verification.Verify(name, place, cancellation);
         if (found.Broken is { Stream: { } broken })
         {
-            found = found with { Broken = found.Broken with { Stream = ThingOf(broken) } };
+            found = found with { Broken = found.Broken with { Stream = ResourceOfStream(broken) } };
         }
 
         return found with
         {
-            From = found.From is { } from ? ThingOf(from) : null,
+            From = found.From is { } from ? ResourceOfStream(from) : null,
         };
     }
 
     private static bool IsLeader(Caller by) => by is { Role: Role.Leader, Organisation: not null };
 
     /// <summary>True if the stream exists and the caller may see it.</summary>
-    private async Task<bool> Concerns(Caller by, string stream, CancellationToken cancellation)
+    private async Task<bool> MaySeeStream(Caller by, string stream, CancellationToken cancellation)
     {
         AuditListQuery query = new(
             new AuditFilter(
@@ -111,14 +111,14 @@ internal sealed class AuditQueries(
             long.MaxValue,
             1
         );
-        return await readModel.Query(query.Seen, row => row.LongOrNull("oldest"), cancellation) is [not null];
+        return await readModel.Query(query.ScanExtentQuery, row => row.LongOrNull("oldest"), cancellation) is [not null];
     }
 
     /// <summary>The position from which to continue after an incomplete page; null at the end. Never reveals an event that the caller may not see.</summary>
-    private async Task<long?> Rest(AuditListQuery query, CancellationToken cancellation)
+    private async Task<long?> ContinuationPosition(AuditListQuery query, CancellationToken cancellation)
     {
         var seen = await readModel.Query(
-            query.Seen,
+            query.ScanExtentQuery,
             row => (Number: row.Long("number"), Oldest: row.LongOrNull("oldest")),
             cancellation
         );
@@ -126,7 +126,7 @@ internal sealed class AuditQueries(
     }
 
     /// <summary>The positions around the events of a period, both exclusive.</summary>
-    private async Task<(long After, long Until)> Positions(AuditFilter filter, CancellationToken cancellation)
+    private async Task<(long After, long Until)> PositionRangeFor(AuditFilter filter, CancellationToken cancellation)
     {
         if (filter.From is null && filter.To is null)
         {
@@ -135,8 +135,8 @@ internal sealed class AuditQueries(
 
         JournalTimes times = new(readModel);
         return (
-            filter.From is { } from ? await times.Before(from, cancellation) : 0,
-            filter.To is { } to ? await times.After(to, cancellation) : long.MaxValue
+            filter.From is { } from ? await times.PositionBefore(from, cancellation) : 0,
+            filter.To is { } to ? await times.PositionAfter(to, cancellation) : long.MaxValue
         );
     }
 
@@ -147,10 +147,10 @@ internal sealed class AuditQueries(
             : null;
 
     /// <summary>A stream's name without the prefix letter of the grain's key.</summary>
-    private static string ThingOf(string stream) =>
+    private static string ResourceOfStream(string stream) =>
         stream.Split('/', 2) is [var kind, [_, ':', .. var id]] ? $"{kind}/{id}" : stream;
 
-    private AuditEntry View(IRow row)
+    private AuditEntry ReadAuditEntry(IRow row)
     {
         var stream = row.Text("stream");
         var recorded = new RecordedEvent(
@@ -169,12 +169,12 @@ internal sealed class AuditQueries(
 
         // During a rolling upgrade, old instances can read events of the new version.
         var (sentence, data) = _concepts.GetValueOrDefault(name)?.DescribeEvent(id, recorded)
-            ?? ($"{Actor.Of(recorded)} did what this version has no words for.", "{}");
+            ?? ($"{Actor.Describe(recorded)} did what this version has no words for.", "{}");
         return new(
             Position: recorded.Position,
             At: recorded.At,
             Type: recorded.Type,
-            Stream: ThingOf(stream),
+            Stream: ResourceOfStream(stream),
             Person: row.IdOrNull<PersonId>("person"),
             Organisation: row.IdOrNull<OrganisationId>("organisation"),
             Role: recorded.Role,
@@ -193,13 +193,13 @@ internal sealed class JournalTimes(IReadModel readModel)
     private static readonly TimeSpan Difference = TimeSpan.FromMinutes(1);
 
     /// <summary>A position before all events at or after a time.</summary>
-    public async Task<long> Before(DateTimeOffset time, CancellationToken cancellation) =>
-        await FirstAt(Earlier(time), cancellation) - 1;
+    public async Task<long> PositionBefore(DateTimeOffset time, CancellationToken cancellation) =>
+        await FirstPositionAt(SubtractClockSkew(time), cancellation) - 1;
 
     /// <summary>A position after all events before a time.</summary>
-    public Task<long> After(DateTimeOffset time, CancellationToken cancellation) => FirstAt(Later(time), cancellation);
+    public Task<long> PositionAfter(DateTimeOffset time, CancellationToken cancellation) => FirstPositionAt(AddClockSkew(time), cancellation);
 
-    private async Task<long> FirstAt(DateTimeOffset time, CancellationToken cancellation)
+    private async Task<long> FirstPositionAt(DateTimeOffset time, CancellationToken cancellation)
     {
         var head = await readModel.Query(
             $"SELECT position FROM journal_head WHERE one = 1",
@@ -222,9 +222,9 @@ internal sealed class JournalTimes(IReadModel readModel)
         return low;
     }
 
-    private static DateTimeOffset Earlier(DateTimeOffset time) =>
+    private static DateTimeOffset SubtractClockSkew(DateTimeOffset time) =>
         time - DateTimeOffset.MinValue > Difference ? time - Difference : DateTimeOffset.MinValue;
 
-    private static DateTimeOffset Later(DateTimeOffset time) =>
+    private static DateTimeOffset AddClockSkew(DateTimeOffset time) =>
         DateTimeOffset.MaxValue - time > Difference ? time + Difference : DateTimeOffset.MaxValue;
 }

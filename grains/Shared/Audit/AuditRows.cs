@@ -9,7 +9,7 @@ internal static class AuditRows
     public const string Table = "audit_row";
 
     /// <summary>One row for each organisation.</summary>
-    public static IEnumerable<Statement> Of(IEnumerable<OrganisationId> concerned, string? organisation) =>
+    public static IEnumerable<Statement> InsertStatements(IEnumerable<OrganisationId> concerned, string? organisation) =>
         from one in concerned.Select(it => it.Value).Append(organisation).OfType<string>().Distinct()
         select Statement.Of(
             $"INSERT INTO audit_row (organisation, position) VALUES ({one}, {EventPosition.OfThisEvent})"

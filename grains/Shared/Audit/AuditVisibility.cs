@@ -10,7 +10,7 @@ namespace NetworkBackend.Shared.Audit;
 /// </summary>
 internal static class AuditVisibility
 {
-    private enum Resource
+    private enum ResourceWithTexts
     {
         None,
         Activity,
@@ -18,7 +18,7 @@ internal static class AuditVisibility
         Response,
     }
 
-    public static async Task<ImmutableArray<AuditEntry>> Apply(
+    public static async Task<ImmutableArray<AuditEntry>> HideOthersUnpublishedTexts(
         IGrainFactory grains,
         Caller by,
         ImmutableArray<AuditEntry> entries,
@@ -27,14 +27,14 @@ internal static class AuditVisibility
     {
         HashSet<long> hidden = [];
         var ofOthers = entries.Where(it => !by.IsOperator && it.Organisation != by.Organisation);
-        foreach (var group in ofOthers.GroupBy(it => (it.Stream, Resource: ResourceOf(it.Type))))
+        foreach (var group in ofOthers.GroupBy(it => (it.Stream, Resource: ResourceOfEventType(it.Type))))
         {
             var id = group.Key.Stream.Split('/')[^1];
             var refusal = group.Key.Resource switch
             {
-                Resource.Activity => (await grains.Activity(new(id)).Get(by, cancellation)).Refusal,
-                Resource.Consultation => (await grains.Consultation(new(id)).Get(by, cancellation)).Refusal,
-                Resource.Response => (await grains.Consultation(new(id)).Response(by, cancellation)).Refusal,
+                ResourceWithTexts.Activity => (await grains.Activity(new(id)).Get(by, cancellation)).Refusal,
+                ResourceWithTexts.Consultation => (await grains.Consultation(new(id)).Get(by, cancellation)).Refusal,
+                ResourceWithTexts.Response => (await grains.Consultation(new(id)).Response(by, cancellation)).Refusal,
                 _ => null,
             };
             if (refusal is not null)
@@ -47,12 +47,12 @@ internal static class AuditVisibility
     }
 
     /// <summary>The resource whose texts an event holds. Other events have hashes, or public profiles.</summary>
-    private static Resource ResourceOf(string type) =>
+    private static ResourceWithTexts ResourceOfEventType(string type) =>
         type switch
         {
-            "activity.proposed" or "activity.changed" or "activity.reshaped" => Resource.Activity,
-            "consultation.discovered" or "consultation.changed" => Resource.Consultation,
-            "consultation.section_written" => Resource.Response,
-            _ => Resource.None,
+            "activity.proposed" or "activity.changed" or "activity.reshaped" => ResourceWithTexts.Activity,
+            "consultation.discovered" or "consultation.changed" => ResourceWithTexts.Consultation,
+            "consultation.section_written" => ResourceWithTexts.Response,
+            _ => ResourceWithTexts.None,
         };
 }

@@ -7,5 +7,5 @@ namespace NetworkBackend.Shared.Audit;
 internal interface IErasableDetails
 {
     /// <summary>The same events, in the same order.</summary>
-    Task<ImmutableArray<AuditEntry>> AddTo(ImmutableArray<AuditEntry> events, CancellationToken cancellation);
+    Task<ImmutableArray<AuditEntry>> AddDetailsTo(ImmutableArray<AuditEntry> events, CancellationToken cancellation);
 }

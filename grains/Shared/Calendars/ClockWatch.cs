@@ -6,11 +6,11 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>When the server doubts its clock, and when it counts as having been down.</summary>
-/// <param name="Jump">A clock that is further ahead of the last trusted time is doubted.</param>
-/// <param name="Downtime">A longer gap is downtime. A running server notes the time several times within it.</param>
-internal sealed record ClockLimits(TimeSpan Jump, TimeSpan Downtime)
+/// <param name="JumpThreshold">A clock that is further ahead of the last trusted time is doubted.</param>
+/// <param name="DowntimeThreshold">A longer gap is downtime. A running server notes the time several times within it.</param>
+internal sealed record ClockLimits(TimeSpan JumpThreshold, TimeSpan DowntimeThreshold)
 {
-    public static ClockLimits Usual { get; } = new(TimeSpan.FromDays(30), TimeSpan.FromMinutes(3));
+    public static ClockLimits Default { get; } = new(TimeSpan.FromDays(30), TimeSpan.FromMinutes(3));
 }
 
 /// <summary>Compares this silo's clock with the last trusted time, which is in the database. A doubted time is never stored there.</summary>
@@ -44,17 +44,17 @@ internal sealed partial class ClockWatch(
     private const string Resumed = "clock-resumed";
     private static readonly TimeSpan steadyRun = TimeSpan.FromDays(1);
 
-    private volatile Reading? _trusted;
-    private volatile Reading? _firstDoubted;
+    private volatile ClockReading? _trusted;
+    private volatile ClockReading? _firstDoubted;
 
-    /// <summary>True if the clock is too far ahead of what the last <see cref="Check"/> found. It needs no query.</summary>
-    public bool IsDoubted => clock.GetUtcNow() - _trusted?.Time > limits.Jump;
+    /// <summary>True if the clock is too far ahead of what the last <see cref="VerifyClock"/> found. It needs no query.</summary>
+    public bool IsDoubted => clock.GetUtcNow() - _trusted?.Time > limits.JumpThreshold;
 
     /// <summary>The time for deletion by age: it stands still while the clock is doubted.</summary>
     public DateTimeOffset TrustedNow => IsDoubted ? _trusted!.Time : clock.Now();
 
     /// <summary>The last trusted time, or that of the last event if an earlier release has stored none.</summary>
-    public static async Task<DateTimeOffset?> LastKnown(IReadModel readModel, CancellationToken cancellation)
+    public static async Task<DateTimeOffset?> ReadLastTrustedTime(IReadModel readModel, CancellationToken cancellation)
     {
         if (await InstallationTimes.Read(readModel, Trusted, cancellation) is { } trusted)
         {
@@ -70,22 +70,22 @@ internal sealed partial class ClockWatch(
     }
 
     /// <summary>Returns true, and notes the time, if the clock can be trusted.</summary>
-    public async Task<bool> Check(CancellationToken cancellation)
+    public async Task<bool> VerifyClock(CancellationToken cancellation)
     {
-        var trusted = await Stored(cancellation);
+        var trusted = await ReadOrInitialiseTrustedTime(cancellation);
         var now = clock.Now();
-        if (now - trusted > limits.Jump && !HasRunSteadily(trusted, now))
+        if (now - trusted > limits.JumpThreshold && !HasRunSteadily(trusted, now))
         {
             _trusted = new(trusted, clock.GetTimestamp());
             return false;
         }
 
-        await Trust(trusted, now, cancellation);
+        await StoreTrustedTime(trusted, now, cancellation);
         return true;
     }
 
     /// <summary>Trusts the clock if it still shows about the time that an operator has seen.</summary>
-    public async Task<bool> Confirm(DateTimeOffset seen, CancellationToken cancellation)
+    public async Task<bool> ConfirmClock(DateTimeOffset seen, CancellationToken cancellation)
     {
         var now = clock.Now();
         if ((now - seen).Duration() > Tolerance)
@@ -93,23 +93,23 @@ internal sealed partial class ClockWatch(
             return false;
         }
 
-        await Trust(await Stored(cancellation), now, cancellation);
+        await StoreTrustedTime(await ReadOrInitialiseTrustedTime(cancellation), now, cancellation);
         return true;
     }
 
     /// <summary>What operators see. It writes nothing, so it also works on a full disk.</summary>
-    public async Task<ClockStatus> Status(CancellationToken cancellation)
+    public async Task<ClockStatus> ReadStatus(CancellationToken cancellation)
     {
         var now = clock.Now();
-        var trusted = await LastKnown(readModel, cancellation) ?? now;
-        return new(now, trusted, IsDoubted: now - trusted > limits.Jump);
+        var trusted = await ReadLastTrustedTime(readModel, cancellation) ?? now;
+        return new(now, trusted, IsDoubted: now - trusted > limits.JumpThreshold);
     }
 
     /// <summary>When the last downtime or doubt ended; null if there was none.</summary>
-    public Task<DateTimeOffset?> ResumedAt(CancellationToken cancellation) =>
+    public Task<DateTimeOffset?> ReadLastResumedAt(CancellationToken cancellation) =>
         InstallationTimes.Read(readModel, Resumed, cancellation);
 
-    private async Task<DateTimeOffset> Stored(CancellationToken cancellation)
+    private async Task<DateTimeOffset> ReadOrInitialiseTrustedTime(CancellationToken cancellation)
     {
         if (await InstallationTimes.Read(readModel, Trusted, cancellation) is { } trusted)
         {
@@ -117,25 +117,25 @@ internal sealed partial class ClockWatch(
         }
 
         // Stored at once, because later events can have a wrong time.
-        var first = await LastKnown(readModel, cancellation) ?? clock.Now();
-        await store.Write([InstallationTimes.Set(Trusted, first)], clock.Now(), cancellation);
+        var first = await ReadLastTrustedTime(readModel, cancellation) ?? clock.Now();
+        await store.Write([InstallationTimes.SetStatement(Trusted, first)], clock.Now(), cancellation);
         return first;
     }
 
-    private async Task Trust(DateTimeOffset before, DateTimeOffset now, CancellationToken cancellation)
+    private async Task StoreTrustedTime(DateTimeOffset before, DateTimeOffset now, CancellationToken cancellation)
     {
         var gap = (now - before).Duration();
-        if (gap > limits.Downtime)
+        if (gap > limits.DowntimeThreshold)
         {
             await store.Write(
-                [InstallationTimes.Set(Trusted, now), InstallationTimes.Set(Resumed, now)],
+                [InstallationTimes.SetStatement(Trusted, now), InstallationTimes.SetStatement(Resumed, now)],
                 now,
                 cancellation
             );
         }
-        else if (gap > limits.Downtime / 4)
+        else if (gap > limits.DowntimeThreshold / 4)
         {
-            await store.Write([InstallationTimes.Set(Trusted, now)], now, cancellation);
+            await store.Write([InstallationTimes.SetStatement(Trusted, now)], now, cancellation);
         }
 
         _trusted = new(now, clock.GetTimestamp());
@@ -172,5 +172,5 @@ internal sealed partial class ClockWatch(
     [LoggerMessage(LogLevel.Information, "The clock is trusted again at {Now:u}. Deadlines and deletion by age go on")]
     private partial void TrustedAgain(DateTimeOffset now);
 
-    private sealed record Reading(DateTimeOffset Time, long Timestamp);
+    private sealed record ClockReading(DateTimeOffset Time, long Timestamp);
 }

@@ -44,11 +44,11 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
         try
         {
             // Requested erasures set their deadline at the epoch, so they never wait.
-            var by = await ClockWatch.Check(cancellation) ? Clock.Now() + Ahead : DateTimeOffset.UnixEpoch;
+            var by = await ClockWatch.VerifyClock(cancellation) ? Clock.Now() + Ahead : DateTimeOffset.UnixEpoch;
             var after = (At: DateTimeOffset.MinValue, Stream: "");
-            while (await Due(after, by) is { Length: > 0 } due)
+            while (await ReadDueStreams(after, by) is { Length: > 0 } due)
             {
-                await Task.WhenAll(due.Select(it => WakeUp(it.Stream)));
+                await Task.WhenAll(due.Select(it => WakeGrain(it.Stream)));
                 after = due[^1];
             }
         }
@@ -58,7 +58,7 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
         }
     }
 
-    private async Task<(DateTimeOffset At, string Stream)[]> Due(
+    private async Task<(DateTimeOffset At, string Stream)[]> ReadDueStreams(
         (DateTimeOffset At, string Stream) after,
         DateTimeOffset by
     ) =>
@@ -71,7 +71,7 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
         ];
 
     /// <summary>One unreachable grain does not delay the others.</summary>
-    private async Task WakeUp(string stream)
+    private async Task WakeGrain(string stream)
     {
         try
         {

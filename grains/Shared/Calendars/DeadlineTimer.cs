@@ -8,7 +8,7 @@ internal static class DeadlineTimer
     /// <summary>Replaces the previous timer; null if nothing is due soon.</summary>
     /// <param name="before">The previous timer.</param>
     /// <param name="due">The next deadline; null for none.</param>
-    public static IGrainTimer? Renewed<TGrain>(
+    public static IGrainTimer? Reschedule<TGrain>(
         TGrain grain,
         IGrainTimer? before,
         DateTimeOffset? due,

@@ -9,7 +9,7 @@ internal static class Deadlines
     public const string Table = "due";
 
     /// <summary>The deadline row after an event; nothing if it stays the same.</summary>
-    public static ImmutableArray<Statement> Of(string stream, DateTimeOffset? before, DateTimeOffset? after) =>
+    public static ImmutableArray<Statement> RowsForChange(string stream, DateTimeOffset? before, DateTimeOffset? after) =>
         (before == after, after) switch
         {
             (true, _) => [],

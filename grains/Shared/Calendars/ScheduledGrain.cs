@@ -16,7 +16,7 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     protected TimeProvider Clock => clock;
 
     /// <summary>The next deadline; null for none.</summary>
-    protected abstract DateTimeOffset? NextDue { get; }
+    protected abstract DateTimeOffset? NextDeadline { get; }
 
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
     protected ClockWatch ClockWatch => field ??= ServiceProvider.GetRequiredService<ClockWatch>();
@@ -25,15 +25,15 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     {
         // The sweep has read a deadline that another activation may have recorded.
         await Journal.ReadNewEvents(cancellation);
-        if (NextDue <= clock.Now() && !await PrepareDue(cancellation))
+        if (NextDeadline <= clock.Now() && !await PrepareForDeadlines(cancellation))
         {
             // No timer: the sweep calls again.
             return;
         }
 
-        if (NextDue <= clock.Now())
+        if (NextDeadline <= clock.Now())
         {
-            await HandleDue(cancellation);
+            await RecordDueEvents(cancellation);
         }
         else
         {
@@ -42,28 +42,28 @@ internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> 
     }
 
     /// <summary>Records what is due. Two calls at the same version must use the same command id.</summary>
-    protected abstract Task HandleDue(CancellationToken cancellation);
+    protected abstract Task RecordDueEvents(CancellationToken cancellation);
 
     /// <summary>Called first if a deadline passed before the server resumed its work. Most deadlines hold all the same.</summary>
-    protected virtual Task HandleDowntime(DateTimeOffset resumed, CancellationToken cancellation) => Task.CompletedTask;
+    protected virtual Task OnResumedAfterDowntime(DateTimeOffset resumed, CancellationToken cancellation) => Task.CompletedTask;
 
     protected override void OnRecorded(AppendExtras extras) => SetTimer();
 
     /// <summary>Returns false while deadlines have to wait.</summary>
-    private async Task<bool> PrepareDue(CancellationToken cancellation)
+    private async Task<bool> PrepareForDeadlines(CancellationToken cancellation)
     {
-        if (ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished || !await ClockWatch.Check(cancellation))
+        if (ServiceProvider.GetRequiredService<LastRestore>().IsUnfinished || !await ClockWatch.VerifyClock(cancellation))
         {
             return false;
         }
 
-        if (await ClockWatch.ResumedAt(cancellation) is { } resumed && NextDue <= resumed)
+        if (await ClockWatch.ReadLastResumedAt(cancellation) is { } resumed && NextDeadline <= resumed)
         {
-            await HandleDowntime(resumed, cancellation);
+            await OnResumedAfterDowntime(resumed, cancellation);
         }
 
         return true;
     }
 
-    private void SetTimer() => _timer = DeadlineTimer.Renewed(this, _timer, NextDue, clock);
+    private void SetTimer() => _timer = DeadlineTimer.Reschedule(this, _timer, NextDeadline, clock);
 }

@@ -40,5 +40,5 @@ internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQuerie
     ) => Read(new(seq, types, null, IsCoalesced: false, limit), cancellation);
 
     public Task<ImmutableArray<ChangeEntry>> Read(ChangeSelection selection, CancellationToken cancellation) =>
-        ChangeSequence.Read(readModel, selection, cancellation);
+        ChangeSequence.ReadChanges(readModel, selection, cancellation);
 }

@@ -11,18 +11,18 @@ internal static class ChangeSequence
         "c.seq AS seq, c.type AS type, c.resource AS resource, c.id AS id, c.revision AS revision, c.at AS at, c.deleted AS deleted";
 
     /// <summary>The selected changes, oldest first.</summary>
-    public static async Task<ImmutableArray<ChangeEntry>> Read(
+    public static async Task<ImmutableArray<ChangeEntry>> ReadChanges(
         IReadModel readModel,
         ChangeSelection selection,
         CancellationToken cancellation
     )
     {
-        var changes = await readModel.Query(Query(selection), View, cancellation);
+        var changes = await readModel.Query(BuildQuery(selection), ReadChange, cancellation);
         return [.. changes.OrderBy(it => it.Seq).Take(selection.Limit)];
     }
 
     /// <summary>Combines the first changes of each type in one query, which uses the index on types and reads a consistent state.</summary>
-    private static Statement Query(ChangeSelection selection)
+    private static Statement BuildQuery(ChangeSelection selection)
     {
         string[] types = [.. selection.Types.Distinct()];
         object?[] values =
@@ -57,7 +57,7 @@ internal static class ChangeSequence
         return new(sql, [.. values, .. types]);
     }
 
-    private static ChangeEntry View(IRow row) =>
+    private static ChangeEntry ReadChange(IRow row) =>
         new(
             row.Long("seq"),
             row.Text("type"),

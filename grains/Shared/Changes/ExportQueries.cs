@@ -5,9 +5,9 @@ namespace NetworkBackend.Changes;
 
 /// <summary>The part of exports with one type of resource. Found by type.</summary>
 /// <typeparam name="TView">The resource as its own grain returns it to the public.</typeparam>
-internal interface IExported<TView>
+internal interface IExportSource<TView>
 {
-    Task<ExportSlice<TView>> Read(ExportRange range, CancellationToken cancellation);
+    Task<ExportSlice<TView>> ReadSlice(ExportRange range, CancellationToken cancellation);
 }
 
 /// <summary>Reads all public data as of one position in the event log.</summary>
@@ -30,5 +30,5 @@ internal interface IExported<TView>
 internal sealed class ExportQueries(IServiceProvider services) : Grain, IExportQueries
 {
     public Task<ExportSlice<TView>> Read<TView>(ExportRange range, CancellationToken cancellation) =>
-        services.GetRequiredService<IExported<TView>>().Read(range, cancellation);
+        services.GetRequiredService<IExportSource<TView>>().ReadSlice(range, cancellation);
 }

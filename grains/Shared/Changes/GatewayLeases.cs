@@ -6,12 +6,12 @@ namespace NetworkBackend.Changes;
 /// </summary>
 internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
 {
-    private readonly Dictionary<string, Follower> _followers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, GatewayLease> _followers = new(StringComparer.Ordinal);
     private TaskCompletionSource _changed = new();
 
-    /// <param name="Shows">The version that it serves.</param>
-    /// <param name="Renewed">When its last call arrived. Never earlier than it was sent.</param>
-    private sealed record Follower(long Shows, long Renewed);
+    /// <param name="ServedVersion">The version that it serves.</param>
+    /// <param name="RenewedAt">When its last call arrived. Never earlier than it was sent.</param>
+    private sealed record GatewayLease(long ServedVersion, long RenewedAt);
 
     public bool IsEmpty => _followers.Count == 0;
 
@@ -19,23 +19,23 @@ internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
     public void Renew(string gateway, long version)
     {
         _followers[gateway] = new(version, clock.GetTimestamp());
-        Pulse();
+        SignalChange();
     }
 
     /// <summary>A gateway no longer serves its copy.</summary>
     public void Release(string gateway)
     {
         _followers.Remove(gateway);
-        Pulse();
+        SignalChange();
     }
 
     /// <summary>Waits until no gateway can serve anything older than a version.</summary>
-    public async Task HaveSeen(long version)
+    public async Task WaitUntilAllServe(long version)
     {
-        while (_followers.Where(it => it.Value.Shows < version).ToArray() is { Length: > 0 } behind)
+        while (_followers.Where(it => it.Value.ServedVersion < version).ToArray() is { Length: > 0 } behind)
         {
-            var (gateway, last) = behind.MinBy(it => it.Value.Renewed);
-            var left = lease - clock.GetElapsedTime(last.Renewed);
+            var (gateway, last) = behind.MinBy(it => it.Value.RenewedAt);
+            var left = lease - clock.GetElapsedTime(last.RenewedAt);
             if (left <= TimeSpan.Zero)
             {
                 _followers.Remove(gateway);
@@ -50,7 +50,7 @@ internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
         }
     }
 
-    private void Pulse()
+    private void SignalChange()
     {
         var changed = _changed;
         _changed = new();

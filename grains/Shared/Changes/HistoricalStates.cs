@@ -8,10 +8,10 @@ namespace NetworkBackend.Changes;
 /// <param name="Stream">The name of its stream.</param>
 /// <param name="Id">The resource's id.</param>
 /// <param name="Version">Its version at the position.</param>
-/// <param name="Then">Its state at the position.</param>
-/// <param name="Now">Its current state.</param>
-/// <param name="Size">The total length of its events up to the position, in characters.</param>
-internal sealed record Past<TState>(string Stream, string Id, long Version, TState Then, TState Now, int Size);
+/// <param name="StateAtPosition">Its state at the position.</param>
+/// <param name="CurrentState">Its current state.</param>
+/// <param name="EventsLength">The total length of its events up to the position, in characters.</param>
+internal sealed record HistoricalState<TState>(string Stream, string Id, long Version, TState StateAtPosition, TState CurrentState, int EventsLength);
 
 /// <summary>Replays the journal to get the state of all resources of a type at a position. The journal is append-only, so the result never changes.</summary>
 internal sealed class HistoricalStates<TState, TEvent>(
@@ -34,7 +34,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
         """;
 
     /// <summary>The resources that existed at the position, in the order of their ids.</summary>
-    public async IAsyncEnumerable<Past<TState>> Read(
+    public async IAsyncEnumerable<HistoricalState<TState>> ReadStatesAtPosition(
         ExportRange range,
         [EnumeratorCancellation] CancellationToken cancellation
     )
@@ -43,7 +43,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
         var until = range.Until is null ? $"{kind};" : $"{kind}:{range.Until}"; // the semicolon sorts directly after the colon
         var stream = $"{kind}:{range.After}";
         var version = long.MaxValue;
-        Past<TState>? past = null;
+        HistoricalState<TState>? past = null;
         while (true)
         {
             var events = await readModel.Query(
@@ -77,20 +77,20 @@ internal sealed class HistoricalStates<TState, TEvent>(
                     );
                 }
 
-                var state = definition.With(past.Now, EventJson<TEvent>.Read(recorded.Type, recorded.Payload));
+                var state = definition.With(past.CurrentState, EventJson<TEvent>.Read(recorded.Type, recorded.Payload));
                 if (recorded.Position <= range.Position)
                 {
                     past = past with
                     {
                         Version = recorded.Version,
-                        Then = state,
-                        Now = state,
-                        Size = past.Size + recorded.Payload.Length,
+                        StateAtPosition = state,
+                        CurrentState = state,
+                        EventsLength = past.EventsLength + recorded.Payload.Length,
                     };
                 }
                 else
                 {
-                    past = past with { Now = state };
+                    past = past with { CurrentState = state };
                 }
             }
 
@@ -109,22 +109,22 @@ internal sealed class HistoricalStates<TState, TEvent>(
         }
     }
 
-    /// <inheritdoc cref="Slice{TView}(ExportRange, Func{TState, bool}, Func{Past{TState}, Task{TView}}, Func{TView, int}, CancellationToken)"/>
-    public Task<ExportSlice<TView>> Slice<TView>(
+    /// <inheritdoc cref="ReadPublicSlice{TView}(ExportRange, Func{TState, bool}, Func{HistoricalState{TState}, Task{TView}}, Func{TView, int}, CancellationToken)"/>
+    public Task<ExportSlice<TView>> ReadPublicSlice<TView>(
         ExportRange range,
         Func<TState, bool> isPublic,
-        Func<Past<TState>, TView> view,
+        Func<HistoricalState<TState>, TView> view,
         CancellationToken cancellation
-    ) => Slice(range, isPublic, it => Task.FromResult(view(it)), _ => 0, cancellation);
+    ) => ReadPublicSlice(range, isPublic, it => Task.FromResult(view(it)), _ => 0, cancellation);
 
     /// <summary>
     /// Returns the resources that were public at the position and still are. Ends when the part is large enough, even before the requested last id: anybody can
     /// construct such a URL, and listed parts are never larger.
     /// </summary>
-    public async Task<ExportSlice<TView>> Slice<TView>(
+    public async Task<ExportSlice<TView>> ReadPublicSlice<TView>(
         ExportRange range,
         Func<TState, bool> isPublic,
-        Func<Past<TState>, Task<TView>> view,
+        Func<HistoricalState<TState>, Task<TView>> view,
         Func<TView, int> sizeOfTexts,
         CancellationToken cancellation
     )
@@ -133,7 +133,7 @@ internal sealed class HistoricalStates<TState, TEvent>(
         string? last = null;
         var read = 0;
         var size = 0;
-        await foreach (var past in Read(range, cancellation))
+        await foreach (var past in ReadStatesAtPosition(range, cancellation))
         {
             if (read == MostInPart || size >= Enough)
             {
@@ -142,8 +142,8 @@ internal sealed class HistoricalStates<TState, TEvent>(
 
             last = past.Id;
             read++;
-            size += past.Size;
-            if (isPublic(past.Then) && isPublic(past.Now))
+            size += past.EventsLength;
+            if (isPublic(past.StateAtPosition) && isPublic(past.CurrentState))
             {
                 var seen = await view(past);
                 items.Add(seen);

@@ -6,7 +6,7 @@ namespace NetworkBackend.Changes;
 internal static class PublicChanges
 {
     /// <summary>Records a public change.</summary>
-    public static Statement Of(
+    public static Statement InsertPublic(
         string type,
         string resource,
         string id,
@@ -22,7 +22,7 @@ internal static class PublicChanges
         );
 
     /// <summary>Records a change that only members of a network can see.</summary>
-    public static Statement OfMembers(
+    public static Statement InsertForMembers(
         string network,
         string type,
         string resource,

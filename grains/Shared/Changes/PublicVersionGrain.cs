@@ -34,7 +34,7 @@ internal sealed class PublicVersionGrain(
 
         var interval = IPublicVersionGrain.PollInterval;
         this.RegisterGrainTimer(
-            Poll,
+            PollForCommits,
             new()
             {
                 DueTime = interval,
@@ -47,8 +47,8 @@ internal sealed class PublicVersionGrain(
 
     public Task Announce(long position, CancellationToken cancellation)
     {
-        Advance(position);
-        return _leases.HaveSeen(position).WaitAsync(cancellation);
+        AdvanceTo(position);
+        return _leases.WaitUntilAllServe(position).WaitAsync(cancellation);
     }
 
     public async Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation)
@@ -74,7 +74,7 @@ internal sealed class PublicVersionGrain(
         return Task.CompletedTask;
     }
 
-    private void Advance(long position)
+    private void AdvanceTo(long position)
     {
         if (position > _version.Position)
         {
@@ -85,7 +85,7 @@ internal sealed class PublicVersionGrain(
     }
 
     /// <summary>Finds sign-ups, and the commits of a process that crashed before it could announce them.</summary>
-    private async Task Poll(CancellationToken cancellation)
+    private async Task PollForCommits(CancellationToken cancellation)
     {
         if (_leases.IsEmpty)
         {
@@ -99,7 +99,7 @@ internal sealed class PublicVersionGrain(
                 row => row.Long("position"),
                 cancellation
             );
-            Advance(end.SingleOrDefault());
+            AdvanceTo(end.SingleOrDefault());
         }
         catch (StorageException)
         {

@@ -15,9 +15,9 @@ internal sealed class Installation(IReadModel readModel, LastRestore restore) : 
 
     /// <summary>The read model is written in the same transaction as the events, so a reached position is complete.</summary>
     public async Task<bool> Reached(Caller by, long position, CancellationToken cancellation) =>
-        await Last(by, cancellation) >= position;
+        await LatestPositionFor(by, cancellation) >= position;
 
-    public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) => Task.FromResult(restore.Lost?.Until);
+    public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) => Task.FromResult(restore.PeriodLost?.Until);
 
     public async Task<long> Epoch(CancellationToken cancellation)
     {
@@ -29,7 +29,7 @@ internal sealed class Installation(IReadModel readModel, LastRestore restore) : 
         return long.Parse(values.Single(), CultureInfo.InvariantCulture);
     }
 
-    private async Task<long> Last(Caller by, CancellationToken cancellation)
+    private async Task<long> LatestPositionFor(Caller by, CancellationToken cancellation)
     {
         if (by == Caller.Public)
         {

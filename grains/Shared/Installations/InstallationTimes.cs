@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Installations;
 /// <summary>Instants in the table <c>installation</c>, by name.</summary>
 internal static class InstallationTimes
 {
-    public static Statement Set(string name, DateTimeOffset time) =>
+    public static Statement SetStatement(string name, DateTimeOffset time) =>
         Statement.Of(
             $"""
             INSERT INTO installation (name, value) VALUES ({name}, {time.ToString("O", CultureInfo.InvariantCulture)})
@@ -14,7 +14,7 @@ internal static class InstallationTimes
             """
         );
 
-    public static Statement Clear(string name) => Statement.Of($"DELETE FROM installation WHERE name = {name}");
+    public static Statement ClearStatement(string name) => Statement.Of($"DELETE FROM installation WHERE name = {name}");
 
     public static async Task<DateTimeOffset?> Read(IReadModel readModel, string name, CancellationToken cancellation)
     {

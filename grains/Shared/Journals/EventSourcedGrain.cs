@@ -39,7 +39,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         CancellationToken cancellation
     )
     {
-        var stored = WrittenText.Of("", reason);
+        var stored = WrittenText.ToStored("", reason);
         if (await journal.RepeatedErasureEvents(hashes, stored, cancellation) is { IsEmpty: false } events)
         {
             var task = RemovalLog.TaskAfterErasure(journal, hashes);
@@ -54,7 +54,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     {
         await journal.WaitUntilSettled(cancellation);
         var version = journal.DurableState.Version;
-        var plan = await RemovalLog.Plan(journal, Removal.Parse(removal), cancellation);
+        var plan = await RemovalLog.PlanRepetition(journal, Removal.Parse(removal), cancellation);
         var outcome = await AppendDecision(command with { Expected = version }, _ => plan.Decision, plan.Extras, cancellation);
         if (outcome.Refusal?.Kind is RefusalKind.Stale or RefusalKind.InProgress)
         {
@@ -108,7 +108,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         CancellationToken cancellation
     )
     {
-        var logged = await RemovalLog.Logging(journal, command, decide, extras, cancellation);
+        var logged = await RemovalLog.WithRemovalLogging(journal, command, decide, extras, cancellation);
         var outcome = await AppendDecision(command, logged.Decide, logged.Extras, cancellation);
         if (outcome.Succeeded)
         {

@@ -101,7 +101,7 @@ internal sealed class EventTexts
             return (payload, null);
         }
 
-        var texts = WrittenText.Salted(taken.ToJsonString(JournalJson.Options));
+        var texts = WrittenText.ToSalted(taken.ToJsonString(JournalJson.Options));
         return ($"{Start}{texts.Hash}\",{rest.ToJsonString(JournalJson.Options)[1..]}", texts);
     }
 

@@ -37,7 +37,7 @@ internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEven
 
         var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
         return (
-            $"{Actor.Of(recorded)} {definition.AuditSentence(id, change)}.",
+            $"{Actor.Describe(recorded)} {definition.AuditSentence(id, change)}.",
             EventJson<TEvent>.Write(definition.WithoutSensitiveFields(change))
         );
     }

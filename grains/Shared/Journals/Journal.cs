@@ -169,7 +169,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
         await foreach (var (recorded, after) in ReadHistory(cancellation))
         {
             history.Add((EventJson<TEvent>.Read(recorded.Type, recorded.Payload), after));
-            hashes = hashes.RemoveAll(it => ErasedTexts.Lists(recorded, it));
+            hashes = hashes.RemoveAll(it => ErasedTexts.IsListedAsErased(recorded, it));
         }
 
         return hashes.IsEmpty || history.Count == 0
@@ -360,7 +360,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
             {
                 ServerCommandId = command.By.Organisation is null ? command.Id : null,
             };
-            var audit = AuditRows.Of(_definition.AffectedOrganisations(applied), command.By.Organisation?.Value);
+            var audit = AuditRows.InsertStatements(_definition.AffectedOrganisations(applied), command.By.Organisation?.Value);
             var (payload, taken) = _definition.TextLocations.ExtractTexts(EventJson<TEvent>.Write(change));
             texts = taken is null ? texts : texts.Add(taken);
             events.Add(new(EventJson<TEvent>.NameOf(change), payload, [.. _definition.ReadModelRows(applied), .. audit]));

@@ -48,7 +48,7 @@ internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent
             return
             [
                 .. definition.ReadModelRows(happened),
-                .. AuditRows.Of(definition.AffectedOrganisations(happened), recorded.Organisation),
+                .. AuditRows.InsertStatements(definition.AffectedOrganisations(happened), recorded.Organisation),
             ];
         }
     }

@@ -10,7 +10,7 @@ internal sealed class CallQueue(int places, TimeSpan timeout, TimeSpan? moment =
 
     /// <summary>Makes a call as soon as a slot is free.</summary>
     /// <exception cref="OperationCanceledException">The call timed out.</exception>
-    public async Task<T> Call<T>(Func<CancellationToken, Task<T>> call, CancellationToken cancellation)
+    public async Task<T> CallWhenSlotIsFree<T>(Func<CancellationToken, Task<T>> call, CancellationToken cancellation)
     {
         await _free.WaitAsync(cancellation);
         Slot slot = new(_free);
@@ -19,12 +19,12 @@ internal sealed class CallQueue(int places, TimeSpan timeout, TimeSpan? moment =
             using var within = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             within.CancelAfter(timeout);
             using CancellationTokenSource slow = new(moment ?? Timeout.InfiniteTimeSpan);
-            using var leaving = slow.Token.Register(slot.Leave);
+            using var leaving = slow.Token.Register(slot.ReleaseOnce);
             return await call(within.Token);
         }
         finally
         {
-            slot.Leave();
+            slot.ReleaseOnce();
         }
     }
 
@@ -35,7 +35,7 @@ internal sealed class CallQueue(int places, TimeSpan timeout, TimeSpan? moment =
         private int _isLeft;
 
         /// <summary>Never throws, because nobody could catch an exception of the timer.</summary>
-        public void Leave()
+        public void ReleaseOnce()
         {
             if (Interlocked.Exchange(ref _isLeft, 1) == 1)
             {

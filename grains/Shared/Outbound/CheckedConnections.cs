@@ -12,24 +12,24 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Resolves names. Tests replace it.</summary>
-    public Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } =
+    public Func<string, CancellationToken, Task<IPAddress[]>> ResolveHost { get; init; } =
         static (host, cancellation) => Dns.GetHostAddressesAsync(host, cancellation);
 
     /// <summary>Connects to one of the addresses. Tests replace it.</summary>
-    public Func<Socket, IPAddress[], int, CancellationToken, ValueTask> Open { get; init; } =
+    public Func<Socket, IPAddress[], int, CancellationToken, ValueTask> ConnectSocket { get; init; } =
         static (socket, addresses, port, cancellation) => socket.ConnectAsync(addresses, port, cancellation);
 
     /// <summary>True if connections to the address are allowed.</summary>
-    public bool Admits(IPAddress address) =>
+    public bool IsAllowed(IPAddress address) =>
         PublicAddresses.IsPublic(address)
-        || ((options.AllowLoopback || options.CallsItself) && IPAddress.IsLoopback(address));
+        || ((options.AllowLoopback || options.AllowsLoopbackOffline) && IPAddress.IsLoopback(address));
 
-    public SocketsHttpHandler Handler() =>
+    public SocketsHttpHandler CreateHandler() =>
         new()
         {
             AllowAutoRedirect = false,
             AutomaticDecompression = DecompressionMethods.None,
-            ConnectCallback = async (context, cancellation) => await Connect(context.DnsEndPoint, cancellation),
+            ConnectCallback = async (context, cancellation) => await ConnectToAllowedAddress(context.DnsEndPoint, cancellation),
             ConnectTimeout = timeout,
             MaxConnectionsPerServer = 4,
             MaxResponseHeadersLength = 64,
@@ -42,7 +42,7 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
     /// <summary>This machine's addresses of a name, without asking a name server; empty for other machines, or if nothing may be called.</summary>
     private IPAddress[] LoopbackAddresses(string host)
     {
-        if (!options.CallsItself)
+        if (!options.AllowsLoopbackOffline)
         {
             return [];
         }
@@ -62,13 +62,13 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
             return LoopbackAddresses(host);
         }
 
-        return IPAddress.TryParse(host, out var literal) ? [literal] : await Resolve(host, cancellation);
+        return IPAddress.TryParse(host, out var literal) ? [literal] : await ResolveHost(host, cancellation);
     }
 
-    private async Task<Stream> Connect(DnsEndPoint to, CancellationToken cancellation)
+    private async Task<Stream> ConnectToAllowedAddress(DnsEndPoint to, CancellationToken cancellation)
     {
         var named = await AddressesOf(to.Host, cancellation);
-        IPAddress[] addresses = [.. named.Where(Admits)];
+        IPAddress[] addresses = [.. named.Where(IsAllowed)];
         if (addresses.Length == 0)
         {
             throw new AddressRefusedException(options.IsOffline);
@@ -77,7 +77,7 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
         Socket socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await Open(socket, addresses, to.Port, cancellation);
+            await ConnectSocket(socket, addresses, to.Port, cancellation);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

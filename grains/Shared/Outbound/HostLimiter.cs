@@ -23,23 +23,23 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
     }
 
     /// <summary>Waits until a request to the server is allowed. Dispose the result after the request.</summary>
-    public async Task<IDisposable> Enter(string name, CancellationToken cancellation)
+    public async Task<IDisposable> WaitForSlot(string name, CancellationToken cancellation)
     {
-        var host = Take(name);
+        var host = AcquireHost(name);
         try
         {
-            await host.Free.WaitAsync(cancellation);
+            await host.FreeSlots.WaitAsync(cancellation);
         }
         catch
         {
-            GiveBack(name, host);
+            ReleaseHost(name, host);
             throw;
         }
 
         Slot slot = new(this, name, host);
         try
         {
-            var wait = Wait(host);
+            var wait = ReserveNextTurn(host);
             if (wait > TimeSpan.Zero)
             {
                 await Task.Delay(wait, clock, cancellation); // the minimum interval between requests to a host; ends with it, or when the caller gives up
@@ -54,7 +54,7 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
         }
     }
 
-    private Host Take(string name)
+    private Host AcquireHost(string name)
     {
         lock (_hosts)
         {
@@ -63,27 +63,27 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
                 _hosts[name] = host = new();
             }
 
-            host.Users++;
+            host.UserCount++;
             return host;
         }
     }
 
-    private TimeSpan Wait(Host host)
+    private TimeSpan ReserveNextTurn(Host host)
     {
         lock (_hosts)
         {
             var now = clock.GetTimestamp();
-            var at = host.Next is { } next && next > now ? next : now;
-            host.Next = at + (long)(pause.TotalSeconds * clock.TimestampFrequency);
+            var at = host.NextRequestAt is { } next && next > now ? next : now;
+            host.NextRequestAt = at + (long)(pause.TotalSeconds * clock.TimestampFrequency);
             return clock.GetElapsedTime(now, at);
         }
     }
 
-    private void GiveBack(string name, Host host)
+    private void ReleaseHost(string name, Host host)
     {
         lock (_hosts)
         {
-            if (--host.Users == 0)
+            if (--host.UserCount == 0)
             {
                 _hosts.Remove(name);
             }
@@ -92,12 +92,12 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
 
     private sealed class Host
     {
-        public SemaphoreSlim Free { get; } = new(AtOnce); // needs no disposal, because its wait handle is never used
+        public SemaphoreSlim FreeSlots { get; } = new(AtOnce); // needs no disposal, because its wait handle is never used
 
-        public int Users { get; set; }
+        public int UserCount { get; set; }
 
         /// <summary>The earliest time of the next request, as a timestamp of the clock.</summary>
-        public long? Next { get; set; }
+        public long? NextRequestAt { get; set; }
     }
 
     private sealed class Slot(HostLimiter gate, string name, Host host) : IDisposable
@@ -109,8 +109,8 @@ internal sealed class HostLimiter(TimeProvider clock) : ISingleton
             if (!_isOver)
             {
                 _isOver = true;
-                host.Free.Release();
-                gate.GiveBack(name, host);
+                host.FreeSlots.Release();
+                gate.ReleaseHost(name, host);
             }
         }
     }

@@ -12,13 +12,13 @@ internal static class HttpStatusMeaning
     public static TimeSpan? RetryAfter(this HttpResponseMessage response, TimeProvider clock) =>
         response.Headers.RetryAfter switch
         {
-            { Delta: { } delta } => Bounded(delta),
-            { Date: { } date } => Bounded(date - clock.GetUtcNow()),
+            { Delta: { } delta } => ClampPause(delta),
+            { Date: { } date } => ClampPause(date - clock.GetUtcNow()),
             _ => null,
         };
 
     /// <summary>The pause, limited to a day; null if it is not positive.</summary>
-    public static TimeSpan? Bounded(TimeSpan time)
+    public static TimeSpan? ClampPause(TimeSpan time)
     {
         if (time <= TimeSpan.Zero)
         {
@@ -29,7 +29,7 @@ internal static class HttpStatusMeaning
     }
 
     /// <summary>True if the other server or the network caused the exception, not this server.</summary>
-    public static bool IsTheirs(Exception e, CancellationToken cancellation) =>
+    public static bool IsRemoteFailure(Exception e, CancellationToken cancellation) =>
         !cancellation.IsCancellationRequested
         && e is HttpRequestException or IOException or OperationCanceledException or SocketException;
 }

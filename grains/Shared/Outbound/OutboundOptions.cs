@@ -10,21 +10,21 @@ internal sealed record OutboundOptions
     public bool IsOffline { get; init; }
 
     /// <summary>True to call servers on this machine also when <see cref="IsOffline"/>, by IP address or as localhost.</summary>
-    public bool CallsItself { get; init; }
+    public bool AllowsLoopbackOffline { get; init; }
 
     /// <summary>A URL with information about this installation, for the operators of other servers.</summary>
-    public string Contact { get; init; } = "https://recoveryknutepunkt.no/";
+    public string ContactUrl { get; init; } = "https://recoveryknutepunkt.no/";
 
     /// <summary>The <c>User-Agent</c> of all calls (RFC 9110, 10.1.5).</summary>
-    public string UserAgent => $"NetworkBackend/1.0 (+{Contact})";
+    public string UserAgent => $"NetworkBackend/1.0 (+{ContactUrl})";
 
     /// <summary>The public URL of this installation; null if it is not configured.</summary>
-    public Uri? PublicAddress { get; init; }
+    public Uri? InstallationUrl { get; init; }
 
     /// <summary>The maximum size of a response in bytes, decompressed. A feed of a thousand long items is smaller.</summary>
-    public int Largest { get; init; } = 5 * 1024 * 1024;
+    public int MaxResponseBytes { get; init; } = 5 * 1024 * 1024;
 
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(20);
 
-    public int MostRedirects { get; init; } = 5;
+    public int MaxRedirects { get; init; } = 5;
 }

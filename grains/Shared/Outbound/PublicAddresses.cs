@@ -21,7 +21,7 @@ internal static class PublicAddresses
     ];
 
     /// <summary>True for http and https on a usual port of web servers, so that users cannot make this server connect to other services.</summary>
-    public static bool IsOfAWebServer(Uri address) =>
+    public static bool HasWebSchemeAndPort(Uri address) =>
         address is { IsAbsoluteUri: true, Scheme: "http" or "https", Port: 80 or 443 or >= 1024 };
 
     private static readonly IPNetwork translated = IPNetwork.Parse("64:ff9b::/96");

@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Outbound;
 /// <summary>The encryption key for secrets that are shared with other servers: 32 bytes, stored outside of the database.</summary>
 internal interface ISealingKey
 {
-    byte[] OfSecrets { get; }
+    byte[] SecretsKey { get; }
 }
 
 /// <summary>
@@ -19,13 +19,13 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
 
     /// <summary>Encrypts a secret for storage.</summary>
     /// <param name="purpose">Only the same purpose can decrypt it.</param>
-    public string Seal(string secret, string purpose)
+    public string Encrypt(string secret, string purpose)
     {
         var plain = Encoding.UTF8.GetBytes(secret);
         var kept = new byte[NonceSize + plain.Length + TagSize];
         var nonce = kept.AsSpan(0, NonceSize);
         RandomNumberGenerator.Fill(nonce);
-        using AesGcm cipher = new(key.OfSecrets, TagSize);
+        using AesGcm cipher = new(key.SecretsKey, TagSize);
         cipher.Encrypt(
             nonce,
             plain,
@@ -37,11 +37,11 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
     }
 
     /// <summary>Decrypts a secret; null if that is no longer possible.</summary>
-    public string? TryOpen(string kept, string purpose)
+    public string? TryDecrypt(string kept, string purpose)
     {
         try
         {
-            return Open(kept, purpose);
+            return Decrypt(kept, purpose);
         }
         catch (CryptographicException)
         {
@@ -51,7 +51,7 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
 
     /// <summary>Decrypts a secret.</summary>
     /// <exception cref="CryptographicException">It was encrypted for another purpose, or changed.</exception>
-    public string Open(string kept, string purpose)
+    public string Decrypt(string kept, string purpose)
     {
         var bytes = Convert.FromBase64String(kept);
         if (bytes.Length < NonceSize + TagSize)
@@ -60,7 +60,7 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
         }
 
         var plain = new byte[bytes.Length - NonceSize - TagSize];
-        using AesGcm cipher = new(key.OfSecrets, TagSize);
+        using AesGcm cipher = new(key.SecretsKey, TagSize);
         cipher.Decrypt(
             bytes.AsSpan(0, NonceSize),
             bytes.AsSpan(NonceSize, plain.Length),

@@ -8,8 +8,8 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.Shared.Removals;
 
 /// <summary>What a field says. Several texts can have the same field.</summary>
-/// <param name="Field">Its path, and after a comma the language or date that tells it from others of that path.</param>
-internal sealed partial record FieldText(string Field, string Text)
+/// <param name="FieldKey">Its path, and after a comma the language or date that tells it from others of that path.</param>
+internal sealed partial record FieldText(string FieldKey, string Text)
 {
     public const string Title = "title";
     public const string Body = "body";
@@ -19,7 +19,7 @@ internal sealed partial record FieldText(string Field, string Text)
     public const string Erased = "erased";
 
     /// <summary>The fields that have lost a word. Punctuation, case and the order of words do not count.</summary>
-    public static IEnumerable<string> WithRemovedWords(IEnumerable<FieldText> before, IEnumerable<FieldText> after)
+    public static IEnumerable<string> FieldsWithRemovedWords(IEnumerable<FieldText> before, IEnumerable<FieldText> after)
     {
         var left = WordCounts(after).ToDictionary();
         return WordCounts(before)
@@ -28,19 +28,19 @@ internal sealed partial record FieldText(string Field, string Text)
             .Distinct();
     }
 
-    public static IEnumerable<FieldText> Of(IEnumerable<UpdateText> texts) =>
+    public static IEnumerable<FieldText> ListFrom(IEnumerable<UpdateText> texts) =>
         texts.SelectMany(it =>
             new FieldText[] { new($"{Title},{it.Language}", it.Title), new($"{Body},{it.Language}", it.Body) }
         );
 
-    public static IEnumerable<FieldText> Of(WeeklyTimes week) =>
-        week.Exceptions.Select(it => new FieldText(ReasonOf(it), it.Reason ?? ""));
+    public static IEnumerable<FieldText> ListFrom(WeeklyTimes week) =>
+        week.Exceptions.Select(it => new FieldText(ReasonFieldOf(it), it.Reason ?? ""));
 
-    public static IEnumerable<FieldText> Of<T>(IEnumerable<TextField<T>> fields, T record)
+    public static IEnumerable<FieldText> ListFrom<T>(IEnumerable<TextField<T>> fields, T record)
         where T : class => fields.Select(it => new FieldText(it.Path, it.Get(record) ?? ""));
 
     /// <summary>A language of which nothing is left is dropped, so that its readers get another one.</summary>
-    public static ImmutableArray<UpdateText> Without(string field, ImmutableArray<UpdateText> texts)
+    public static ImmutableArray<UpdateText> WithFieldEmptied(string field, ImmutableArray<UpdateText> texts)
     {
         var emptied = texts
             .Select(text =>
@@ -55,24 +55,24 @@ internal sealed partial record FieldText(string Field, string Text)
         return left.IsEmpty ? emptied : left;
     }
 
-    public static WeeklyTimes Without(string field, WeeklyTimes week) =>
+    public static WeeklyTimes WithFieldEmptied(string field, WeeklyTimes week) =>
         week with
         {
-            Exceptions = [.. week.Exceptions.Select(it => field == ReasonOf(it) ? it with { Reason = null } : it)],
+            Exceptions = [.. week.Exceptions.Select(it => field == ReasonFieldOf(it) ? it with { Reason = null } : it)],
         };
 
-    public static T Without<T>(string field, ImmutableArray<TextField<T>> fields, T record)
+    public static T WithFieldEmptied<T>(string field, ImmutableArray<TextField<T>> fields, T record)
         where T : class => fields.RemoveAll(it => it.Path != field).Erase(record);
 
-    private static string ReasonOf(WeeklyException exception) => $"{Reason},{exception.Date:O}";
+    private static string ReasonFieldOf(WeeklyException exception) => $"{Reason},{exception.Date:O}";
 
     private static IEnumerable<KeyValuePair<(string Field, string Word), int>> WordCounts(
         IEnumerable<FieldText> fields
     ) =>
         fields
-            .SelectMany(it => Words().Matches(it.Text).Select(word => (it.Field, word.Value.ToUpperInvariant())))
+            .SelectMany(it => WordPattern().Matches(it.Text).Select(word => (it.FieldKey, word.Value.ToUpperInvariant())))
             .CountBy(it => it);
 
     [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+")]
-    private static partial Regex Words();
+    private static partial Regex WordPattern();
 }

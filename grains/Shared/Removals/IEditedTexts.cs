@@ -14,21 +14,21 @@ namespace NetworkBackend.Shared.Removals;
 internal interface IEditedTexts<TState, TEvent>
 {
     /// <summary>True if some edits keep the earlier version, so that a later edit deletes several.</summary>
-    bool KeepsVersions => false;
+    bool KeepsEarlierVersions => false;
 
     /// <summary>Gives those who write the texts a task about an emptied field.</summary>
-    Statement AddTask(TState state, RemovalContext context, string field);
+    Statement AddEmptiedFieldTask(TState state, RemovalContext context, string field);
 
     /// <summary>The texts that the state names by their hashes.</summary>
-    IEnumerable<string> Hashes(TState state) => [];
+    IEnumerable<string> TextHashesOf(TState state) => [];
 
     /// <summary>For a concept with <see cref="Journals.EventTexts"/>: the event that lists erased texts.</summary>
-    IEnumerable<TEvent> Redaction(ImmutableArray<string> hashes) => [];
+    IEnumerable<TEvent> RedactionEvents(ImmutableArray<string> hashes) => [];
 
-    IEnumerable<FieldText> Fields(TState state, ImmutableDictionary<string, StoredText> texts, DateOnly today);
+    IEnumerable<FieldText> FieldTextsOf(TState state, ImmutableDictionary<string, StoredText> texts, DateOnly today);
 
     /// <summary>The event that empties a field, and all texts that the item has afterwards.</summary>
-    (TEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    (TEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         TState state,
         ImmutableDictionary<string, StoredText> texts,
         string field,

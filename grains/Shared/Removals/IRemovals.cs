@@ -11,13 +11,13 @@ namespace NetworkBackend.Shared.Removals;
 internal interface IRemovals<TState, TEvent>
 {
     /// <summary>The steps that a command takes or reverses. Not called for the command that creates the item.</summary>
-    IEnumerable<Removal> In(Transition<TState, TEvent> change);
+    IEnumerable<Removal> RemovalsIn(Transition<TState, TEvent> change);
 
     /// <summary>Takes a step again. The state can be any earlier one, in which there may be nothing to take.</summary>
-    Decision<TEvent> Repeat(TState state, Removal removal, RemovalContext context);
+    Decision<TEvent> RepeatRemoval(TState state, Removal removal, RemovalContext context);
 
     /// <summary>A centre that has to be open for the step to be repeated. The backup may lack it.</summary>
-    OrganisationId? RequiredCentre(Removal removal) => null;
+    OrganisationId? RequiredOpenCentre(Removal removal) => null;
 
     /// <summary>Who has to write the item again, now that these texts are erased; null if it shows none of them.</summary>
     OrganisationId? OwnerOfErased(TState state, ImmutableArray<string> hashes, string id) => null;
@@ -36,9 +36,9 @@ internal sealed record Transition<TState, TEvent>(
 internal sealed record RemovalContext(string Stream, DateTimeOffset Now)
 {
     /// <summary>Stands in for the reason that staff gave, which is lost. Events can name its hash.</summary>
-    public static StoredText Reason { get; } = WrittenText.Of("", "Begrunnelsen gikk tapt ved en teknisk feil.");
+    public static StoredText PlaceholderReason { get; } = WrittenText.ToStored("", "Begrunnelsen gikk tapt ved en teknisk feil.");
 
-    public string Id => GrainAccess.IdOfStream(Stream);
+    public string ResourceId => GrainAccess.IdOfStream(Stream);
 
     public DateOnly Today => Oslo.DayOf(Now);
 }

@@ -9,7 +9,7 @@ internal sealed class LastRestore
     public static readonly TimeSpan LongestDoubt = TimeSpan.FromDays(7);
 
     /// <summary>Null if the database was never restored.</summary>
-    public LostPeriod? Lost { get; set; }
+    public LostPeriod? PeriodLost { get; set; }
 
     /// <summary>True until all steps are repeated. Work in the background waits, because it would act on outdated facts.</summary>
     public bool IsUnfinished { get; set; }

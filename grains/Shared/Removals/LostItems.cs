@@ -10,12 +10,12 @@ namespace NetworkBackend.Shared.Removals;
 internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISingleton
 {
     /// <summary>A step that takes nothing away. It says that its item can also come again under this id.</summary>
-    public static Removal KnownAs(string alias) => new("known-as", alias);
+    public static Removal AliasStep(string alias) => new("known-as", alias);
 
     /// <summary>True if an upload with an external id was erased.</summary>
     public async Task<bool> IsErasedUpload(string id, CancellationToken cancellation)
     {
-        if (restore.Lost is null || !DerivedId.Matches(id))
+        if (restore.PeriodLost is null || !DerivedId.Matches(id))
         {
             return false;
         }
@@ -29,19 +29,19 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
     }
 
     /// <summary>True if one of these steps is in force for an item, or one of these texts was erased from it.</summary>
-    public async Task<bool> IsRemoved(
+    public async Task<bool> WasRemovedOrErased(
         string stream,
         IEnumerable<string> steps,
         IEnumerable<string> hashes,
         CancellationToken cancellation
     )
     {
-        if (restore.Lost is null)
+        if (restore.PeriodLost is null)
         {
             return false;
         }
 
-        var alias = KnownAs(GrainAccess.IdOfStream(stream)).Step;
+        var alias = AliasStep(GrainAccess.IdOfStream(stream)).StepKey;
         var others = await readModel.Query(
             $"SELECT stream FROM removal WHERE step = {alias}",
             row => row.Text("stream"),

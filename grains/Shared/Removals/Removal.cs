@@ -11,34 +11,34 @@ internal sealed record Removal(string Kind, string Subject = "")
     public bool IsReversed { get; init; }
 
     /// <summary>Kind and subject as one word of ASCII.</summary>
-    public string Step => Subject.Length == 0 ? Kind : $"{Kind}:{string.Join(',', Parts.Select(Uri.EscapeDataString))}";
+    public string StepKey => Subject.Length == 0 ? Kind : $"{Kind}:{string.Join(',', SubjectParts.Select(Uri.EscapeDataString))}";
 
-    public string[] Parts => Subject.Split(',');
+    public string[] SubjectParts => Subject.Split(',');
 
     /// <summary>Reads a part that has an instant, in seconds since 1970.</summary>
-    public DateTimeOffset TimeAt(int part) =>
-        DateTimeOffset.FromUnixTimeSeconds(long.Parse(Parts[part], CultureInfo.InvariantCulture));
+    public DateTimeOffset TimeInSubjectPart(int part) =>
+        DateTimeOffset.FromUnixTimeSeconds(long.Parse(SubjectParts[part], CultureInfo.InvariantCulture));
 
     public static Removal Parse(string step) =>
         step.Split(':', 2) is [var kind, var subject] ? new(kind, Uri.UnescapeDataString(subject)) : new(step);
 
     /// <summary>The difference between the steps that are in force before a change and after it.</summary>
-    public static IEnumerable<Removal> Between(IEnumerable<Removal> before, IEnumerable<Removal> after) =>
+    public static IEnumerable<Removal> DifferenceBetween(IEnumerable<Removal> before, IEnumerable<Removal> after) =>
         after.Except(before).Concat(before.Except(after).Select(it => it with { IsReversed = true }));
 
     /// <summary>The same for one step.</summary>
-    public static IEnumerable<Removal> When(string kind, bool wasInForce, bool isInForce) =>
+    public static IEnumerable<Removal> ForFlagChange(string kind, bool wasInForce, bool isInForce) =>
         wasInForce == isInForce ? [] : [new(kind) { IsReversed = wasInForce }];
 
     /// <summary>A step for each subject that a list has lost.</summary>
-    public static IEnumerable<Removal> Lost<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
+    public static IEnumerable<Removal> ForLostSubjects<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
         before.Except(after).Select(it => new Removal(kind, $"{it}"));
 
     /// <summary>A reversal for each subject that a list has gained.</summary>
-    public static IEnumerable<Removal> Regained<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
-        Lost(kind, after, before).Select(it => it with { IsReversed = true });
+    public static IEnumerable<Removal> ForRegainedSubjects<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
+        ForLostSubjects(kind, after, before).Select(it => it with { IsReversed = true });
 
-    /// <summary>Both for the same list.</summary>
-    public static IEnumerable<Removal> OfList<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
-        Lost(kind, before, after).Concat(Regained(kind, before, after));
+    /// <summary>A step for each subject that a list has lost, and a reversal for each that it has gained.</summary>
+    public static IEnumerable<Removal> ForListChange<T>(string kind, IEnumerable<T> before, IEnumerable<T> after) =>
+        ForLostSubjects(kind, before, after).Concat(ForRegainedSubjects(kind, before, after));
 }

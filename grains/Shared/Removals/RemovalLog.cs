@@ -29,7 +29,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
     /// <summary>The same decision and extras, with the statements that log their steps.</summary>
-    public async ValueTask<(Func<TState, Decision<TEvent>> Decide, AppendExtras Extras)> Logging(
+    public async ValueTask<(Func<TState, Decision<TEvent>> Decide, AppendExtras Extras)> WithRemovalLogging(
         IJournal<TState, TEvent> journal,
         Command command,
         Func<TState, Decision<TEvent>> decide,
@@ -39,7 +39,7 @@ internal sealed class RemovalLog<TState, TEvent>(
     {
         if (command.IsExpiry)
         {
-            return (decide, extras with { ExtraStatements = RemovalRows.Unlogged(extras.ExtraStatements) });
+            return (decide, extras with { ExtraStatements = RemovalRows.WithoutErasureLogging(extras.ExtraStatements) });
         }
 
         Func<TState, IEnumerable<Removal>>? stepsOfEdit = null;
@@ -49,7 +49,7 @@ internal sealed class RemovalLog<TState, TEvent>(
             var deletesTexts = extras.ExtraStatements.ToLookup(it => it.ErasesTextWithHash is not null);
             extras = extras with
             {
-                ExtraStatements = [.. deletesTexts[false], .. RemovalRows.Unlogged([.. deletesTexts[true]])],
+                ExtraStatements = [.. deletesTexts[false], .. RemovalRows.WithoutErasureLogging([.. deletesTexts[true]])],
             };
         }
 
@@ -64,16 +64,16 @@ internal sealed class RemovalLog<TState, TEvent>(
             }
 
             var after = decision.Events.Aggregate(before, definition.With);
-            var steps = removals?.In(new(before, decision.Events, after, command.By, Today)) ?? [];
+            var steps = removals?.RemovalsIn(new(before, decision.Events, after, command.By, Today)) ?? [];
             var rows = steps
                 .Concat(stepsOfEdit?.Invoke(after) ?? [])
-                .Select(it => RemovalRows.Log(journal.Stream, it, clock.Now()));
+                .Select(it => RemovalRows.LogRemoval(journal.Stream, it, clock.Now()));
             return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. rows] };
         }
     }
 
     /// <summary>What takes a step again. Nobody else writes before a restore is complete, so the state is the current one.</summary>
-    public async Task<ErasurePlan<TEvent>> Plan(
+    public async Task<ErasurePlan<TEvent>> PlanRepetition(
         IJournal<TState, TEvent> journal,
         Removal removal,
         CancellationToken cancellation
@@ -82,44 +82,44 @@ internal sealed class RemovalLog<TState, TEvent>(
         var stream = journal.Stream;
         var state = journal.DurableState.State;
         RemovalContext context = new(stream, clock.Now());
-        if (removals?.RequiredCentre(removal) is { } centre && !await IsOpen(centre, cancellation))
+        if (removals?.RequiredOpenCentre(removal) is { } centre && !await IsCentreOpen(centre, cancellation))
         {
             return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
 
         if (edited is null || removal.Kind is not (WordsRemoved or VersionsErased))
         {
-            var decision = removals?.Repeat(state, removal, context) ?? Decision.AlreadySo;
-            return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [RemovalContext.Reason] });
+            var decision = removals?.RepeatRemoval(state, removal, context) ?? Decision.AlreadySo;
+            return new(decision, AppendExtras.SkipIfNoEvents with { Texts = [RemovalContext.PlaceholderReason] });
         }
 
-        string[] hashes = [.. edited.Hashes(state)];
+        string[] hashes = [.. edited.TextHashesOf(state)];
         if (removal.Kind == VersionsErased)
         {
-            return new(Decision.AlreadySo, new([], RemovalRows.Unlogged([ErasedTexts.EraseOthers(stream, hashes)])));
+            return new(Decision.AlreadySo, new([], RemovalRows.WithoutErasureLogging([ErasedTexts.EraseAllExcept(stream, hashes)])));
         }
 
         var texts = await store.ReadTexts(stream, hashes, cancellation);
-        if (!edited.Fields(state, texts, Today).Any(it => it.Field == removal.Subject && it.Text.Length > 0))
+        if (!edited.FieldTextsOf(state, texts, Today).Any(it => it.FieldKey == removal.Subject && it.Text.Length > 0))
         {
             return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
 
-        var (change, left) = edited.Empty(state, texts, removal.Subject, context.Now);
-        var task = edited.AddTask(state, context, removal.Subject);
-        var replaced = await ErasedTexts.Replaced(journal, [change], _ => true, cancellation);
+        var (change, left) = edited.EmptyField(state, texts, removal.Subject, context.Now);
+        var task = edited.AddEmptiedFieldTask(state, context, removal.Subject);
+        var replaced = await ErasedTexts.FindReplacedHashes(journal, [change], _ => true, cancellation);
         AppendExtras erasure;
         if (replaced.IsEmpty)
         {
-            erasure = new AppendExtras(left, [ErasedTexts.EraseOthers(stream, left.Select(it => it.Hash))]);
+            erasure = new AppendExtras(left, [ErasedTexts.EraseAllExcept(stream, left.Select(it => it.Hash))]);
         }
         else
         {
-            erasure = ErasedTexts.Of(stream, replaced) with { RemainingPayloads = [EventJson<TEvent>.Write(change)] };
+            erasure = ErasedTexts.ExtrasForErasure(stream, replaced) with { RemainingPayloads = [EventJson<TEvent>.Write(change)] };
         }
 
-        ImmutableArray<TEvent> events = [change, .. edited.Redaction(replaced)];
-        return new(events, erasure with { ExtraStatements = RemovalRows.Unlogged(erasure.ExtraStatements).Add(task) });
+        ImmutableArray<TEvent> events = [change, .. edited.RedactionEvents(replaced)];
+        return new(events, erasure with { ExtraStatements = RemovalRows.WithoutErasureLogging(erasure.ExtraStatements).Add(task) });
     }
 
     /// <summary>The task for an item whose correction is lost, while the version in the backup had to be erased again.</summary>
@@ -128,10 +128,10 @@ internal sealed class RemovalLog<TState, TEvent>(
         var owner = removals?.OwnerOfErased(journal.DurableState.State, hashes, GrainAccess.IdOfStream(journal.Stream));
         return owner is null
             ? []
-            : [RemovalRows.AddTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
+            : [RemovalRows.AddStaffTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
     }
 
-    private async Task<bool> IsOpen(OrganisationId centre, CancellationToken cancellation)
+    private async Task<bool> IsCentreOpen(OrganisationId centre, CancellationToken cancellation)
     {
         var found = await readModel.Query(
             $"SELECT id FROM centre_row WHERE id = {centre.Value} AND closing IS NULL",
@@ -151,19 +151,19 @@ internal sealed class RemovalLog<TState, TEvent>(
     {
         await journal.WaitUntilSettled(cancellation);
         List<TState> versions = journal.DurableState.Version == 0 ? [] : [journal.DurableState.State];
-        if (concept.KeepsVersions)
+        if (concept.KeepsEarlierVersions)
         {
             versions = await journal.ReadHistory(cancellation).Select(it => it.After).ToListAsync(cancellation);
         }
 
-        var stored = await store.ReadTexts(journal.Stream, [.. versions.SelectMany(concept.Hashes)], cancellation);
+        var stored = await store.ReadTexts(journal.Stream, [.. versions.SelectMany(concept.TextHashesOf)], cancellation);
         var all = stored.SetItems(written.Select(it => KeyValuePair.Create(it.Hash, it)));
         return after =>
         {
-            var left = concept.Fields(after, all, Today).ToArray();
-            var fields = versions.SelectMany(it => FieldText.WithRemovedWords(concept.Fields(it, stored, Today), left));
+            var left = concept.FieldTextsOf(after, all, Today).ToArray();
+            var fields = versions.SelectMany(it => FieldText.FieldsWithRemovedWords(concept.FieldTextsOf(it, stored, Today), left));
             var steps = fields.Distinct().Select(it => new Removal(WordsRemoved, it));
-            return concept.KeepsVersions ? steps.Append(new(VersionsErased)) : steps;
+            return concept.KeepsEarlierVersions ? steps.Append(new(VersionsErased)) : steps;
         };
     }
 }

@@ -10,7 +10,7 @@ internal static class RemovalRows
     private const string Mark = "erasure-mark";
 
     /// <summary>Logs a step, or its reversal if it was ever taken. Numbers follow the clock, so they also rise across a restore.</summary>
-    public static Statement Log(string stream, Removal removal, DateTimeOffset now)
+    public static Statement LogRemoval(string stream, Removal removal, DateTimeOffset now)
     {
         const string Number =
             "(SELECT CASE WHEN MAX(r.number) >= @p2 THEN MAX(r.number) + 1 ELSE @p2 END FROM removal r)";
@@ -21,11 +21,11 @@ internal static class RemovalRows
             ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = FALSE
             """;
         var microseconds = now.ToUnixTimeMilliseconds() * 1000;
-        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.Step, microseconds]) { LogsRemoval = true };
+        return new(removal.IsReversed ? Reversed : Taken, [stream, removal.StepKey, microseconds]) { LogsRemoval = true };
     }
 
     /// <summary>The same statements, but a restore does not repeat their erasures. These still leave the database's files.</summary>
-    public static ImmutableArray<Statement> Unlogged(ImmutableArray<Statement> statements)
+    public static ImmutableArray<Statement> WithoutErasureLogging(ImmutableArray<Statement> statements)
     {
         if (statements.IsEmpty)
         {
@@ -51,7 +51,7 @@ internal static class RemovalRows
     }
 
     /// <summary>Gives staff something to look at. Without an organisation, it is for the editors of the whole site.</summary>
-    public static Statement AddTask(OrganisationId? organisation, string type, string stream, string detail) =>
+    public static Statement AddStaffTask(OrganisationId? organisation, string type, string stream, string detail) =>
         Statement.Of(
             $"""
             INSERT INTO restore_task (organisation, type, stream, detail)
@@ -61,16 +61,16 @@ internal static class RemovalRows
         );
 
     /// <summary>Adds a repeated erasure to the operators' list. It has its own line in the file, so this one gets no number.</summary>
-    public static Statement ListErasure(string stream, Removal erasure) =>
+    public static Statement AddToErasureList(string stream, Removal erasure) =>
         Statement.Of(
             $"""
-            INSERT INTO removal (stream, step, number, reversed, repeated) VALUES ({stream}, {erasure.Step}, 0, FALSE, TRUE)
+            INSERT INTO removal (stream, step, number, reversed, repeated) VALUES ({stream}, {erasure.StepKey}, 0, FALSE, TRUE)
             ON CONFLICT (stream, step) DO UPDATE SET repeated = TRUE
             """
         );
 
     /// <summary>The steps that the last restore has repeated, in their order.</summary>
-    public static Task<ImmutableArray<(string Stream, Removal Removal)>> Repeated(
+    public static Task<ImmutableArray<(string Stream, Removal Removal)>> ReadRepeatedRemovals(
         IReadModel readModel,
         CancellationToken cancellation
     ) =>

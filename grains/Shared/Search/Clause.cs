@@ -12,19 +12,19 @@ internal abstract record Clause
     internal sealed record Term(string Text) : Clause;
 
     /// <summary>Matches documents with a term that starts with the text.</summary>
-    internal sealed record Beginning(string Text) : Clause;
+    internal sealed record TermPrefix(string Text) : Clause;
 
     /// <summary>Matches documents with the terms in consecutive positions.</summary>
     internal sealed record Phrase(ImmutableArray<string> Terms) : Clause;
 
     /// <summary>Matches if all clauses do.</summary>
-    internal sealed record All(ImmutableArray<Clause> Of) : Clause;
+    internal sealed record All(ImmutableArray<Clause> Clauses) : Clause;
 
     /// <summary>Matches if at least one clause does.</summary>
-    internal sealed record Any(ImmutableArray<Clause> Of) : Clause;
+    internal sealed record Any(ImmutableArray<Clause> Clauses) : Clause;
 
     /// <summary>Matches if the first clause does and the second does not.</summary>
-    internal sealed record Except(Clause What, Clause Without) : Clause;
+    internal sealed record Except(Clause Included, Clause Excluded) : Clause;
 }
 
 /// <summary>The full-text index, with one implementation for each database.</summary>
@@ -44,7 +44,7 @@ internal interface ISearchIndex
     );
 
     /// <summary>Returns the ids of those among some documents that match. Its cost does not depend on the size of the index.</summary>
-    Task<ImmutableArray<string>> Among(
+    Task<ImmutableArray<string>> MatchingIdsAmong(
         Clause match,
         ThingKind kind,
         IReadOnlyCollection<string> ids,
@@ -53,7 +53,7 @@ internal interface ISearchIndex
 }
 
 /// <summary>A part of the index.</summary>
-/// <param name="Below">Only numbers below this one.</param>
+/// <param name="BelowNumber">Only numbers below this one.</param>
 /// <param name="From">Only dates at or after this one, with a precision of milliseconds.</param>
 /// <param name="To">Only dates before this one, with a precision of milliseconds.</param>
-internal sealed record SearchRange(long Below, DateTimeOffset? From, DateTimeOffset? To);
+internal sealed record SearchRange(long BelowNumber, DateTimeOffset? From, DateTimeOffset? To);

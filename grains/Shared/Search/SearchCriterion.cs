@@ -6,12 +6,12 @@ namespace NetworkBackend.Shared.Search;
 /// <summary>One search term: a word in any of its forms, a prefix, or an exact phrase.</summary>
 /// <param name="Words">The words as entered.</param>
 /// <param name="Forms">The other forms that match; none for an exact phrase.</param>
-/// <param name="IsBeginning">True for a prefix.</param>
+/// <param name="IsPrefix">True for a prefix.</param>
 /// <param name="Parts">For a word with hyphens: its parts, which match too if all of them occur.</param>
 internal sealed record SearchCriterion(
     ImmutableArray<string> Words,
     ImmutableHashSet<string> Forms,
-    bool IsBeginning,
+    bool IsPrefix,
     ImmutableArray<SearchCriterion> Parts
 )
 {
@@ -22,18 +22,18 @@ internal sealed record SearchCriterion(
     private const int ShortestBeginning = 2;
 
     /// <summary>Parses a search query; empty if it has no words. A prefix that is too short is treated as a word.</summary>
-    public static ImmutableArray<SearchCriterion> In(string question)
+    public static ImmutableArray<SearchCriterion> ParseQuery(string question)
     {
         var wanted = ImmutableArray.CreateBuilder<SearchCriterion>();
         var parts = question.Split([.. Quotes]);
         for (var i = 0; i < parts.Length; i++)
         {
-            FoundWord[] words = [.. SearchWords.Of(parts[i])];
+            FoundWord[] words = [.. SearchWords.Split(parts[i])];
             if (i % 2 == 1 && i < parts.Length - 1)
             {
                 if (words.Length > 0)
                 {
-                    wanted.Add(new([.. words.Select(it => it.Word)], Forms: [], IsBeginning: false, Parts: []));
+                    wanted.Add(new([.. words.Select(it => it.Word)], Forms: [], IsPrefix: false, Parts: []));
                 }
 
                 continue;
@@ -43,7 +43,7 @@ internal sealed record SearchCriterion(
             {
                 var parted = wanted.TakeLast(word.Parts).ToImmutableArray();
                 wanted.Count -= word.Parts;
-                wanted.Add(One(word, parts[i], parted));
+                wanted.Add(FromWord(word, parts[i], parted));
             }
         }
 
@@ -52,46 +52,46 @@ internal sealed record SearchCriterion(
     }
 
     /// <summary>Matches the exact words, in a title or anywhere.</summary>
-    public Clause AsItStands(char where) =>
+    public Clause ExactClause(char where) =>
         Words switch
         {
-            [var word] when IsBeginning => new Clause.Beginning(SearchTerms.Term(where, word)),
-            [var word] => new Clause.Term(SearchTerms.Term(where, word)),
-            _ => new Clause.Phrase([.. Words.Select(it => SearchTerms.Term(where, it))]),
+            [var word] when IsPrefix => new Clause.TermPrefix(SearchTerms.EncodeTerm(where, word)),
+            [var word] => new Clause.Term(SearchTerms.EncodeTerm(where, word)),
+            _ => new Clause.Phrase([.. Words.Select(it => SearchTerms.EncodeTerm(where, it))]),
         };
 
     /// <summary>Matches the exact word or one of its other forms.</summary>
-    public Clause InAnyForm(char where, char form)
+    public Clause AnyFormClause(char where, char form)
     {
         if (Forms.IsEmpty && Parts.IsEmpty)
         {
-            return AsItStands(where);
+            return ExactClause(where);
         }
 
-        List<Clause> alternatives = [AsItStands(where)];
-        if (Words is [var word] && !IsBeginning)
+        List<Clause> alternatives = [ExactClause(where)];
+        if (Words is [var word] && !IsPrefix)
         {
-            alternatives.AddRange(WordForms.Spellings(word).Select(it => new Clause.Term(SearchTerms.Term(where, it))));
+            alternatives.AddRange(WordForms.PlainSpellings(word).Select(it => new Clause.Term(SearchTerms.EncodeTerm(where, it))));
         }
 
         var forms = Forms.Order(StringComparer.Ordinal);
-        alternatives.AddRange(forms.Select(it => new Clause.Term(SearchTerms.Term(form, it))));
+        alternatives.AddRange(forms.Select(it => new Clause.Term(SearchTerms.EncodeTerm(form, it))));
         if (!Parts.IsEmpty)
         {
-            alternatives.Add(new Clause.All([.. Parts.Select(it => it.InAnyForm(where, form))]));
+            alternatives.Add(new Clause.All([.. Parts.Select(it => it.AnyFormClause(where, form))]));
         }
 
         return new Clause.Any([.. alternatives]);
     }
 
-    private static SearchCriterion One(FoundWord word, string text, ImmutableArray<SearchCriterion> parts)
+    private static SearchCriterion FromWord(FoundWord word, string text, ImmutableArray<SearchCriterion> parts)
     {
         var isBeginning =
             word.Word.Length >= ShortestBeginning
             && word.Start + word.Length < text.Length
             && text[word.Start + word.Length] == '*';
-        return new([word.Word], isBeginning ? [] : [.. WordForms.OfQuery(word.Word)], isBeginning, parts);
+        return new([word.Word], isBeginning ? [] : [.. WordForms.ForQueryWord(word.Word)], isBeginning, parts);
     }
 
-    private bool IsStopWord => !IsBeginning && !Forms.IsEmpty && Words is [var word] && WordForms.IsStopWord(word);
+    private bool IsStopWord => !IsPrefix && !Forms.IsEmpty && Words is [var word] && WordForms.IsStopWord(word);
 }

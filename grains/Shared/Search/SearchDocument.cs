@@ -48,7 +48,7 @@ internal sealed record SearchDocument
     public ImmutableArray<string> Readers { get; init; } = [SearchLabels.Public];
 
     /// <summary>The changed rows after an event. Null stands for a resource that cannot be found.</summary>
-    public static IEnumerable<Statement> Rows(string stream, string id, SearchDocument? before, SearchDocument? after)
+    public static IEnumerable<Statement> RowsForChange(string stream, string id, SearchDocument? before, SearchDocument? after)
     {
         if (before is null ? after is null : after is not null && JournalJson.Write(before) == JournalJson.Write(after))
         {
@@ -63,7 +63,7 @@ internal sealed record SearchDocument
 
         if (after is not null)
         {
-            rows.Add(after.Insert(stream, id));
+            rows.Add(after.InsertStatement(stream, id));
         }
 
         return rows;
@@ -73,30 +73,30 @@ internal sealed record SearchDocument
     /// The sort key in the index: later dates have higher numbers. The upper bits are the milliseconds since 2000, so that a period is a range of numbers. The
     /// lower 20 bits distinguish resources of the same millisecond; the rare duplicates are resolved when inserting.
     /// </summary>
-    public static long Number(DateTimeOffset? dated, ThingKind kind, string id)
+    public static long SortNumberOf(DateTimeOffset? dated, ThingKind kind, string id)
     {
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.LowerCaseName()}/{id}"));
-        return ((Milliseconds(dated) + (dated is null && kind == ThingKind.Centre ? 1 : 0)) << 20)
+        return ((MillisecondsSinceEpoch(dated) + (dated is null && kind == ThingKind.Centre ? 1 : 0)) << 20)
             | (BinaryPrimitives.ReadUInt32BigEndian(digest) & 0xF_FFFF);
     }
 
     /// <summary>The lowest number of resources dated at or after a time.</summary>
-    public static long Lowest(DateTimeOffset dated) => Milliseconds(dated) << 20;
+    public static long LowestSortNumberAt(DateTimeOffset dated) => MillisecondsSinceEpoch(dated) << 20;
 
-    private static long Milliseconds(DateTimeOffset? dated) =>
+    private static long MillisecondsSinceEpoch(DateTimeOffset? dated) =>
         dated is { } at ? Math.Clamp((long)Math.Floor((at - epoch).TotalMilliseconds), -Undated, Undated - 1) : Undated;
 
     /// <summary>
     /// The most characters of terms that each file adds. PostgreSQL allows 1 MB of terms for a document, with up to two bytes for each character here.
     /// </summary>
-    private int LongestOfFile => (MostBytes - (SearchTerms.MostBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
+    private int MaxTermLengthPerFile => (MostBytes - (SearchTerms.MostBytes * Texts.Length)) / 2 / Math.Max(1, Files.Length);
 
-    private Statement Insert(string stream, string id)
+    private Statement InsertStatement(string stream, string id)
     {
-        var number = Number(Dated ?? Known, Kind, id);
+        var number = SortNumberOf(Dated ?? Known, Kind, id);
         var terms = string.Join(
             ' ',
-            Labels().Concat(Texts.Where(it => it.Hash is null).Select(it => SearchTerms.Of(it.Title!, it.Text!)))
+            LabelTerms().Concat(Texts.Where(it => it.Hash is null).Select(it => SearchTerms.Of(it.Title!, it.Text!)))
         );
         object?[] values =
         [
@@ -110,14 +110,14 @@ internal sealed record SearchDocument
             stream,
             .. Texts.Where(it => it.Hash is not null).Select(it => it.Hash),
         ];
-        var hashes = Places(8, values.Length - 8);
+        var hashes = ParameterPlaceholders(8, values.Length - 8);
         var ofFiles = "";
         if (!Files.IsEmpty)
         {
             var length = values.Length;
-            values = [.. values, LongestOfFile, .. Files.Select(it => it.Value)];
+            values = [.. values, MaxTermLengthPerFile, .. Files.Select(it => it.Value)];
             ofFiles =
-                $" || ' ' || COALESCE((SELECT string_agg(substr(f.terms, 1, {Places(length, 1)}), ' ' ORDER BY f.id) FROM file f WHERE f.id IN ({Places(length + 1, Files.Length)})), '')";
+                $" || ' ' || COALESCE((SELECT string_agg(substr(f.terms, 1, {ParameterPlaceholders(length, 1)}), ' ' ORDER BY f.id) FROM file f WHERE f.id IN ({ParameterPlaceholders(length + 1, Files.Length)})), '')";
         }
 
         return new(
@@ -132,7 +132,7 @@ internal sealed record SearchDocument
         );
     }
 
-    private static string Places(int from, int count) =>
+    private static string ParameterPlaceholders(int from, int count) =>
         string.Join(
             ", ",
             Enumerable
@@ -141,17 +141,17 @@ internal sealed record SearchDocument
                 .DefaultIfEmpty("NULL")
         );
 
-    private IEnumerable<string> Labels() =>
+    private IEnumerable<string> LabelTerms() =>
         [
-            SearchLabels.Kind(Kind),
+            SearchLabels.KindTerm(Kind),
             .. Readers,
-            .. Centres.Select(SearchLabels.Centre),
-            .. Members.Select(SearchLabels.Member),
-            .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabels.WithoutCentre } : [],
-            .. Networks.Select(SearchLabels.Network),
-            .. Topics.Select(SearchLabels.Topic),
-            .. Tags.Select(SearchLabels.Tag),
-            .. Texts.Select(it => it.Language).OfType<string>().Distinct().Select(SearchLabels.Language),
+            .. Centres.Select(SearchLabels.CentreTerm),
+            .. Members.Select(SearchLabels.MemberTerm),
+            .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabels.WithoutCentreTerm } : [],
+            .. Networks.Select(SearchLabels.NetworkTerm),
+            .. Topics.Select(SearchLabels.TopicTerm),
+            .. Tags.Select(SearchLabels.TagTerm),
+            .. Texts.Select(it => it.Language).OfType<string>().Distinct().Select(SearchLabels.LanguageTerm),
         ];
 }
 

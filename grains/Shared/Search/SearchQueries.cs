@@ -46,20 +46,20 @@ internal sealed class SearchQueries(
         CancellationToken cancellation
     )
     {
-        var wanted = SearchCriterion.In(selection.Words ?? "");
+        var wanted = SearchCriterion.ParseQuery(selection.Words ?? "");
         if (wanted.IsEmpty)
         {
             return [];
         }
 
-        ImmutableArray<Clause> filter = [.. Labels(selection), .. await Readers(by, cancellation)];
+        ImmutableArray<Clause> filter = [.. LabelClauses(selection), .. await ReaderClauses(by, cancellation)];
         var excluded = await PagesOfClosedCentres(cancellation);
         if (!admitsMembers)
         {
-            excluded = excluded.Add(new Clause.Term(SearchLabels.WithoutCentre));
+            excluded = excluded.Add(new Clause.Term(SearchLabels.WithoutCentreTerm));
         }
 
-        var tiers = SearchTiers.Of(wanted);
+        var tiers = SearchTiers.ClausesFor(wanted);
         List<FoundRow> rows = [];
         for (var tier = after?.Tier ?? 0; tier < tiers.Length && rows.Count < limit; tier++)
         {
@@ -74,15 +74,15 @@ internal sealed class SearchQueries(
                 Clause all = new Clause.All([match, .. filter]);
                 var clause = excluded.IsEmpty ? all : new Clause.Except(all, new Clause.Any(excluded));
                 rows.AddRange(
-                    await index.Find(clause, range, limit - rows.Count, row => View(row, here), cancellation)
+                    await index.Find(clause, range, limit - rows.Count, row => ReadFoundRow(row, here), cancellation)
                 );
             }
         }
 
-        var texts = await Texts(rows, cancellation);
+        var texts = await LoadStoredTexts(rows, cancellation);
         Snippets snippets = new(wanted);
-        var hits = rows.Select(it => Show(it, texts, snippets, selection.Language));
-        return await warnings.AddTo([.. hits], cancellation);
+        var hits = rows.Select(it => ToSearchResult(it, texts, snippets, selection.Language));
+        return await warnings.AddWarningsTo([.. hits], cancellation);
     }
 
     /// <summary>They stay in the index, because a centre can open again.</summary>
@@ -90,23 +90,23 @@ internal sealed class SearchQueries(
     {
         var closed = await readModel.Query(
             $"SELECT id FROM centre_row WHERE closing IS NOT NULL AND id > ''",
-            row => new Clause.Term(SearchLabels.Centre(new(row.Text("id")))),
+            row => new Clause.Term(SearchLabels.CentreTerm(new(row.Text("id")))),
             cancellation
         );
-        Clause.Term isPage = new(SearchLabels.Kind(ThingKind.Page));
+        Clause.Term isPage = new(SearchLabels.KindTerm(ThingKind.Page));
         return closed.IsEmpty ? [] : [new Clause.All([isPage, new Clause.Any([.. closed])])];
     }
 
-    private static IEnumerable<Clause> Labels(Selection selection) =>
+    private static IEnumerable<Clause> LabelClauses(Selection selection) =>
         from labels in new[]
         {
-            selection.Kinds.Select(it => SearchLabels.Kind(Enum.Parse<ThingKind>(it, ignoreCase: true))),
-            selection.Centres.Select(SearchLabels.Centre),
-            selection.Members.Select(SearchLabels.Member),
-            selection.Networks.Select(SearchLabels.Network),
-            selection.Topics.Select(SearchLabels.Topic),
-            selection.Tags.Select(SearchLabels.Tag),
-            selection.Language is { } language ? [SearchLabels.Language(language)] : [],
+            selection.Kinds.Select(it => SearchLabels.KindTerm(Enum.Parse<ThingKind>(it, ignoreCase: true))),
+            selection.Centres.Select(SearchLabels.CentreTerm),
+            selection.Members.Select(SearchLabels.MemberTerm),
+            selection.Networks.Select(SearchLabels.NetworkTerm),
+            selection.Topics.Select(SearchLabels.TopicTerm),
+            selection.Tags.Select(SearchLabels.TagTerm),
+            selection.Language is { } language ? [SearchLabels.LanguageTerm(language)] : [],
         }
         where labels.Any()
         select new Clause.Any([.. labels.Select(it => new Clause.Term(it))]);
@@ -115,7 +115,7 @@ internal sealed class SearchQueries(
     /// Everybody finds public resources, members of a network also those for its members, and operators everything. Only updates can be for members, so their
     /// permission decides.
     /// </summary>
-    private async Task<ImmutableArray<Clause>> Readers(Caller by, CancellationToken cancellation)
+    private async Task<ImmutableArray<Clause>> ReaderClauses(Caller by, CancellationToken cancellation)
     {
         if (by.IsOperator && by.MayReadUpdates())
         {
@@ -136,13 +136,13 @@ internal sealed class SearchQueries(
         [
             new Clause.Any([
                 new Clause.Term(SearchLabels.Public),
-                new Clause.Term(SearchLabels.StaffOf(organisation)),
-                .. networks.Select(it => new Clause.Term(SearchLabels.MembersOf(it))),
+                new Clause.Term(SearchLabels.CentreStaffOnlyTerm(organisation)),
+                .. networks.Select(it => new Clause.Term(SearchLabels.NetworkMembersOnlyTerm(it))),
             ]),
         ];
     }
 
-    private static FoundRow View(IRow row, int tier) =>
+    private static FoundRow ReadFoundRow(IRow row, int tier) =>
         new(
             row.ReadEnum<ThingKind>("kind"),
             row.Text("id"),
@@ -153,7 +153,7 @@ internal sealed class SearchQueries(
         );
 
     /// <summary>The stored texts of the results, by stream and hash.</summary>
-    private async Task<Dictionary<(string Stream, string Hash), (string Title, string Text)>> Texts(
+    private async Task<Dictionary<(string Stream, string Hash), (string Title, string Text)>> LoadStoredTexts(
         List<FoundRow> rows,
         CancellationToken cancellation
     )
@@ -186,7 +186,7 @@ internal sealed class SearchQueries(
     private string StreamOf(FoundRow row) => concepts.First(it => it.ResourceType == row.Kind.LowerCaseName()).StreamOf(row.Id);
 
     /// <summary>Shows the text in the requested language, or the one with the most matches.</summary>
-    private FoundThing Show(
+    private FoundThing ToSearchResult(
         FoundRow row,
         Dictionary<(string Stream, string Hash), (string Title, string Text)> kept,
         Snippets snippets,
@@ -202,7 +202,7 @@ internal sealed class SearchQueries(
                 }
 
                 return kept.TryGetValue((StreamOf(row), documentText.Hash), out var text)
-                    ? (documentText.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
+                    ? (documentText.Language, text.Title, Text: WrittenText.ToPlainText(text.Text).Trim())
                     : (documentText.Language, Title: "", Text: "");
             })
             .ToArray();
@@ -210,19 +210,19 @@ internal sealed class SearchQueries(
             ? only
             : texts
                 .OrderByDescending(it => it.Language == language)
-                .ThenByDescending(it => snippets.CountIn($"{it.Title}\n{it.Text}"))
+                .ThenByDescending(it => snippets.CountTermsIn($"{it.Title}\n{it.Text}"))
                 .First();
         return new(
             Kind: row.Kind,
             Id: row.Id,
             Date: row.Dated,
             Language: shown,
-            Title: snippets.Mark(title),
-            Snippet: snippets.Around(body),
+            Title: snippets.Highlight(title),
+            Snippet: snippets.BestSnippetOf(body),
             Centres: row.Labels.Centres,
             Networks: row.Labels.Networks,
             Topics: row.Labels.Topics,
-            Place: row.Place
+            Place: row.ResultCursor
         )
         {
             Members = row.Labels.Members ?? [],
@@ -235,6 +235,6 @@ internal sealed class SearchQueries(
         DateTimeOffset? Dated,
         ImmutableArray<SearchDocumentText> Texts,
         SearchDocumentLabels Labels,
-        SearchCursor Place
+        SearchCursor ResultCursor
     );
 }

@@ -63,30 +63,30 @@ internal static class SearchTerms
     /// <summary>The terms of a text.</summary>
     public static string Of(string title, string text)
     {
-        Terms terms = new();
-        string[] ofTitle = [.. SearchWords.Of(title).Select(it => it.Word)];
-        string[] all = [.. ofTitle, .. SearchWords.Of(text).Select(it => it.Word)];
-        terms.Say(ofTitle.Select(it => Term(InTitle, it)));
-        terms.Say(all.Select(it => Term(Anywhere, it)));
-        terms.Have(Forms(ofTitle).Select(it => Term(FormInTitle, it)));
-        terms.Have(Forms(all).Select(it => Term(FormAnywhere, it)));
+        TermListBuilder terms = new();
+        string[] ofTitle = [.. SearchWords.Split(title).Select(it => it.Word)];
+        string[] all = [.. ofTitle, .. SearchWords.Split(text).Select(it => it.Word)];
+        terms.AddPhrase(ofTitle.Select(it => EncodeTerm(InTitle, it)));
+        terms.AddPhrase(all.Select(it => EncodeTerm(Anywhere, it)));
+        terms.AddMissing(FormsOfAllWords(ofTitle).Select(it => EncodeTerm(FormInTitle, it)));
+        terms.AddMissing(FormsOfAllWords(all).Select(it => EncodeTerm(FormAnywhere, it)));
         return terms.ToString();
     }
 
     /// <summary>
     /// The terms of a text in a file: every form once, then every word, up to the same length. Some 100 pages fit. There are no phrases across words.
     /// </summary>
-    public static string OfFile(string text)
+    public static string OfFileText(string text)
     {
-        Terms terms = new();
-        string[] all = [.. SearchWords.Of(text).Select(it => it.Word).Distinct(StringComparer.Ordinal)];
-        terms.Have(Forms(all).Select(it => Term(FormAnywhere, it)));
-        terms.Have(all.Select(it => Term(Anywhere, it)));
+        TermListBuilder terms = new();
+        string[] all = [.. SearchWords.Split(text).Select(it => it.Word).Distinct(StringComparer.Ordinal)];
+        terms.AddMissing(FormsOfAllWords(all).Select(it => EncodeTerm(FormAnywhere, it)));
+        terms.AddMissing(all.Select(it => EncodeTerm(Anywhere, it)));
         return terms.ToString();
     }
 
     /// <summary>Encodes a word as a term. Prefixes of words become prefixes of terms.</summary>
-    public static string Term(char prefix, string word)
+    public static string EncodeTerm(char prefix, string word)
     {
         StringBuilder term = new(word.Length + 1);
         term.Append(prefix);
@@ -106,13 +106,13 @@ internal static class SearchTerms
     }
 
     /// <summary>The forms of a word in a text, from memory if the word has been seen before.</summary>
-    public static ImmutableArray<string> FormsOfText(string word) =>
-        WordForms.IsNumber(word) ? [.. WordForms.OfText(word)] : forms.GetOrAdd(word, FormsOf);
+    public static ImmutableArray<string> CachedFormsOf(string word) =>
+        WordForms.HasNoLetters(word) ? [.. WordForms.ForTextWord(word)] : forms.GetOrAdd(word, ComputeAndCacheForms);
 
-    private static IEnumerable<string> Forms(IEnumerable<string> words) =>
-        words.Distinct().Where(it => !WordForms.IsStopWord(it)).SelectMany(it => FormsOfText(it));
+    private static IEnumerable<string> FormsOfAllWords(IEnumerable<string> words) =>
+        words.Distinct().Where(it => !WordForms.IsStopWord(it)).SelectMany(it => CachedFormsOf(it));
 
-    private static ImmutableArray<string> FormsOf(string word)
+    private static ImmutableArray<string> ComputeAndCacheForms(string word)
     {
         // Only when a word is added: counting the entries locks the whole dictionary.
         if (forms.Count > MostForms)
@@ -120,17 +120,17 @@ internal static class SearchTerms
             forms.Clear();
         }
 
-        return [.. WordForms.OfText(word)];
+        return [.. WordForms.ForTextWord(word)];
     }
 
-    private sealed class Terms
+    private sealed class TermListBuilder
     {
         private readonly StringBuilder _text = new();
         private readonly HashSet<string> _known = new(StringComparer.Ordinal);
         private int _bytes;
 
         /// <summary>Adds terms in order, with repetitions, for phrase searches.</summary>
-        public void Say(IEnumerable<string> terms)
+        public void AddPhrase(IEnumerable<string> terms)
         {
             foreach (var term in terms)
             {
@@ -141,7 +141,7 @@ internal static class SearchTerms
         }
 
         /// <summary>Adds terms that are not included yet.</summary>
-        public void Have(IEnumerable<string> terms)
+        public void AddMissing(IEnumerable<string> terms)
         {
             foreach (var term in terms.Where(it => !_known.Contains(it)))
             {

@@ -14,17 +14,17 @@ namespace NetworkBackend.Shared.Search;
 internal static class SearchTiers
 {
     /// <summary>The query for each tier, best first; null for a tier without results.</summary>
-    public static ImmutableArray<Clause?> Of(ImmutableArray<SearchCriterion> wanted)
+    public static ImmutableArray<Clause?> ClausesFor(ImmutableArray<SearchCriterion> wanted)
     {
-        var standsInTitle = All(wanted.Select(it => it.AsItStands(SearchTerms.InTitle)));
-        var stands = All(wanted.Select(it => it.AsItStands(SearchTerms.Anywhere)));
+        var standsInTitle = AllOf(wanted.Select(it => it.ExactClause(SearchTerms.InTitle)));
+        var stands = AllOf(wanted.Select(it => it.ExactClause(SearchTerms.Anywhere)));
         if (wanted.All(it => it.Forms.IsEmpty))
         {
             return [standsInTitle, null, new Clause.Except(stands, standsInTitle), null];
         }
 
-        var inTitle = All(wanted.Select(it => it.InAnyForm(SearchTerms.InTitle, SearchTerms.FormInTitle)));
-        var somewhere = All(wanted.Select(it => it.InAnyForm(SearchTerms.Anywhere, SearchTerms.FormAnywhere)));
+        var inTitle = AllOf(wanted.Select(it => it.AnyFormClause(SearchTerms.InTitle, SearchTerms.FormInTitle)));
+        var somewhere = AllOf(wanted.Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)));
         return
         [
             standsInTitle,
@@ -34,7 +34,7 @@ internal static class SearchTiers
         ];
     }
 
-    private static Clause All(IEnumerable<Clause> clauses) =>
+    private static Clause AllOf(IEnumerable<Clause> clauses) =>
         clauses.ToImmutableArray() is [var one] ? one : new Clause.All([.. clauses]);
 }
 
@@ -43,26 +43,26 @@ internal static class SearchLabels
 {
     public const string Public = "a";
 
-    public static string Kind(ThingKind kind) => SearchTerms.Term('k', kind.LowerCaseName());
+    public static string KindTerm(ThingKind kind) => SearchTerms.EncodeTerm('k', kind.LowerCaseName());
 
-    public static string Centre(OrganisationId centre) => SearchTerms.Term('o', centre.Value);
+    public static string CentreTerm(OrganisationId centre) => SearchTerms.EncodeTerm('o', centre.Value);
 
-    public static string Member(OrganisationId member) => SearchTerms.Term('o', $"member/{member}");
+    public static string MemberTerm(OrganisationId member) => SearchTerms.EncodeTerm('o', $"member/{member}");
 
-    /// <summary>Only member organisations stand behind it.</summary>
-    public static string WithoutCentre { get; } = SearchTerms.Term('k', "withoutcentre");
+    /// <summary>The term for items that only member organisations co-publish.</summary>
+    public static string WithoutCentreTerm { get; } = SearchTerms.EncodeTerm('k', "withoutcentre");
 
-    public static string Network(NetworkId network) => SearchTerms.Term('n', network.Value);
+    public static string NetworkTerm(NetworkId network) => SearchTerms.EncodeTerm('n', network.Value);
 
-    public static string Topic(string topic) => SearchTerms.Term('p', topic);
+    public static string TopicTerm(string topic) => SearchTerms.EncodeTerm('p', topic);
 
-    public static string Tag(string tag) => SearchTerms.Term('g', SuggestedTag.KeyOf(tag));
+    public static string TagTerm(string tag) => SearchTerms.EncodeTerm('g', SuggestedTag.KeyOf(tag));
 
-    public static string Language(string language) => SearchTerms.Term('l', language);
+    public static string LanguageTerm(string language) => SearchTerms.EncodeTerm('l', language);
 
     /// <summary>For members of the network.</summary>
-    public static string MembersOf(NetworkId network) => SearchTerms.Term('m', network.Value);
+    public static string NetworkMembersOnlyTerm(NetworkId network) => SearchTerms.EncodeTerm('m', network.Value);
 
     /// <summary>For staff of the centre.</summary>
-    public static string StaffOf(OrganisationId centre) => SearchTerms.Term('y', centre.Value);
+    public static string CentreStaffOnlyTerm(OrganisationId centre) => SearchTerms.EncodeTerm('y', centre.Value);
 }

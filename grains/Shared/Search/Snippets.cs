@@ -27,42 +27,42 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         .. wanted
             .Index()
             .Where(it => it.Item.Words.Length == 1)
-            .Select(it => (it.Item, it.Index, WordForms.Spellings(it.Item.Words[0]).ToArray())),
+            .Select(it => (it.Item, it.Index, WordForms.PlainSpellings(it.Item.Words[0]).ToArray())),
     ];
 
     /// <summary>The number of search terms that occur in a text.</summary>
-    public int CountIn(string text) => Matches(text).Select(it => it.Fits).Distinct().Count();
+    public int CountTermsIn(string text) => FindMatches(text).Select(it => it.Fits).Distinct().Count();
 
     /// <summary>The whole text with its matches highlighted.</summary>
-    public MarkedText Mark(string text) => new(text, [.. Matches(text).Select(it => it.Mark)]);
+    public MarkedText Highlight(string text) => new(text, [.. FindMatches(text).Select(it => it.Mark)]);
 
     /// <summary>The snippet of a plain text with the most search terms, highlighted.</summary>
-    public MarkedText Around(string text)
+    public MarkedText BestSnippetOf(string text)
     {
         // First, because it can shorten the text.
         text = text.ReplaceLineEndings(" ");
-        var matches = Matches(text).Take(MostCompared).ToImmutableArray();
+        var matches = FindMatches(text).Take(MostCompared).ToImmutableArray();
         var best = matches
-            .Select((first, i) => (first.Mark.Start, Count: Within(matches, i)))
+            .Select((first, i) => (first.Mark.Start, Count: CountTermsInSnippet(matches, i)))
             .OrderByDescending(it => it.Count)
             .ThenBy(it => it.Start)
             .FirstOrDefault();
-        var (from, to) = Stretch(text, best.Start);
+        var (from, to) = SnippetRangeAround(text, best.Start);
         var before = from > 0 ? "… " : "";
         var marks = matches
-            .Where(it => it.Mark.Start >= from && End(it.Mark) <= to)
+            .Where(it => it.Mark.Start >= from && EndOf(it.Mark) <= to)
             .Select(it => new TextMark(it.Mark.Start - from + before.Length, it.Mark.Length));
         return new($"{before}{text[from..to]}{(to < text.Length ? " …" : "")}", [.. marks]);
     }
 
     /// <summary>The number of different search terms in the snippet that would start at a match. Matches are sorted, so only the closest are checked.</summary>
-    private static int Within(ImmutableArray<(TextMark Mark, int Fits)> matches, int first)
+    private static int CountTermsInSnippet(ImmutableArray<(TextMark Mark, int Fits)> matches, int first)
     {
         var end = matches[first].Mark.Start + LongestSnippet - Lead;
         HashSet<int> fits = [];
         for (var i = first; i < matches.Length && matches[i].Mark.Start < end; i++)
         {
-            if (End(matches[i].Mark) <= end)
+            if (EndOf(matches[i].Mark) <= end)
             {
                 fits.Add(matches[i].Fits);
             }
@@ -71,16 +71,16 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         return fits.Count;
     }
 
-    private static int End(TextMark mark) => mark.Start + mark.Length;
+    private static int EndOf(TextMark mark) => mark.Start + mark.Length;
 
-    private static (int From, int To) Stretch(string text, int around)
+    private static (int From, int To) SnippetRangeAround(string text, int around)
     {
         if (text.Length <= LongestSnippet)
         {
             return (0, text.Length);
         }
 
-        var from = around <= Lead ? 0 : Cut(text, around - Lead, around);
+        var from = around <= Lead ? 0 : FirstWordStart(text, around - Lead, around);
         var last = Math.Min(text.Length, from + LongestSnippet);
         if (last == text.Length)
         {
@@ -88,18 +88,18 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         }
 
         var blank = text.LastIndexOf(' ', last, last - from);
-        return (from, blank > from + (LongestSnippet / 2) ? blank : Boundary(text, last));
+        return (from, blank > from + (LongestSnippet / 2) ? blank : GraphemeBoundaryBefore(text, last));
     }
 
     /// <summary>The first start of a word within a range; without one, a boundary between graphemes.</summary>
-    private static int Cut(string text, int from, int to)
+    private static int FirstWordStart(string text, int from, int to)
     {
         var blank = text.IndexOf(' ', from, to - from);
-        return blank < 0 ? Boundary(text, from) : blank + 1;
+        return blank < 0 ? GraphemeBoundaryBefore(text, from) : blank + 1;
     }
 
     /// <summary>A position at or before an index that does not split a grapheme.</summary>
-    private static int Boundary(string text, int index)
+    private static int GraphemeBoundaryBefore(string text, int index)
     {
         var at = Math.Max(0, index - 32);
         while (at < index && at > 0 && !char.IsWhiteSpace(text[at - 1]))
@@ -120,13 +120,13 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     }
 
     /// <summary>The matching words, with the index of the search term that each matches.</summary>
-    private IEnumerable<(TextMark Mark, int Fits)> Matches(string text)
+    private IEnumerable<(TextMark Mark, int Fits)> FindMatches(string text)
     {
-        FoundWord[] words = [.. SearchWords.Of(text.Length > MostRead ? text[..MostRead] : text)];
+        FoundWord[] words = [.. SearchWords.Split(text.Length > MostRead ? text[..MostRead] : text)];
         var end = 0;
         for (var i = 0; i < words.Length; i++)
         {
-            var (fits, count) = Fit(words, i);
+            var (fits, count) = MatchTerm(words, i);
             if (fits >= 0 && words[i].Start >= end)
             {
                 end = words[i + count - 1].Start + words[i + count - 1].Length;
@@ -136,7 +136,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     }
 
     /// <summary>The index of the search term that matches at a word, and the number of words that it covers; −1 if there is no match.</summary>
-    private (int Fits, int Count) Fit(FoundWord[] words, int at)
+    private (int Fits, int Count) MatchTerm(FoundWord[] words, int at)
     {
         for (var i = 0; i < wanted.Length; i++)
         {
@@ -149,18 +149,18 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         var known = words[at].Word;
         if (!_fits.TryGetValue(known, out var fits))
         {
-            _fits.Add(known, fits = Fit(known));
+            _fits.Add(known, fits = MatchTerm(known));
         }
 
         return (fits, 1);
     }
 
-    private int Fit(string word)
+    private int MatchTerm(string word)
     {
         foreach (var (term, index, spellings) in _singles)
         {
             if (
-                term.IsBeginning
+                term.IsPrefix
                     ? word.StartsWith(term.Words[0], StringComparison.Ordinal)
                     : word == term.Words[0] || spellings.Contains(word)
             )
@@ -174,7 +174,7 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
             return -1;
         }
 
-        var forms = SearchTerms.FormsOfText(word);
+        var forms = SearchTerms.CachedFormsOf(word);
         return Array.FindIndex(_singles, it => forms.Any(it.Term.Forms.Contains)) is >= 0 and var found
             ? _singles[found].Index
             : -1;

@@ -8,9 +8,9 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Selections;
 
 /// <summary>One part of a selection in terms of labels: an item needs one of this kind with any of the values.</summary>
-/// <param name="Kind">The kind of label.</param>
-/// <param name="Values">The values. Without any, no item matches.</param>
-internal sealed record Criterion(string Kind, params ImmutableArray<string> Values)
+/// <param name="LabelKind">The kind of label.</param>
+/// <param name="LabelValues">The values. Without any, no item matches.</param>
+internal sealed record Criterion(string LabelKind, params ImmutableArray<string> LabelValues)
 {
     public const string Centre = "centre";
     public const string Network = "network";
@@ -23,13 +23,13 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     public const string OfKind = "kind";
 
     /// <summary>True if it asks for a tag that somebody has typed, which can be a person's name.</summary>
-    public bool HasFreeTag => Kind == Tag && Values.Any(SuggestedTag.IsFree);
+    public bool HasFreeTag => LabelKind == Tag && LabelValues.Any(SuggestedTag.IsFree);
 
-    /// <summary>True if a list with it also has the items that no centre stands behind.</summary>
-    public bool AdmitsMembers => Kind is Member or Network;
+    /// <summary>True if a list with it also has the items that no centre publishes or organises.</summary>
+    public bool AdmitsMemberOnlyItems => LabelKind is Member or Network;
 
     /// <summary>The parts that name their labels themselves, the most selective first. <see cref="Selector"/> adds the others.</summary>
-    public static IEnumerable<Criterion> NamedBy(Selection selection) =>
+    public static IEnumerable<Criterion> ExplicitIn(Selection selection) =>
         new Criterion[]
         {
             new(Tag, [.. selection.Tags.Select(SuggestedTag.KeyOf).Distinct()]),
@@ -39,41 +39,41 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
             new(OfKind, selection.Kinds),
             new(ForWhom, [.. selection.ForWhom.Select(it => it.LowerCaseName())]),
             new(Topic, selection.Topics),
-        }.Where(it => !it.Values.IsEmpty);
+        }.Where(it => !it.LabelValues.IsEmpty);
 
     /// <summary>A criterion for each value that is not null.</summary>
-    public static IEnumerable<Criterion> ForEach(params (string Kind, string? Value)[] labels) =>
+    public static IEnumerable<Criterion> FromLabels(params (string Kind, string? Value)[] labels) =>
         labels.Where(it => it.Value is not null).Select(it => new Criterion(it.Kind, it.Value!));
 
     public bool IsMetBy(OfferingView offering) =>
-        Kind switch
+        LabelKind switch
         {
-            Centre => Values.Contains(offering.Owner.Value),
-            Network => (offering.Facts.ShownIn ?? []).Any(it => Values.Contains(it.Value)),
-            Topic => offering.Facts.Topics.Any(Values.Contains),
-            ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.LowerCaseName())) || NamesPeople(offering.Facts.Tags),
-            Tag => HasAny(offering.Facts.Tags),
-            OfKind => Values.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
+            Centre => LabelValues.Contains(offering.Owner.Value),
+            Network => (offering.Facts.ShownIn ?? []).Any(it => LabelValues.Contains(it.Value)),
+            Topic => offering.Facts.Topics.Any(LabelValues.Contains),
+            ForWhom => offering.Facts.ForWhom.Any(it => LabelValues.Contains(it.LowerCaseName())) || MatchesPeopleTags(offering.Facts.Tags),
+            Tag => MatchesAnyTag(offering.Facts.Tags),
+            OfKind => LabelValues.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
             _ => false,
         };
 
     /// <param name="centres">The centres that organise it.</param>
     public bool IsMetBy(ActivityView activity, IEnumerable<OrganisationId> centres) =>
-        Kind switch
+        LabelKind switch
         {
-            Member => activity.Members.Members.Any(it => Values.Contains(it.Value)),
-            Centre => centres.Any(it => Values.Contains(it.Value)),
-            Network => activity.Profile.Network is { } network && Values.Contains(network.Value),
-            Topic => activity.Profile.Topics.Any(Values.Contains),
-            ForWhom => NamesPeople(activity.Profile.Tags),
-            Tag => HasAny(activity.Profile.Tags),
-            OfKind => Values.Contains(SelectionRules.NameOf(activity.Profile.Kind)),
+            Member => activity.Members.ParticipatingMemberIds.Any(it => LabelValues.Contains(it.Value)),
+            Centre => centres.Any(it => LabelValues.Contains(it.Value)),
+            Network => activity.Profile.Network is { } network && LabelValues.Contains(network.Value),
+            Topic => activity.Profile.Topics.Any(LabelValues.Contains),
+            ForWhom => MatchesPeopleTags(activity.Profile.Tags),
+            Tag => MatchesAnyTag(activity.Profile.Tags),
+            OfKind => LabelValues.Contains(SelectionRules.NameOf(activity.Profile.Kind)),
             _ => false,
         };
 
     /// <summary>The SQL condition that a column has one of the values.</summary>
-    public string In(string column, Conditions where) =>
-        $"{column} IN ({string.Join(", ", Values.Select(where.AddParameter).DefaultIfEmpty("NULL"))})";
+    public string ColumnInValuesSql(string column, Conditions where) =>
+        $"{column} IN ({string.Join(", ", LabelValues.Select(where.AddParameter).DefaultIfEmpty("NULL"))})";
 
     /// <summary>
     /// The condition that an item has one of the values. It reads that item's labels, whereas <c>EXISTS</c> lets
@@ -81,14 +81,14 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     /// </summary>
     /// <param name="labels">The item's labels <c>m</c>, as a table with a <c>WHERE</c> clause.</param>
     /// <param name="where">Takes the parameters.</param>
-    public string IsAmong(string labels, Conditions where)
+    public string HasLabelSql(string labels, Conditions where)
     {
-        var hasValue = Conditions.WithoutIndex(In("m.value", where));
-        return $"(SELECT 1 FROM {labels} AND m.kind = {where.AddParameter(Kind)} AND {hasValue} LIMIT 1) IS NOT NULL";
+        var hasValue = Conditions.WithoutIndex(ColumnInValuesSql("m.value", where));
+        return $"(SELECT 1 FROM {labels} AND m.kind = {where.AddParameter(LabelKind)} AND {hasValue} LIMIT 1) IS NOT NULL";
     }
 
-    private bool NamesPeople(ImmutableArray<string>? tags) =>
-        SuggestedTag.PeopleIn(tags ?? []).Any(it => Values.Contains(it.LowerCaseName()));
+    private bool MatchesPeopleTags(ImmutableArray<string>? tags) =>
+        SuggestedTag.PeopleIn(tags ?? []).Any(it => LabelValues.Contains(it.LowerCaseName()));
 
-    private bool HasAny(ImmutableArray<string>? tags) => (tags ?? []).Select(SuggestedTag.KeyOf).Any(Values.Contains);
+    private bool MatchesAnyTag(ImmutableArray<string>? tags) => (tags ?? []).Select(SuggestedTag.KeyOf).Any(LabelValues.Contains);
 }

@@ -16,24 +16,24 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     private const int IdsAtOnce = 500;
 
     private readonly Clause.All match = new([
-        .. SearchCriterion.In(words).Select(it => it.InAnyForm(SearchTerms.Anywhere, SearchTerms.FormAnywhere)),
+        .. SearchCriterion.ParseQuery(words).Select(it => it.AnyFormClause(SearchTerms.Anywhere, SearchTerms.FormAnywhere)),
     ]);
 
     /// <summary>Those of some items that have the words.</summary>
-    public async Task<HashSet<string>> Among(IEnumerable<string> ids, CancellationToken cancellation)
+    public async Task<HashSet<string>> MatchingIdsAmong(IEnumerable<string> ids, CancellationToken cancellation)
     {
         HashSet<string> found = [];
-        foreach (var some in match.Of.IsEmpty ? [] : ids.Chunk(IdsAtOnce))
+        foreach (var some in match.Clauses.IsEmpty ? [] : ids.Chunk(IdsAtOnce))
         {
-            found.UnionWith(await index.Among(match, kind, some, cancellation));
+            found.UnionWith(await index.MatchingIdsAmong(match, kind, some, cancellation));
         }
 
         return found;
     }
 
     /// <summary>The ids of all items with the words, for kinds that have thousands at most.</summary>
-    public async Task<HashSet<string>> All(CancellationToken cancellation) =>
-        await Latest([], from: null, to: null, cancellation)
+    public async Task<HashSet<string>> AllMatchingIds(CancellationToken cancellation) =>
+        await LatestMatches([], from: null, to: null, cancellation)
             .Select(it => it.Id)
             .ToHashSetAsync(cancellationToken: cancellation);
 
@@ -41,7 +41,7 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     /// The items with the words in a period, latest first, as far as the caller reads. Times count in milliseconds.
     /// It applies only those criteria for which the search has labels.
     /// </summary>
-    public async IAsyncEnumerable<(string Id, DateTimeOffset? Dated)> Latest(
+    public async IAsyncEnumerable<(string Id, DateTimeOffset? Dated)> LatestMatches(
         ImmutableArray<Criterion> criteria,
         DateTimeOffset? from,
         DateTimeOffset? to,
@@ -49,11 +49,11 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     )
     {
         // Nearly all documents are updates, so their label would only cost time.
-        Clause[] ofKind = kind == ThingKind.Update ? [] : [new Clause.Term(SearchLabels.Kind(kind))];
-        var labels = criteria.Select(it => new Clause.Any([.. TermsOf(it).Select(term => new Clause.Term(term))]));
-        Clause.All clause = new([match, .. ofKind, .. labels.Where(it => !it.Of.IsEmpty)]);
+        Clause[] ofKind = kind == ThingKind.Update ? [] : [new Clause.Term(SearchLabels.KindTerm(kind))];
+        var labels = criteria.Select(it => new Clause.Any([.. LabelTermsOf(it).Select(term => new Clause.Term(term))]));
+        Clause.All clause = new([match, .. ofKind, .. labels.Where(it => !it.Clauses.IsEmpty)]);
         SearchRange range = new(long.MaxValue, from, to);
-        for (var size = FirstBatch; !match.Of.IsEmpty; size = Math.Min(size * 4, LargestBatch))
+        for (var size = FirstBatch; !match.Clauses.IsEmpty; size = Math.Min(size * 4, LargestBatch))
         {
             var rows = await index.Find(
                 clause,
@@ -78,18 +78,18 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
                 yield break;
             }
 
-            range = range with { Below = rows[^1].Number };
+            range = range with { BelowNumber = rows[^1].Number };
         }
     }
 
-    private static IEnumerable<string> TermsOf(Criterion criterion) =>
-        criterion.Kind switch
+    private static IEnumerable<string> LabelTermsOf(Criterion criterion) =>
+        criterion.LabelKind switch
         {
-            Criterion.Centre => criterion.Values.Select(it => SearchLabels.Centre(new(it))),
-            Criterion.Member => criterion.Values.Select(it => SearchLabels.Member(new(it))),
-            Criterion.Network => criterion.Values.Select(it => SearchLabels.Network(new(it))),
-            Criterion.Topic => criterion.Values.Select(SearchLabels.Topic),
-            Criterion.Tag => criterion.Values.Select(SearchLabels.Tag),
+            Criterion.Centre => criterion.LabelValues.Select(it => SearchLabels.CentreTerm(new(it))),
+            Criterion.Member => criterion.LabelValues.Select(it => SearchLabels.MemberTerm(new(it))),
+            Criterion.Network => criterion.LabelValues.Select(it => SearchLabels.NetworkTerm(new(it))),
+            Criterion.Topic => criterion.LabelValues.Select(SearchLabels.TopicTerm),
+            Criterion.Tag => criterion.LabelValues.Select(SearchLabels.TagTerm),
             _ => [],
         };
 }

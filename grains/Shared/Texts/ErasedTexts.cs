@@ -16,13 +16,13 @@ internal static class ErasedTexts
     private const int AtOnce = 500;
 
     /// <summary>What an event that lists these texts needs in its transaction. The type of that event has to end in <c>.redacted</c>.</summary>
-    public static AppendExtras Of(string stream, ImmutableArray<string> hashes) =>
+    public static AppendExtras ExtrasForErasure(string stream, ImmutableArray<string> hashes) =>
         hashes.IsEmpty
             ? AppendExtras.None
-            : new([], [.. hashes.Chunk(AtOnce).Select(it => Erase(stream, it))]) { ErasesTexts = true };
+            : new([], [.. hashes.Chunk(AtOnce).Select(it => EraseStatement(stream, it))]) { ErasesTexts = true };
 
     /// <summary>True for an event that lists a text as erased.</summary>
-    public static bool Lists(RecordedEvent recorded, string hash) =>
+    public static bool IsListedAsErased(RecordedEvent recorded, string hash) =>
         recorded.Type.EndsWith(Redactions, StringComparison.Ordinal)
         && (
             recorded.Payload.Contains($"[\"{hash}\"", StringComparison.Ordinal)
@@ -34,7 +34,7 @@ internal static class ErasedTexts
     /// <param name="following">Events that are about to be recorded.</param>
     /// <param name="replacesAll">True for events that have all texts anew, false for those that change some.</param>
     /// <param name="cancellation">Stops reading.</param>
-    public static async Task<ImmutableArray<string>> Replaced<TState, TEvent>(
+    public static async Task<ImmutableArray<string>> FindReplacedHashes<TState, TEvent>(
         IJournal<TState, TEvent> journal,
         ImmutableArray<TEvent> following,
         Func<TEvent, bool> replacesAll,
@@ -67,7 +67,7 @@ internal static class ErasedTexts
     }
 
     /// <summary>Erases texts of a stream, and leaves a row for each as a trace.</summary>
-    public static Statement Erase(string stream, IEnumerable<string> hashes) =>
+    public static Statement EraseStatement(string stream, IEnumerable<string> hashes) =>
         Statements.WithInList(
             "UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = @p0 AND hash IN",
             hashes,
@@ -79,7 +79,7 @@ internal static class ErasedTexts
         };
 
     /// <summary>Deletes texts that others have replaced. No event lists them, so the same words can be written again.</summary>
-    public static ImmutableArray<Statement> Delete(string stream, IEnumerable<string> hashes) =>
+    public static ImmutableArray<Statement> DeleteReplacedStatements(string stream, IEnumerable<string> hashes) =>
         [
             .. from some in hashes.Distinct().Chunk(AtOnce)
             let delete = Statements.WithInList(
@@ -95,7 +95,7 @@ internal static class ErasedTexts
         ];
 
     /// <summary>The same for all texts of a stream but these.</summary>
-    public static Statement EraseOthers(string stream, IEnumerable<string> hashes) =>
+    public static Statement EraseAllExcept(string stream, IEnumerable<string> hashes) =>
         Statements.WithInList("DELETE FROM content WHERE stream = @p0 AND hash NOT IN", hashes.DefaultIfEmpty(""), stream) with
         {
             IsErasure = true,

@@ -29,7 +29,7 @@ internal sealed class TextCache(IEventStore store)
         if (missing.Length > 0)
         {
             var read = await store.ReadTexts(stream, missing, cancellation);
-            Keep(missing.Length > MostAtOnce ? [] : read.Values);
+            AddToCache(missing.Length > MostAtOnce ? [] : read.Values);
             texts = texts.SetItems(read);
         }
 
@@ -37,7 +37,7 @@ internal sealed class TextCache(IEventStore store)
     }
 
     /// <summary>Keeps texts that will probably be needed next.</summary>
-    public void Keep(IEnumerable<StoredText> texts)
+    public void AddToCache(IEnumerable<StoredText> texts)
     {
         foreach (var text in texts.Where(it => it.Body.Length <= LongestKept && !_erased.Contains(it.Hash)))
         {
@@ -51,7 +51,7 @@ internal sealed class TextCache(IEventStore store)
     }
 
     /// <summary>Leaves out erased texts from now on, also in the result of a query in progress.</summary>
-    public void Forget(IEnumerable<string> hashes)
+    public void MarkErased(IEnumerable<string> hashes)
     {
         _erased = _erased.Union(hashes);
         foreach (var hash in _erased)

@@ -10,11 +10,11 @@ internal sealed record TextHash(string Language, string Hash);
 internal static class TextsByLanguage
 {
     /// <summary>The hashes of texts, in their order.</summary>
-    public static ImmutableArray<TextHash> Hashes(this IEnumerable<UpdateText> texts) =>
+    public static ImmutableArray<TextHash> ToTextHashes(this IEnumerable<UpdateText> texts) =>
         [.. texts.Select(it => new TextHash(it.Language, WrittenText.Hash(it.Title, it.Body)))];
 
     /// <summary>The texts with these hashes, without erased ones.</summary>
-    public static ImmutableArray<UpdateText> In(
+    public static ImmutableArray<UpdateText> ResolveTexts(
         this IEnumerable<TextHash> hashes,
         ImmutableDictionary<string, StoredText> texts
     ) =>

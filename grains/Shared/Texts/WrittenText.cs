@@ -17,13 +17,13 @@ internal static partial class WrittenText
     /// <summary>Summaries ignore text after this many characters.</summary>
     private const int MostSummarised = 4000;
 
-    public static StoredText Of(string title, string body) => new(Hash(title, body), title, Summary(body), body);
+    public static StoredText ToStored(string title, string body) => new(Hash(title, body), title, Summarise(body), body);
 
-    /// <summary>The same, with search terms.</summary>
-    public static StoredText Searched(string title, string body)
+    /// <summary>Converts a text to the stored form, with hash, summary and search terms.</summary>
+    public static StoredText ToSearchable(string title, string body)
     {
-        var plain = Plain(body);
-        var summary = body.Length > MostSummarised || OpenEnd().IsMatch(body) ? Summary(body) : Shortened(plain);
+        var plain = ToPlainText(body);
+        var summary = body.Length > MostSummarised || UnpunctuatedLinePattern().IsMatch(body) ? Summarise(body) : TruncateSummary(plain);
         return new(Hash(title, body), title, summary, body) { SearchIndexTerms = SearchTerms.Of(title, plain) };
     }
 
@@ -31,7 +31,7 @@ internal static partial class WrittenText
     /// A text without a title that has its own hash, even if somebody wrote the same words before. So erasing one leaves the others, and nobody can guess a
     /// short text from its hash. A random salt takes the place of the title.
     /// </summary>
-    public static StoredText Salted(string body)
+    public static StoredText ToSalted(string body)
     {
         var salt = RandomNumberGenerator.GetHexString(32, lowercase: true);
         return new(Hash(salt, body), salt, "", body);
@@ -45,35 +45,35 @@ internal static partial class WrittenText
         Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{Encoding.UTF8.GetByteCount(title)}:{title}{body}"));
 
     /// <summary>A title of the maximum length, cut between characters as readers see them.</summary>
-    public static string Title(string heading) =>
-        heading.Length <= LongestTitle ? heading : $"{heading[..Boundary(heading, LongestTitle - 1)]}…";
+    public static string TruncateTitle(string heading) =>
+        heading.Length <= LongestTitle ? heading : $"{heading[..GraphemeBoundaryBefore(heading, LongestTitle - 1)]}…";
 
     /// <summary>The beginning of a text as plain text: at most 280 characters, cut between words if possible, and never within a character.</summary>
-    public static string Summary(string body) =>
-        Shortened(
-            Plain(
-                OpenEnd().Replace(body.Length > MostSummarised ? body[..Boundary(body, MostSummarised)] : body, "$0.")
+    public static string Summarise(string body) =>
+        TruncateSummary(
+            ToPlainText(
+                UnpunctuatedLinePattern().Replace(body.Length > MostSummarised ? body[..GraphemeBoundaryBefore(body, MostSummarised)] : body, "$0.")
             )
         );
 
-    private static string Shortened(string text)
+    private static string TruncateSummary(string text)
     {
-        var plain = Spaces().Replace(text, " ").Trim();
+        var plain = WhiteSpacePattern().Replace(text, " ").Trim();
         if (plain.Length <= SummaryLength)
         {
             return plain;
         }
 
-        var cut = Boundary(plain, SummaryLength - 1);
+        var cut = GraphemeBoundaryBefore(plain, SummaryLength - 1);
         var word = plain.LastIndexOf(' ', cut);
         return $"{plain[..(word > SummaryLength / 2 ? word : cut)].TrimEnd()}…";
     }
 
     /// <summary>The text without its Markdown, as readers see it.</summary>
-    public static string Plain(string written) => HtmlSanitizer.PlainOfMarkdown(written);
+    public static string ToPlainText(string written) => HtmlSanitizer.RenderMarkdownAsPlainText(written);
 
     /// <summary>The last boundary between characters, as readers see them, at or before an index.</summary>
-    private static int Boundary(string text, int index)
+    private static int GraphemeBoundaryBefore(string text, int index)
     {
         var last = 0;
         for (var next = 0; next <= index && next < text.Length; next += StringInfo.GetNextTextElementLength(text, next))
@@ -89,8 +89,8 @@ internal static partial class WrittenText
         @"^(?:#{1,6} .*[\p{L}\d](?=\r?\n\s*\S)| *[-*+] .*[\p{L}\d](?=\r?\n(?: *[-*+] |\r?\n\s*\S)))",
         RegexOptions.Multiline
     )]
-    private static partial Regex OpenEnd();
+    private static partial Regex UnpunctuatedLinePattern();
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex Spaces();
+    private static partial Regex WhiteSpacePattern();
 }

@@ -19,15 +19,15 @@ internal sealed partial class ErasedWords
 
     public ErasedWords(IEnumerable<string> erased, IEnumerable<string> remaining)
     {
-        _remaining = KeysOf(remaining);
-        Marks = erased.SelectMany(MarksOf).ToHashSet();
+        _remaining = LowerCaseWordSet(remaining);
+        Marks = erased.SelectMany(CopyMarkersOf).ToHashSet();
         _hasMark = Marks.Contains;
     }
 
     /// <summary>For an earlier erasure, whose <see cref="Marks"/> can only be recognised.</summary>
     public ErasedWords(Func<string, bool> hasMark, IEnumerable<string> remaining)
     {
-        _remaining = KeysOf(remaining);
+        _remaining = LowerCaseWordSet(remaining);
         _hasMark = hasMark;
     }
 
@@ -46,63 +46,63 @@ internal sealed partial class ErasedWords
 
     public string RemoveFrom(string text)
     {
-        string[] keys = ["", .. WordsOf(text).Select(KeyOf), ""];
+        string[] keys = ["", .. WordsOf(text).Select(ToLowerCase), ""];
         var index = 0;
-        return Word()
+        return WordPattern()
             .Replace(text, word =>
             {
                 var key = keys[++index];
                 var isCopied =
                     !_remaining.Contains(key)
                     && (
-                        NamesIn(word.Value).Any(IsErasedName)
-                        || _hasMark(Pair(keys[index - 1], key))
-                        || _hasMark(Pair(key, keys[index + 1]))
+                        PossibleNamesInWord(word.Value).Any(IsErasedName)
+                        || _hasMark(WordPairMarker(keys[index - 1], key))
+                        || _hasMark(WordPairMarker(key, keys[index + 1]))
                     );
                 return isCopied ? Gap : word.Value;
             });
     }
 
-    private IEnumerable<string> MarksOf(string text)
+    private IEnumerable<string> CopyMarkersOf(string text)
     {
-        var keys = WordsOf(text).Select(KeyOf).ToArray();
+        var keys = WordsOf(text).Select(ToLowerCase).ToArray();
         List<string> names = [.. keys.Length == 1 ? keys : keys.Where(IsAddressOrNumber)],
             openers = [];
-        foreach (var words in SentenceEnd().Split(text).Select(WordsOf))
+        foreach (var words in SentenceEndPattern().Split(text).Select(WordsOf))
         {
             var opening = words is [_, var second, ..] && IsCapitalised(second) ? 0 : 1;
-            openers.AddRange(words.Take(opening).Where(IsCapitalised).Select(KeyOf));
-            names.AddRange(words.Skip(opening).Where(IsCapitalised).Select(KeyOf));
+            openers.AddRange(words.Take(opening).Where(IsCapitalised).Select(ToLowerCase));
+            names.AddRange(words.Skip(opening).Where(IsCapitalised).Select(ToLowerCase));
         }
 
         var pairs =
             from pair in keys.Zip(keys.Skip(1))
             where
-                (IsGone(pair.First) || IsGone(pair.Second))
+                (IsNotInRemainingTexts(pair.First) || IsNotInRemainingTexts(pair.Second))
                 && !(WordForms.IsStopWord(pair.First) && WordForms.IsStopWord(pair.Second))
-            select Pair(pair.First, pair.Second);
-        return [.. names.Where(IsGone), .. openers.Where(IsGone).Select(Opener), .. pairs];
+            select WordPairMarker(pair.First, pair.Second);
+        return [.. names.Where(IsNotInRemainingTexts), .. openers.Where(IsNotInRemainingTexts).Select(SentenceOpenerMarker), .. pairs];
     }
 
-    private bool IsGone(string key) => !_remaining.Contains(key);
+    private bool IsNotInRemainingTexts(string key) => !_remaining.Contains(key);
 
     private bool IsErasedName(string word)
     {
-        var key = KeyOf(word);
-        return IsGone(key)
+        var key = ToLowerCase(word);
+        return IsNotInRemainingTexts(key)
             && !WordForms.IsStopWord(key)
-            && (_hasMark(key) || (IsCapitalised(word) && _hasMark(Opener(key))));
+            && (_hasMark(key) || (IsCapitalised(word) && _hasMark(SentenceOpenerMarker(key))));
     }
 
-    private static string Pair(string first, string second) => $"{first} {second}";
+    private static string WordPairMarker(string first, string second) => $"{first} {second}";
 
     /// <summary>A capitalised word that may only have begun a sentence. It counts where the copy capitalises it, too.</summary>
-    private static string Opener(string key) => $"^{key}";
+    private static string SentenceOpenerMarker(string key) => $"^{key}";
 
-    private static HashSet<string> KeysOf(IEnumerable<string> texts) => [.. texts.SelectMany(WordsOf).Select(KeyOf)];
+    private static HashSet<string> LowerCaseWordSet(IEnumerable<string> texts) => [.. texts.SelectMany(WordsOf).Select(ToLowerCase)];
 
     /// <summary>"Kari" is also in "Karis" and "Kari-gruppa".</summary>
-    private static IEnumerable<string> NamesIn(string word) =>
+    private static IEnumerable<string> PossibleNamesInWord(string word) =>
         word.Split('-').Append(word).SelectMany(it => it is [_, .., 's'] ? new[] { it, it[..^1] } : [it]);
 
     private static bool IsCapitalised(string word) => char.IsUpper(word[0]);
@@ -110,14 +110,14 @@ internal sealed partial class ErasedWords
     private static bool IsAddressOrNumber(string word) =>
         word.Contains('@', StringComparison.Ordinal) || (word.Length >= ShortestNumber && word.All(char.IsAsciiDigit));
 
-    private static string[] WordsOf(string text) => [.. Word().Matches(text).Select(it => it.Value)];
+    private static string[] WordsOf(string text) => [.. WordPattern().Matches(text).Select(it => it.Value)];
 
-    private static string KeyOf(string word) => word.ToLowerInvariant();
+    private static string ToLowerCase(string word) => word.ToLowerInvariant();
 
     [GeneratedRegex(@"[.!?]\s|\n")]
-    private static partial Regex SentenceEnd();
+    private static partial Regex SentenceEndPattern();
 
     /// <summary>Times, dates and addresses are one word each.</summary>
     [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+(?:[-.:@][\p{L}\p{M}\p{N}]+)*")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

@@ -10,7 +10,7 @@ namespace NetworkBackend.UnsavedTexts;
 internal interface IErasuresKey
 {
     /// <summary>At least 256 bits. The same on every silo, and after every restart.</summary>
-    byte[] OfErasures { get; }
+    byte[] ErasuresKey { get; }
 }
 
 /// <summary>
@@ -24,11 +24,11 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     /// <summary>Short, because somebody with the key could test guesses against the digests.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(7);
 
-    public static Statement ForgetOld(DateTimeOffset now) =>
+    public static Statement DeleteExpired(DateTimeOffset now) =>
         Statement.Erasing($"DELETE FROM recent_erasure WHERE at < {now - kept}");
 
     /// <summary>The statements for the transaction that erases these texts.</summary>
-    public ImmutableArray<Statement> Remember(string stream, IEnumerable<string> erased, ErasedWords words)
+    public ImmutableArray<Statement> RecordErasure(string stream, IEnumerable<string> erased, ErasedWords words)
     {
         // No form keeps the answers of participants.
         if (stream.StartsWith("evaluation/", StringComparison.Ordinal))
@@ -37,14 +37,14 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         }
 
         var id = RandomNumberGenerator.GetHexString(16, lowercase: true);
-        var digest = DigestFor(stream);
+        var digest = DigestFunctionFor(stream);
         return
         [
             Statement.Of(
                 $"""
                 INSERT INTO recent_erasure (item, id, stream, at, bases, marks)
-                VALUES ({StreamTexts.FormsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()},
-                  {Sorted(BasesOf(erased))}, {Sorted(words.Marks)})
+                VALUES ({StreamTexts.FormPatternsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()},
+                  {Sorted(BaseDigestsOf(erased))}, {Sorted(words.Marks)})
                 """
             ),
         ];
@@ -57,16 +57,16 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     /// <param name="text">What the page sent.</param>
     /// <param name="known">Those ids of the person's other texts in this form. The page after a conflict is new, but has the old words.</param>
     /// <param name="cancellation">Stops reading.</param>
-    public async Task<(UnsavedText Text, ImmutableArray<string> Erasures)> RemoveFrom(
+    public async Task<(UnsavedText Text, ImmutableArray<string> Erasures)> RemoveErasedWords(
         UnsavedText text,
         IReadOnlySet<string> known,
         CancellationToken cancellation
     )
     {
         ImmutableArray<string> applied = [];
-        foreach (var erasures in (await Of(text.Of.Form, cancellation)).GroupBy(it => it.Stream))
+        foreach (var erasures in (await ReadErasuresForForm(text.Of.Form, cancellation)).GroupBy(it => it.Stream))
         {
-            var digest = DigestFor(erasures.Key);
+            var digest = DigestFunctionFor(erasures.Key);
             var bases = text.Bases ?? [];
             if (Since(bases).Length == 0)
             {
@@ -76,15 +76,15 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             // A text that was written again says nothing about the age of a page.
             string[] remaining =
             [
-                .. (await StreamTexts.Read(readModel, erasures.Key, cancellation)).SelectMany(StreamTexts.In),
+                .. (await StreamTexts.ReadUnerasedTexts(readModel, erasures.Key, cancellation)).SelectMany(StreamTexts.InputValuesIn),
             ];
-            var missed = Since(bases.Except(BasesOf(remaining)));
+            var missed = Since(bases.Except(BaseDigestsOf(remaining)));
             if (missed.Length == 0)
             {
                 continue;
             }
 
-            var marks = missed.SelectMany(it => it.Marks.Split(' ')).ToHashSet();
+            var marks = missed.SelectMany(it => it.MarkerDigests.Split(' ')).ToHashSet();
             ErasedWords words = new(it => marks.Contains(digest(it)), remaining);
             text = text with
             {
@@ -94,11 +94,11 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             applied = applied.AddRange(missed.Select(it => it.Id));
 
             // A page that has missed one erasure has missed the later ones, too.
-            Row[] Since(IEnumerable<string> shown)
+            RecentErasureRow[] Since(IEnumerable<string> shown)
             {
                 var digests = shown.Select(digest).ToHashSet();
                 var first = erasures
-                    .Where(it => known.Contains(it.Id) || digests.Overlaps(it.Bases))
+                    .Where(it => known.Contains(it.Id) || digests.Overlaps(it.BaseDigests))
                     .MinBy(it => it.At);
                 return [.. erasures.Where(it => it.At >= first?.At)];
             }
@@ -107,14 +107,14 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         return (text, applied);
     }
 
-    private async Task<IEnumerable<Row>> Of(string form, CancellationToken cancellation)
+    private async Task<IEnumerable<RecentErasureRow>> ReadErasuresForForm(string form, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
             Statements.WithInList(
                 "SELECT id, stream, at, bases, marks FROM recent_erasure WHERE item IN",
                 form.Split('/', '#', '?').Distinct()
             ),
-            row => new Row(
+            row => new RecentErasureRow(
                 row.Text("id"),
                 row.Text("stream"),
                 row.Time("at"),
@@ -125,20 +125,20 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         );
         return rows.Where(row =>
             StreamTexts
-                .FormsOf(row.Stream)
+                .FormPatternsOf(row.Stream)
                 .Patterns.Any(it => FileSystemName.MatchesSimpleExpression(it.Replace('%', '*'), form))
         );
     }
 
     /// <summary>Each stream has its own key, so that a name cannot be followed from one item to another.</summary>
-    private Func<string, string> DigestFor(string stream)
+    private Func<string, string> DigestFunctionFor(string stream)
     {
-        var key = HMACSHA256.HashData(secret.OfErasures, Encoding.UTF8.GetBytes($"erased words\n{stream}"));
+        var key = HMACSHA256.HashData(secret.ErasuresKey, Encoding.UTF8.GetBytes($"erased words\n{stream}"));
         return it => Convert.ToHexStringLower(HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(it)), 0, DigestBytes);
     }
 
-    private static IEnumerable<string> BasesOf(IEnumerable<string> texts) =>
+    private static IEnumerable<string> BaseDigestsOf(IEnumerable<string> texts) =>
         texts.Where(it => !string.IsNullOrWhiteSpace(it)).Select(it => TypedField.DigestOf([it]));
 
-    private sealed record Row(string Id, string Stream, DateTimeOffset At, string[] Bases, string Marks);
+    private sealed record RecentErasureRow(string Id, string Stream, DateTimeOffset At, string[] BaseDigests, string MarkerDigests);
 }

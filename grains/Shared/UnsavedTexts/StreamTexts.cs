@@ -11,7 +11,7 @@ internal static class StreamTexts
     /// The segment of a path that names the stream, and patterns for <c>LIKE</c>. A form is known by the address that it is sent to,
     /// perhaps with <c>#</c> and a name.
     /// </summary>
-    public static (string Item, string[] Patterns) FormsOf(string stream)
+    public static (string Item, string[] Patterns) FormPatternsOf(string stream)
     {
         var id = GrainAccess.IdOfStream(stream);
         return stream.Split('/')[0] switch
@@ -25,7 +25,7 @@ internal static class StreamTexts
         };
     }
 
-    public static Task<ImmutableArray<StoredText>> Read(
+    public static Task<ImmutableArray<StoredText>> ReadUnerasedTexts(
         IReadModel readModel,
         string stream,
         CancellationToken cancellation
@@ -36,14 +36,14 @@ internal static class StreamTexts
             cancellation
         );
 
-    public static IEnumerable<string> In(StoredText text) => [text.Title, .. In(text.Body)];
+    public static IEnumerable<string> InputValuesIn(StoredText text) => [text.Title, .. InputValuesIn(text.Body)];
 
     /// <summary>The texts of events, and some lists, are stored as JSON.</summary>
-    public static IEnumerable<string> In(string body)
+    public static IEnumerable<string> InputValuesIn(string body)
     {
         try
         {
-            return body is ['{' or '[', ..] ? [.. In(JsonElement.Parse(body))] : [body];
+            return body is ['{' or '[', ..] ? [.. InputValuesIn(JsonElement.Parse(body))] : [body];
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
@@ -51,19 +51,19 @@ internal static class StreamTexts
         }
     }
 
-    private static IEnumerable<string> In(JsonElement json) =>
+    private static IEnumerable<string> InputValuesIn(JsonElement json) =>
         json.ValueKind switch
         {
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => In(it.Value)),
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => InputValuesIn(it.Value)),
 
             // Forms show a list of texts in one input.
             JsonValueKind.Array when json.EnumerateArray().All(it => it.ValueKind == JsonValueKind.String) =>
             [
-                .. json.EnumerateArray().SelectMany(In),
+                .. json.EnumerateArray().SelectMany(InputValuesIn),
                 string.Join('\n', json.EnumerateArray()),
                 string.Join(", ", json.EnumerateArray()),
             ],
-            JsonValueKind.Array => json.EnumerateArray().SelectMany(In),
+            JsonValueKind.Array => json.EnumerateArray().SelectMany(InputValuesIn),
             JsonValueKind.String => [json.GetString()!],
             _ => [],
         };

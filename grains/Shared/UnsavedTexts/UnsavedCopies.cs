@@ -12,7 +12,7 @@ namespace NetworkBackend.UnsavedTexts;
 internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent) : ICopiesOfTexts
 {
     /// <summary>Deletes the forms, if nothing is left to edit, or if the erased words are no longer known.</summary>
-    public static Statement Delete(string stream) => OfForms("DELETE FROM unsaved_text", stream) with { IsErasure = true };
+    public static Statement DeleteFormsStatement(string stream) => RestrictToStreamForms("DELETE FROM unsaved_text", stream) with { IsErasure = true };
 
     public async Task<ImmutableArray<Statement>> ErasureStatementsFor(
         string stream,
@@ -20,7 +20,7 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         CancellationToken cancellation
     )
     {
-        var stored = await StreamTexts.Read(readModel, stream, cancellation);
+        var stored = await StreamTexts.ReadUnerasedTexts(readModel, stream, cancellation);
         var byErasure = stored
             .Concat(extras.Texts)
             .ToLookup(text => extras.ExtraStatements.Any(it => it.ErasesTextWithHash?.Invoke(text.Hash) == true));
@@ -31,13 +31,13 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
 
         string[] remaining =
         [
-            .. byErasure[false].SelectMany(StreamTexts.In),
-            .. extras.RemainingPayloads.SelectMany(StreamTexts.In),
+            .. byErasure[false].SelectMany(StreamTexts.InputValuesIn),
+            .. extras.RemainingPayloads.SelectMany(StreamTexts.InputValuesIn),
         ];
-        string[] erased = [.. byErasure[true].SelectMany(StreamTexts.In).Except(remaining)];
+        string[] erased = [.. byErasure[true].SelectMany(StreamTexts.InputValuesIn).Except(remaining)];
         ErasedWords words = new(erased, remaining);
         var forms = await readModel.Query(
-            OfForms("SELECT owner, form, number, title, fields FROM unsaved_text", stream),
+            RestrictToStreamForms("SELECT owner, form, number, title, fields FROM unsaved_text", stream),
             row =>
                 (
                     Owner: row.Text("owner"),
@@ -50,7 +50,7 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         );
         return
         [
-            .. recent.Remember(stream, erased, words),
+            .. recent.RecordErasure(stream, erased, words),
             .. from form in forms
             let fields = form.Fields.Select(words.RemoveFromField).ToArray()
             where words.RemoveFrom(form.Title) != form.Title || !fields.SequenceEqual(form.Fields)
@@ -64,9 +64,9 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
         ];
     }
 
-    private static Statement OfForms(string query, string stream)
+    private static Statement RestrictToStreamForms(string query, string stream)
     {
-        var patterns = StreamTexts.FormsOf(stream).Patterns;
+        var patterns = StreamTexts.FormPatternsOf(stream).Patterns;
         var matches = string.Join(" OR ", patterns.Select((_, i) => $"form LIKE @p{i}"));
         return new($"{query} WHERE fields <> '[]' AND ({matches})", [.. patterns]);
     }

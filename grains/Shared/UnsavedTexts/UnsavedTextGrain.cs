@@ -35,7 +35,7 @@ internal sealed class UnsavedTextGrain(
         CancellationToken cancellation
     )
     {
-        if (OwnerOf(by, organisation) is not { } owner)
+        if (OwnerKeyOf(by, organisation) is not { } owner)
         {
             return [];
         }
@@ -62,7 +62,7 @@ internal sealed class UnsavedTextGrain(
         CancellationToken cancellation
     )
     {
-        if (OwnerOf(by, organisation) is not { } owner)
+        if (OwnerKeyOf(by, organisation) is not { } owner)
         {
             return null;
         }
@@ -86,7 +86,7 @@ internal sealed class UnsavedTextGrain(
         CancellationToken cancellation
     )
     {
-        if (OwnerOf(by, organisation) is not { } owner)
+        if (OwnerKeyOf(by, organisation) is not { } owner)
         {
             return false;
         }
@@ -112,7 +112,7 @@ internal sealed class UnsavedTextGrain(
         }
 
         var missed = before.Where(it => !it.IsEnded).SelectMany(it => it.Erasures.Split(' ')).ToHashSet();
-        (text, var erasures) = await recent.RemoveFrom(text, missed, cancellation);
+        (text, var erasures) = await recent.RemoveErasedWords(text, missed, cancellation);
         var fields = JsonSerializer.Serialize(text.Fields);
         var now = clock.GetUtcNow();
 
@@ -132,7 +132,7 @@ internal sealed class UnsavedTextGrain(
             WHERE NOT unsaved_text.ended AND unsaved_text.version < excluded.version
             """
         );
-        await store.Write([keep, .. DeleteContinued(owner, form, continued)], now, cancellation);
+        await store.Write([keep, .. DeleteContinuedTextStatements(owner, form, continued)], now, cancellation);
         return true;
     }
 
@@ -145,7 +145,7 @@ internal sealed class UnsavedTextGrain(
         CancellationToken cancellation
     )
     {
-        if (OwnerOf(by, organisation) is not { } owner)
+        if (OwnerKeyOf(by, organisation) is not { } owner)
         {
             return;
         }
@@ -175,7 +175,7 @@ internal sealed class UnsavedTextGrain(
         {
             IsErasure = erases,
         };
-        await store.Write([end, .. DeleteContinued(owner, typedForm.Form, continued)], now, cancellation);
+        await store.Write([end, .. DeleteContinuedTextStatements(owner, typedForm.Form, continued)], now, cancellation);
     }
 
     public async Task MoveToBin(
@@ -186,7 +186,7 @@ internal sealed class UnsavedTextGrain(
         CancellationToken cancellation
     )
     {
-        if (OwnerOf(by, organisation) is not { } owner)
+        if (OwnerKeyOf(by, organisation) is not { } owner)
         {
             return;
         }
@@ -219,7 +219,7 @@ internal sealed class UnsavedTextGrain(
         var restore = Statement.Of(
             $"""
             UPDATE unsaved_text SET at = {now}, ended = FALSE, finished = FALSE
-            WHERE owner = {OwnerOf(by, organisation) ?? ""}
+            WHERE owner = {OwnerKeyOf(by, organisation) ?? ""}
               AND form = {typedForm.Form} AND number = {typedForm.Number} AND title <> ''
             """
         );
@@ -228,17 +228,17 @@ internal sealed class UnsavedTextGrain(
     }
 
     /// <summary>Erases everything that a person typed.</summary>
-    public static Statement Forget(PersonId person) =>
+    public static Statement EraseForPerson(PersonId person) =>
         Statement.Erasing($"DELETE FROM unsaved_text WHERE person = {person.Value}");
 
     /// <summary>Erases what a person typed for one organisation.</summary>
-    public static Statement Forget(PersonId person, OrganisationId organisation) =>
+    public static Statement EraseForPerson(PersonId person, OrganisationId organisation) =>
         Statement.Erasing(
             $"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}"
         );
 
     /// <summary>All unsaved texts of a person, of one organisation or of all, with their fields.</summary>
-    public static async Task<ImmutableArray<UnsavedText>> Of(
+    public static async Task<ImmutableArray<UnsavedText>> ReadForPerson(
         IReadModel readModel,
         PersonId person,
         OrganisationId? organisation,
@@ -257,7 +257,7 @@ internal sealed class UnsavedTextGrain(
         return [.. texts.OrderByDescending(it => it.At)];
     }
 
-    private static ImmutableArray<Statement> DeleteContinued(string owner, string form, ContinuedText? continued)
+    private static ImmutableArray<Statement> DeleteContinuedTextStatements(string owner, string form, ContinuedText? continued)
     {
         if (continued is not { } shown)
         {
@@ -272,7 +272,7 @@ internal sealed class UnsavedTextGrain(
         ];
     }
 
-    private static string? OwnerOf(Caller by, OrganisationId? organisation)
+    private static string? OwnerKeyOf(Caller by, OrganisationId? organisation)
     {
         var who = by.Person?.Value ?? by.Key?.Value;
         return who is not null ? $"{who}/{organisation}" : null;

@@ -13,7 +13,7 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
     /// <param name="textsOf">The hashes in the payload of an event of a type.</param>
     /// <param name="before">The number.</param>
     /// <param name="limit">The maximum number of versions.</param>
-    public async Task<ImmutableArray<TextVersion>> Before(
+    public async Task<ImmutableArray<TextVersion>> ReadVersionsBefore(
         string stream,
         string[] types,
         Func<string, string, ImmutableArray<TextHash>> textsOf,
@@ -23,7 +23,7 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
     )
     {
         var written = await readModel.Query(
-            Events("type, version, payload, at, person, organisation", stream, types, before, limit),
+            SelectEvents("type, version, payload, at, person, organisation", stream, types, before, limit),
             row =>
                 (Number: row.Long("version"), Texts: textsOf(row.Text("type"), row.Text("payload")), By: row.ReadAuthorship()),
             cancellation
@@ -36,13 +36,13 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
         return
         [
             .. from version in written
-            let remaining = version.Texts.In(texts)
+            let remaining = version.Texts.ResolveTexts(texts)
             select new TextVersion(version.Number, version.By, remaining, remaining.Length < version.Texts.Length),
         ];
     }
 
     /// <summary>Selects events of some types before a version of a stream, newest first.</summary>
-    public static Statement Events(string columns, string stream, string[] types, long before, int limit)
+    public static Statement SelectEvents(string columns, string stream, string[] types, long before, int limit)
     {
         var query = Statements.WithInList(
             $"SELECT {columns} FROM journal WHERE stream = @p0 AND version < @p1 AND type IN",

@@ -7,21 +7,21 @@ internal static class ChangedDates
     /// The new times, in which no coming date outlives its series: "this Tuesday at 19" is off when the group moves to Wednesdays or ends before it. The
     /// exception stays, so that it applies again if the series comes back. An extra date stays on within the first and the last day.
     /// </summary>
-    public static WeeklyTimes After(this WeeklyTimes times, WeeklyTimes before, DateOnly today) =>
+    public static WeeklyTimes AfterSeriesChange(this WeeklyTimes times, WeeklyTimes before, DateOnly today) =>
         times with
         {
             Exceptions =
             [
                 .. times.Exceptions.Select(it =>
-                    it.Date >= today && IsLeftBehind(it, before, times) ? it with { OnClosedDays = false } : it
+                    it.Date >= today && OutlivesItsSeries(it, before, times) ? it with { OnClosedDays = false } : it
                 ),
             ],
         };
 
     /// <summary>The exception that adds a time to those of a day. What a cancellation said is not about the new time.</summary>
-    public static WeeklyException WithTime(this WeeklyTimes times, DateOnly date, TimeOfDay time)
+    public static WeeklyException ExceptionAddingTime(this WeeklyTimes times, DateOnly date, TimeOfDay time)
     {
-        var day = times.On(date);
+        var day = times.ScheduleOn(date);
         var earlier = day.Times.IsEmpty ? null : day.Exception;
         var all = day
             .Times.Append(time)
@@ -37,12 +37,12 @@ internal static class ChangedDates
     }
 
     /// <summary>True for a date of the series and for an extra one, also if it is cancelled already.</summary>
-    public static bool CanCancel(this WeeklyTimes times, DateOnly date) =>
-        !times.Usual(date).IsEmpty
-        || !times.On(date).Times.IsEmpty
+    public static bool CanCancelDate(this WeeklyTimes times, DateOnly date) =>
+        !times.UsualTimesOn(date).IsEmpty
+        || !times.ScheduleOn(date).Times.IsEmpty
         || times.Exceptions.Any(it => it.IsClosing && (it.Date, it.Last) == (date, date));
 
-    private static bool IsLeftBehind(WeeklyException date, WeeklyTimes before, WeeklyTimes after)
+    private static bool OutlivesItsSeries(WeeklyException date, WeeklyTimes before, WeeklyTimes after)
     {
         var day = date.Date;
         var stored = before.Exceptions.FirstOrDefault(it =>
@@ -51,13 +51,13 @@ internal static class ChangedDates
         if (
             stored is null
             || date is not { OnClosedDays: null, OpensClosedDays: true, Times.IsEmpty: false }
-            || !after.Usual(day).IsEmpty
+            || !after.UsualTimesOn(day).IsEmpty
         )
         {
             return false;
         }
 
         // The first case is the same change once more.
-        return !stored.OpensClosedDays || !before.Usual(day).IsEmpty || (before.Applies(day) && !after.Applies(day));
+        return !stored.OpensClosedDays || !before.UsualTimesOn(day).IsEmpty || (before.AppliesOn(day) && !after.AppliesOn(day));
     }
 }

@@ -11,17 +11,17 @@ internal static class ClosedDayRemovals
     /// <summary>An exception cannot be longer.</summary>
     private const int LongestRun = 366;
 
-    public static IEnumerable<Removal> Between(WeeklyTimes before, WeeklyTimes after, DateOnly today) =>
+    public static IEnumerable<Removal> RemovalsBetween(WeeklyTimes before, WeeklyTimes after, DateOnly today) =>
         before.Exceptions.SequenceEqual(after.Exceptions)
             ? []
-            : Removal.Between(InForce(before, today), InForce(after, today));
+            : Removal.DifferenceBetween(RemovalsInForce(before, today), RemovalsInForce(after, today));
 
     /// <summary>Closes the coming days of a step. Those that are closed already keep their reason.</summary>
-    public static WeeklyTimes Repeat(WeeklyTimes week, Removal removal, DateOnly today)
+    public static WeeklyTimes RepeatClosing(WeeklyTimes week, Removal removal, DateOnly today)
     {
-        var ends = removal.Parts.Select(it => DateOnly.ParseExact(it, "O", CultureInfo.InvariantCulture)).ToArray();
-        var open = Days(ends[0], ends[1]).Where(it => it >= today && !IsClosed(week, it));
-        foreach (var run in Runs(open))
+        var ends = removal.SubjectParts.Select(it => DateOnly.ParseExact(it, "O", CultureInfo.InvariantCulture)).ToArray();
+        var open = DaysBetween(ends[0], ends[1]).Where(it => it >= today && !IsClosed(week, it));
+        foreach (var run in ConsecutiveRuns(open))
         {
             WeeklyException closing = new(run[0], Until: run.Length == 1 ? null : run[^1], Times: []);
             week = week.Add(closing, Overlap.Replace, today).Value ?? week;
@@ -30,22 +30,22 @@ internal static class ClosedDayRemovals
         return week;
     }
 
-    private static Removal[] InForce(WeeklyTimes week, DateOnly today)
+    private static Removal[] RemovalsInForce(WeeklyTimes week, DateOnly today)
     {
-        var days = week.Exceptions.Where(it => it.IsClosing).SelectMany(it => Days(it.Date, it.Last));
-        var runs = Runs(days.Distinct().Where(it => IsClosed(week, it)).Order());
+        var days = week.Exceptions.Where(it => it.IsClosing).SelectMany(it => DaysBetween(it.Date, it.Last));
+        var runs = ConsecutiveRuns(days.Distinct().Where(it => IsClosed(week, it)).Order());
         return [.. runs.Where(run => run[^1] >= today).Select(run => new Removal(Kind, $"{run[0]:O},{run[^1]:O}"))];
     }
 
-    private static bool IsClosed(WeeklyTimes week, DateOnly day) => week.On(day).Exception is { IsClosing: true };
+    private static bool IsClosed(WeeklyTimes week, DateOnly day) => week.ScheduleOn(day).Exception is { IsClosing: true };
 
-    private static DateOnly[][] Runs(IEnumerable<DateOnly> days) =>
+    private static DateOnly[][] ConsecutiveRuns(IEnumerable<DateOnly> days) =>
         [
             .. days.Index()
                 .GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item)
                 .SelectMany(run => run.Chunk(LongestRun)),
         ];
 
-    private static IEnumerable<DateOnly> Days(DateOnly first, DateOnly last) =>
+    private static IEnumerable<DateOnly> DaysBetween(DateOnly first, DateOnly last) =>
         Enumerable.Range(first.DayNumber, last.DayNumber - first.DayNumber + 1).Select(DateOnly.FromDayNumber);
 }

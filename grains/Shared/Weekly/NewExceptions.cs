@@ -17,7 +17,7 @@ internal static class NewExceptions
         DateOnly today
     )
     {
-        if (WeeklyTimes.None.With(exception).Error() is { } invalid)
+        if (WeeklyTimes.None.With(exception).Check() is { } invalid)
         {
             return invalid;
         }
@@ -33,8 +33,8 @@ internal static class NewExceptions
         }
 
         // An exception that only confirms the usual times is replaced without asking.
-        var added = Cleared(week.With(meant), meant, today, it => it.AsUsual || overlap == Overlap.Replace);
-        var others = Conflicting(added, meant, today).ToArray();
+        var added = ClearConflictingDays(week.With(meant), meant, today, it => it.AsUsual || overlap == Overlap.Replace);
+        var others = FindConflicting(added, meant, today).ToArray();
         if (overlap == Overlap.Ask && others.Length > 0)
         {
             return WeeklyRefusals.Overlap with { Elements = [.. others.Select(it => week.Exceptions.IndexOf(it))] };
@@ -51,8 +51,8 @@ internal static class NewExceptions
             return exception;
         }
 
-        var days = Days(exception).Count();
-        var open = (week with { Exceptions = [] }).Between(exception.Date, exception.Last).Count();
+        var days = DaysOf(exception).Count();
+        var open = (week with { Exceptions = [] }).ScheduledDaysBetween(exception.Date, exception.Last).Count();
         if (open == 0 || open == days)
         {
             return exception with { OnClosedDays = true };
@@ -62,7 +62,7 @@ internal static class NewExceptions
     }
 
     /// <summary>The other exceptions that make a coming day differ from what this one says. "As usual" only answers for the days that have no other.</summary>
-    private static IEnumerable<WeeklyException> Conflicting(WeeklyTimes week, WeeklyException exception, DateOnly today)
+    private static IEnumerable<WeeklyException> FindConflicting(WeeklyTimes week, WeeklyException exception, DateOnly today)
     {
         if (exception.AsUsual)
         {
@@ -71,30 +71,30 @@ internal static class NewExceptions
 
         var alone = week with { Exceptions = [exception] };
         var conflicts =
-            from date in Days(exception)
-            let meant = alone.On(date).Times
-            let day = week.On(date)
+            from date in DaysOf(exception)
+            let meant = alone.ScheduleOn(date).Times
+            let day = week.ScheduleOn(date)
             where date >= today && (exception.IsClosing || !meant.IsEmpty) && !day.Times.SequenceEqual(meant)
             select day.Exception!;
         return conflicts.Distinct();
     }
 
     /// <summary>Takes the days of an exception from those in its way that yield. Another one may come to light under each.</summary>
-    private static WeeklyTimes Cleared(
+    private static WeeklyTimes ClearConflictingDays(
         WeeklyTimes week,
         WeeklyException exception,
         DateOnly today,
         Func<WeeklyException, bool> yields
     )
     {
-        while (Conflicting(week, exception, today).FirstOrDefault(yields) is { } other)
+        while (FindConflicting(week, exception, today).FirstOrDefault(yields) is { } other)
         {
-            var left = Days(other)
-                .Where(it => !exception.Covers(it) && week.On(it).Exception == other)
+            var left = DaysOf(other)
+                .Where(it => !exception.Covers(it) && week.ScheduleOn(it).Exception == other)
                 .ToImmutableArray();
-            week = Runs(left)
+            week = ConsecutiveRuns(left)
                 .Aggregate(week.Without(other.Date, other.Until), (times, run) =>
-                    times.With(Part(other, run.First, run.Last))
+                    times.With(LimitToDays(other, run.First, run.Last))
                 );
         }
 
@@ -102,7 +102,7 @@ internal static class NewExceptions
     }
 
     /// <summary>Some days of an exception. A single one must not open a day that all of them left closed.</summary>
-    private static WeeklyException Part(WeeklyException exception, DateOnly first, DateOnly last) =>
+    private static WeeklyException LimitToDays(WeeklyException exception, DateOnly first, DateOnly last) =>
         exception with
         {
             Date = first,
@@ -111,12 +111,12 @@ internal static class NewExceptions
         };
 
     /// <summary>The runs of days that follow each other.</summary>
-    private static IEnumerable<(DateOnly First, DateOnly Last)> Runs(ImmutableArray<DateOnly> days) =>
+    private static IEnumerable<(DateOnly First, DateOnly Last)> ConsecutiveRuns(ImmutableArray<DateOnly> days) =>
         days.Index()
             .GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item)
             .Select(run => (run.First(), run.Last()));
 
-    private static IEnumerable<DateOnly> Days(WeeklyException exception) =>
+    private static IEnumerable<DateOnly> DaysOf(WeeklyException exception) =>
         Enumerable
             .Range(exception.Date.DayNumber, exception.Last.DayNumber - exception.Date.DayNumber + 1)
             .Select(DateOnly.FromDayNumber);

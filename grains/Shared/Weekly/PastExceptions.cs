@@ -11,13 +11,13 @@ internal static class PastExceptions
     extension(WeeklyTimes times)
     {
         /// <summary>When the first of them is forgotten; null if there are none.</summary>
-        public DateTimeOffset? ForgetsAt =>
+        public DateTimeOffset? NextForgetTime =>
             times.Exceptions.IsEmpty
                 ? null
-                : Oslo.InstantAt(times.Exceptions.Min(it => it.Last).AddDays(DaysKept + 1).ToDateTime(default));
+                : Oslo.InstantOfLocalTime(times.Exceptions.Min(it => it.Last).AddDays(DaysKept + 1).ToDateTime(default));
 
         /// <summary>The same times with the exceptions that are still kept on a day.</summary>
-        public WeeklyTimes KeptOn(DateOnly today) =>
+        public WeeklyTimes WithoutExpiredExceptions(DateOnly today) =>
             times with
             {
                 Exceptions = times.Exceptions.RemoveAll(it => it.Last.AddDays(DaysKept) < today),

@@ -9,7 +9,7 @@ namespace NetworkBackend.Weekly;
 /// <param name="Times">The times that start on it, earliest first and without overlaps; empty if nothing takes place.</param>
 /// <param name="Exception">The exception that applies; null for none.</param>
 /// <param name="Holiday">The public holiday because of which nothing takes place; null for none.</param>
-internal sealed record DayOfWeeks(
+internal sealed record DaySchedule(
     DateOnly Date,
     ImmutableArray<TimeOfDay> Times,
     WeeklyException? Exception,
@@ -24,41 +24,41 @@ internal static class WeeklyDates
     extension(WeeklyTimes times)
     {
         /// <summary>What takes place on a day.</summary>
-        public DayOfWeeks On(DateOnly day)
+        public DaySchedule ScheduleOn(DateOnly day)
         {
             var exception = times
                 .Exceptions.Where(it => it.Covers(day))
                 .MinBy(it => it.Last.DayNumber - it.Date.DayNumber);
             var holiday = times.OnHolidays ? null : PublicHolidays.On(day);
-            var usual = holiday is null ? times.Usual(day) : [];
+            var usual = holiday is null ? times.UsualTimesOn(day) : [];
             return exception switch
             {
                 null or { AsUsual: true } => new(day, usual, exception, holiday),
                 { OpensClosedDays: false } when usual.IsEmpty => new(day, [], exception, holiday),
-                _ => new(day, Joined(exception.Times), exception, null),
+                _ => new(day, MergeOverlapping(exception.Times), exception, null),
             };
         }
 
         /// <summary>The days from one to another, inclusive, on which something takes place.</summary>
-        public IEnumerable<DayOfWeeks> Between(DateOnly from, DateOnly until) =>
+        public IEnumerable<DaySchedule> ScheduledDaysBetween(DateOnly from, DateOnly until) =>
             Enumerable
                 .Range(from.DayNumber, Math.Max(0, until.DayNumber - from.DayNumber + 1))
-                .Select(it => times.On(DateOnly.FromDayNumber(it)))
+                .Select(it => times.ScheduleOn(DateOnly.FromDayNumber(it)))
                 .Where(it => !it.Times.IsEmpty);
 
         /// <summary>The times of a day by its weekday alone, without exceptions and holidays.</summary>
-        public ImmutableArray<TimeOfDay> Usual(DateOnly day) =>
-            !times.Applies(day)
+        public ImmutableArray<TimeOfDay> UsualTimesOn(DateOnly day) =>
+            !times.AppliesOn(day)
                 ? []
-                : Joined(times.Times.Where(it => it.Falls(day, times.From)).Select(it => it.TimeOfDay));
+                : MergeOverlapping(times.Times.Where(it => it.FallsOn(day, times.From)).Select(it => it.TimeOfDay));
 
         /// <summary>True for the days between the first and the last one.</summary>
-        public bool Applies(DateOnly day) => !(day < times.From) && !(day > times.Until);
+        public bool AppliesOn(DateOnly day) => !(day < times.From) && !(day > times.Until);
     }
 
     /// <summary>Whether a time is on a day.</summary>
     /// <param name="from">The day from whose week on every second week counts.</param>
-    public static bool Falls(this WeeklyTime time, DateOnly day, DateOnly? from) =>
+    public static bool FallsOn(this WeeklyTime time, DateOnly day, DateOnly? from) =>
         time.Days.Contains(day.DayOfWeek)
         && (
             time.Every == 1
@@ -76,11 +76,11 @@ internal static class WeeklyDates
     /// When a time of a day starts and ends. When the clocks change, a night is an hour shorter or longer, and skipped and repeated times are read as
     /// calendars read them (RFC 5545, 3.3.5).
     /// </summary>
-    public static (DateTimeOffset Starts, DateTimeOffset Ends) InstantsOf(DateOnly day, TimeOfDay time)
+    public static (DateTimeOffset Starts, DateTimeOffset Ends) StartAndEndInstants(DateOnly day, TimeOfDay time)
     {
         var local = day.ToDateTime(time.Starts);
-        var starts = Oslo.InstantAt(local);
-        var ends = Oslo.InstantAt(local + time.Length);
+        var starts = Oslo.InstantOfLocalTime(local);
+        var ends = Oslo.InstantOfLocalTime(local + time.Length);
 
         // A start in the skipped hour moves an hour on, and may pass the end.
         return (starts, ends > starts ? ends : starts + time.Length);
@@ -90,7 +90,7 @@ internal static class WeeklyDates
         day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
 
     /// <summary>Sorts times, and joins those that overlap or follow each other. Two that last more than 24 hours together follow each other instead.</summary>
-    private static ImmutableArray<TimeOfDay> Joined(IEnumerable<TimeOfDay> times)
+    private static ImmutableArray<TimeOfDay> MergeOverlapping(IEnumerable<TimeOfDay> times)
     {
         var joined = ImmutableArray.CreateBuilder<TimeOfDay>();
         foreach (var time in times.OrderBy(it => it.Starts))

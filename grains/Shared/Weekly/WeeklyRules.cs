@@ -16,7 +16,7 @@ internal static class WeeklyRules
     private static readonly DateOnly earliest = DateOnly.MinValue.AddDays(2 * Furthest);
 
     /// <summary>What is wrong with the times, naming the element; null if nothing is.</summary>
-    public static Refusal? Error(this WeeklyTimes times)
+    public static Refusal? Check(this WeeklyTimes times)
     {
         if (times.Until < times.From)
         {
@@ -25,7 +25,7 @@ internal static class WeeklyRules
 
         foreach (var (index, time) in times.Times.Index())
         {
-            if (Error(times, time) is { } wrong)
+            if (Check(times, time) is { } wrong)
             {
                 return wrong with { Elements = [index] };
             }
@@ -33,7 +33,7 @@ internal static class WeeklyRules
 
         foreach (var (index, exception) in times.Exceptions.Index())
         {
-            if (Error(exception, times.Exceptions.Take(index)) is { } wrong)
+            if (Check(exception, times.Exceptions.Take(index)) is { } wrong)
             {
                 return wrong with { Elements = [index] };
             }
@@ -42,37 +42,37 @@ internal static class WeeklyRules
         return null;
     }
 
-    private static Refusal? Error(WeeklyTimes times, WeeklyTime time) =>
+    private static Refusal? Check(WeeklyTimes times, WeeklyTime time) =>
         time switch
         {
-            _ when IsSlip(time.TimeOfDay) => WeeklyRefusals.EndsTooEarly,
+            _ when IsLikelyTypo(time.TimeOfDay) => WeeklyRefusals.EndsTooEarly,
             { Every: not 1, OfMonth: not null } => WeeklyRefusals.TwoRhythms,
             { Every: not 1 } when times.From is null => WeeklyRefusals.NoFirstWeek,
             _ when times.From > latest || times.Until < earliest => WeeklyRefusals.NoDate,
-            _ when !HasDate(times with { Times = [time], Exceptions = [] }) => WeeklyRefusals.NoDate,
+            _ when !HasAnyOccurrence(times with { Times = [time], Exceptions = [] }) => WeeklyRefusals.NoDate,
             _ => null,
         };
 
-    private static Refusal? Error(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
+    private static Refusal? Check(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
         exception switch
         {
             _ when exception.Last.DayNumber - exception.Date.DayNumber is < 0 or > LongestException =>
                 WeeklyRefusals.ExceptionDays,
             _ when exception.Last > latest => WeeklyRefusals.ExceptionDays,
-            _ when exception.Times.Any(IsSlip) => WeeklyRefusals.ExceptionEndsTooEarly,
+            _ when exception.Times.Any(IsLikelyTypo) => WeeklyRefusals.ExceptionEndsTooEarly,
             { AsUsual: true, Times.IsEmpty: false } => WeeklyRefusals.ExceptionBoth,
             _ when earlier.Any(it => (it.Date, it.Last) == (exception.Date, exception.Last)) =>
                 WeeklyRefusals.ExceptionTwice,
             _ => null,
         };
 
-    private static bool IsSlip(TimeOfDay time) => time is { LooksLikeSlip: true, Overnight: false };
+    private static bool IsLikelyTypo(TimeOfDay time) => time is { LooksLikeSlip: true, Overnight: false };
 
-    private static bool HasDate(WeeklyTimes times)
+    private static bool HasAnyOccurrence(WeeklyTimes times)
     {
         // Without a first day, any year will do.
         var first = times.From ?? times.Until?.AddDays(-Furthest) ?? new DateOnly(2026, 1, 1);
         var last = times.Until is { } until && until < first.AddDays(Furthest) ? until : first.AddDays(Furthest);
-        return times.Between(first, last).Any();
+        return times.ScheduledDaysBetween(first, last).Any();
     }
 }

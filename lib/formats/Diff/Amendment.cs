@@ -3,10 +3,10 @@ using System.Text;
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>A passage that both an amendment and somebody else have changed.</summary>
-/// <param name="Wanted">The text that the amendment replaces.</param>
-/// <param name="Now">The current text in its place.</param>
+/// <param name="ExpectedText">The text that the amendment replaces.</param>
+/// <param name="CurrentText">The current text in its place.</param>
 /// <param name="From">Its start in the current text.</param>
-internal sealed record AmendmentConflict(string Wanted, string Now, int From);
+internal sealed record AmendmentConflict(string ExpectedText, string CurrentText, int From);
 
 /// <summary>An amendment, merged with the current text.</summary>
 /// <param name="Text">The text with the changes of both. In a conflict it has the sentence of the amendment.</param>
@@ -20,7 +20,7 @@ internal static class Amendment
     /// <param name="basedOn">The text that the amendment is based on.</param>
     /// <param name="proposed">That text with the amendment.</param>
     /// <param name="current">The current text.</param>
-    public static MergedAmendment MergeInto(string basedOn, string proposed, string current)
+    public static MergedAmendment MergeThreeWay(string basedOn, string proposed, string current)
     {
         if (current == basedOn)
         {
@@ -37,30 +37,30 @@ internal static class Amendment
         List<Segment> merged = [];
         AmendmentConflict? conflict = null;
         var end = 0;
-        foreach (var (slot, original) in unedited.Slots.Index())
+        foreach (var (slot, original) in unedited.SegmentsBySlot.Index())
         {
-            var amendedSlot = theirs.Slots[slot];
+            var amendedSlot = theirs.SegmentsBySlot[slot];
             var start = amendedSlot.FirstOrDefault()?.From ?? end;
             end = amendedSlot.LastOrDefault()?.To ?? end;
 
-            var result = MergeSlot(original, mine.Slots[slot], amendedSlot);
-            var isGoneInBoth = amendedSlot.Count == 0 && mine.Slots[slot].Count == 0;
-            if (result is null || (isGoneInBoth && mine.Moved.Contains(slot) != theirs.Moved.Contains(slot)))
+            var result = MergeSlot(original, mine.SegmentsBySlot[slot], amendedSlot);
+            var isGoneInBoth = amendedSlot.Count == 0 && mine.SegmentsBySlot[slot].Count == 0;
+            if (result is null || (isGoneInBoth && mine.MovedSlots.Contains(slot) != theirs.MovedSlots.Contains(slot)))
             {
-                conflict ??= new(Join(original), current[start..end], start);
+                conflict ??= new(JoinSegments(original), current[start..end], start);
             }
 
-            merged.AddRange(result ?? mine.Slots[slot]);
+            merged.AddRange(result ?? mine.SegmentsBySlot[slot]);
         }
 
-        var text = Join(merged);
-        return new(text, conflict ?? Unwritten(text, mySegments, theirSegments) ?? MixedList(text, proposed, current));
+        var text = JoinSegments(merged);
+        return new(text, conflict ?? FindDuplicatedSentence(text, mySegments, theirSegments) ?? FindMixedList(text, proposed, current));
     }
 
     /// <summary>The range from the first change to the last, as an amendment is stored; null for equal texts.</summary>
-    public static Replacement? Between(string before, string after)
+    public static Replacement? SpanningReplacement(string before, string after)
     {
-        var changes = Difference.Between(before, after);
+        var changes = Difference.ReplacementsBetween(before, after);
         if (changes.IsEmpty)
         {
             return null;
@@ -71,36 +71,36 @@ internal static class Amendment
         return new(from, to, Replacements.Apply(before, from, to, changes));
     }
 
-    private static bool AreEqual(List<Segment> one, List<Segment> other) =>
+    private static bool HaveSameTexts(List<Segment> one, List<Segment> other) =>
         one.Select(it => it.Text).SequenceEqual(other.Select(it => it.Text));
 
     /// <summary>True if an insertion has all sentences of a shorter one.</summary>
-    private static bool Includes(List<Segment> longer, List<Segment> shorter)
+    private static bool IncludesAllSentences(List<Segment> longer, List<Segment> shorter)
     {
         var sentences = longer.Select(it => it.Text).ToHashSet();
-        return longer.Count > shorter.Count && shorter.TrueForAll(it => it.IsBreak || sentences.Contains(it.Text));
+        return longer.Count > shorter.Count && shorter.TrueForAll(it => it.IsLineBreak || sentences.Contains(it.Text));
     }
 
     /// <summary>What a slot has after both edits; null if they collide.</summary>
     private static List<Segment>? MergeSlot(List<Segment> original, List<Segment> mine, List<Segment> theirs) =>
         original switch
         {
-            [var old] when mine is [var same] && AreEqual(theirs, original) && same.Space != old.Space => mine,
-            _ when AreEqual(mine, original) || AreEqual(mine, theirs) => theirs,
-            _ when AreEqual(theirs, original) => mine,
-            [] when Includes(theirs, mine) => theirs,
-            [] when Includes(mine, theirs) => mine,
+            [var old] when mine is [var same] && HaveSameTexts(theirs, original) && same.LeadingSpace != old.LeadingSpace => mine,
+            _ when HaveSameTexts(mine, original) || HaveSameTexts(mine, theirs) => theirs,
+            _ when HaveSameTexts(theirs, original) => mine,
+            [] when IncludesAllSentences(theirs, mine) => theirs,
+            [] when IncludesAllSentences(mine, theirs) => mine,
             _ => null,
         };
 
     /// <summary>Where both have deleted sentences, the line breaks around these can meet, or begin the text.</summary>
-    private static string Join(List<Segment> segments)
+    private static string JoinSegments(List<Segment> segments)
     {
         StringBuilder text = new();
         List<string> breaks = [];
         foreach (var segment in segments)
         {
-            if (segment.IsBreak)
+            if (segment.IsLineBreak)
             {
                 breaks.Add(segment.Text);
                 continue;
@@ -108,7 +108,7 @@ internal static class Amendment
 
             if (text.Length > 0)
             {
-                text.Append(breaks.MaxBy(it => it.AsSpan().Count('\n')) ?? segment.Space);
+                text.Append(breaks.MaxBy(it => it.AsSpan().Count('\n')) ?? segment.LeadingSpace);
             }
 
             text.Append(segment.Text);
@@ -122,13 +122,13 @@ internal static class Amendment
     /// Finds a sentence that the result has more often than either text. Both may have added it at different places,
     /// or words without a full stop have run into their new neighbour.
     /// </summary>
-    private static AmendmentConflict? Unwritten(string merged, List<Segment> proposed, List<Segment> current)
+    private static AmendmentConflict? FindDuplicatedSentence(string merged, List<Segment> proposed, List<Segment> current)
     {
         var mine = proposed.ToLookup(it => it.Text);
         var theirs = current.ToLookup(it => it.Text);
         var surplus = SentenceSplitter
             .Split(merged)
-            .Where(it => !it.IsBreak)
+            .Where(it => !it.IsLineBreak)
             .CountBy(it => it.Text)
             .FirstOrDefault(it => it.Value > Math.Max(mine[it.Key].Count(), theirs[it.Key].Count()))
             .Key;
@@ -137,18 +137,18 @@ internal static class Amendment
             return null;
         }
 
-        var passage = current.Find(it => !it.IsBreak && surplus.Contains(it.Text, StringComparison.Ordinal));
-        return new(Wanted: "", passage?.Text ?? "", passage?.From ?? 0);
+        var passage = current.Find(it => !it.IsLineBreak && surplus.Contains(it.Text, StringComparison.Ordinal));
+        return new(ExpectedText: "", passage?.Text ?? "", passage?.From ?? 0);
     }
 
-    private static AmendmentConflict? MixedList(string merged, string proposed, string current)
+    private static AmendmentConflict? FindMixedList(string merged, string proposed, string current)
     {
-        if (IntroducedList.Mixed(merged, proposed, current).FirstOrDefault() is not { } mixed)
+        if (IntroducedList.FindMixed(merged, proposed, current).FirstOrDefault() is not { } mixed)
         {
             return null;
         }
 
-        var passage = IntroducedList.In(current).FirstOrDefault(mixed.Resembles)?.Passage;
-        return new(Wanted: "", passage?.Text ?? "", passage?.From ?? 0);
+        var passage = IntroducedList.FindAllIn(current).FirstOrDefault(mixed.SharesIntroductionOrItem)?.Passage;
+        return new(ExpectedText: "", passage?.Text ?? "", passage?.From ?? 0);
     }
 }

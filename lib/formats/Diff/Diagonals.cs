@@ -18,9 +18,9 @@ internal sealed class Diagonals(int width, int height)
         set => _reached[_zero + diagonal] = value;
     }
 
-    public bool Has(int diagonal) => diagonal >= Lowest && diagonal <= Highest;
+    public bool IsInRange(int diagonal) => diagonal >= Lowest && diagonal <= Highest;
 
-    public void Begin(Box box, int diagonal, int reached)
+    public void BeginSearch(Box box, int diagonal, int reached)
     {
         _least = box.Left - box.Bottom;
         _most = box.Right - box.Top;
@@ -30,7 +30,7 @@ internal sealed class Diagonals(int width, int height)
 
     /// <summary>Adds one diagonal on each side. At the corners of the box it removes one instead, because a step uses only every second diagonal.</summary>
     /// <param name="nothing">The value of a diagonal that the search has not reached.</param>
-    public void Widen(int nothing)
+    public void WidenRange(int nothing)
     {
         if (Lowest > _least)
         {
@@ -52,12 +52,12 @@ internal sealed class Diagonals(int width, int height)
     }
 
     /// <summary>The reached point farthest from the start of the box.</summary>
-    public (int X, int Y) Farthest(Box box) => Points(box).MaxBy(it => it.X + it.Y);
+    public (int X, int Y) FarthestPoint(Box box) => ReachedPoints(box).MaxBy(it => it.X + it.Y);
 
     /// <summary>The reached point nearest to the start of the box.</summary>
-    public (int X, int Y) Nearest(Box box) => Points(box).MinBy(it => it.X + it.Y);
+    public (int X, int Y) NearestPoint(Box box) => ReachedPoints(box).MinBy(it => it.X + it.Y);
 
-    private IEnumerable<(int X, int Y)> Points(Box box)
+    private IEnumerable<(int X, int Y)> ReachedPoints(Box box)
     {
         for (var diagonal = Highest; diagonal >= Lowest; diagonal -= 2)
         {

@@ -10,11 +10,11 @@ internal static class Difference
     /// The passages of both texts in order, removed ones before those added in their place. Kept and removed passages form the first text, kept and added ones
     /// the second. No passage is empty or splits a grapheme.
     /// </summary>
-    public static ImmutableArray<DifferenceRun> Runs(string before, string after)
+    public static ImmutableArray<DifferenceRun> RunsBetween(string before, string after)
     {
         var runs = ImmutableArray.CreateBuilder<DifferenceRun>();
         var at = 0;
-        foreach (var replacement in Between(before, after))
+        foreach (var replacement in ReplacementsBetween(before, after))
         {
             Add(RunKind.Kept, before[at..replacement.From]);
             Add(RunKind.Removed, before[replacement.From..replacement.To]);
@@ -35,19 +35,19 @@ internal static class Difference
     }
 
     /// <summary>The replacements that turn the first text into the second, in order and never adjacent.</summary>
-    public static ImmutableArray<Replacement> Between(string before, string after)
+    public static ImmutableArray<Replacement> ReplacementsBetween(string before, string after)
     {
-        var (old, young) = Tokens.Of(before, after);
-        EditScript script = new(old.Numbers, young.Numbers);
+        var (old, young) = Tokens.Tokenise(before, after);
+        EditScript script = new(old.TokenIds, young.TokenIds);
         var x = 0;
         var y = 0;
-        foreach (var passage in UniquePassages.Between(old.Numbers, young.Numbers))
+        foreach (var passage in UniquePassages.FindCommon(old.TokenIds, young.TokenIds))
         {
             if (passage.Before >= x && passage.After >= y)
             {
-                script.Compare(new(x, passage.Before, y, passage.After));
+                script.MarkDifferencesIn(new(x, passage.Before, y, passage.After));
                 (x, y) = passage;
-                while (x < old.Numbers.Length && y < young.Numbers.Length && old.Numbers[x] == young.Numbers[y])
+                while (x < old.TokenIds.Length && y < young.TokenIds.Length && old.TokenIds[x] == young.TokenIds[y])
                 {
                     x++;
                     y++;
@@ -55,12 +55,12 @@ internal static class Difference
             }
         }
 
-        script.Compare(new(x, old.Numbers.Length, y, young.Numbers.Length));
-        return Joined(before, after, Changes(script, old, young));
+        script.MarkDifferencesIn(new(x, old.TokenIds.Length, y, young.TokenIds.Length));
+        return JoinAdjacentChanges(before, after, ChangedRanges(script, old, young));
     }
 
     /// <summary>The changed ranges of both texts.</summary>
-    private static IEnumerable<(int From, int To, int Start, int End)> Changes(
+    private static IEnumerable<(int From, int To, int Start, int End)> ChangedRanges(
         EditScript script,
         Tokens old,
         Tokens young
@@ -82,13 +82,13 @@ internal static class Difference
 
             if (x > left || y > top)
             {
-                yield return (old.Starts[left], old.Starts[x], young.Starts[top], young.Starts[y]);
+                yield return (old.StartOffsets[left], old.StartOffsets[x], young.StartOffsets[top], young.StartOffsets[y]);
             }
         }
     }
 
     /// <summary>Joins changes that are separated by spaces only, so that several replaced words read as one change.</summary>
-    private static ImmutableArray<Replacement> Joined(
+    private static ImmutableArray<Replacement> JoinAdjacentChanges(
         string before,
         string after,
         IEnumerable<(int From, int To, int Start, int End)> changes
@@ -97,7 +97,7 @@ internal static class Difference
         List<(int From, int To, int Start, int End)> joined = [];
         foreach (var change in changes)
         {
-            if (joined is [.., var last] && IsSpace(before.AsSpan(last.To..change.From)))
+            if (joined is [.., var last] && IsWhiteSpaceWithinLine(before.AsSpan(last.To..change.From)))
             {
                 joined[^1] = (last.From, change.To, last.Start, change.End);
             }
@@ -110,5 +110,5 @@ internal static class Difference
         return [.. joined.Select(it => new Replacement(it.From, it.To, after[it.Start..it.End]))];
     }
 
-    private static bool IsSpace(ReadOnlySpan<char> between) => between.IsWhiteSpace() && !between.Contains('\n');
+    private static bool IsWhiteSpaceWithinLine(ReadOnlySpan<char> between) => between.IsWhiteSpace() && !between.Contains('\n');
 }

@@ -21,12 +21,12 @@ internal sealed class EditScript(int[] before, int[] after)
     public bool[] Added { get; } = new bool[after.Length];
 
     /// <summary>Compares a part of one sequence with a part of the other.</summary>
-    public void Compare(Box whole)
+    public void MarkDifferencesIn(Box whole)
     {
         _open.Push(whole);
         while (_open.TryPop(out var box))
         {
-            box = Trim(box);
+            box = TrimCommonEnds(box);
             if (box.Width == 0 || box.Height == 0)
             {
                 Removed.AsSpan(box.Left..box.Right).Fill(true);
@@ -34,14 +34,14 @@ internal sealed class EditScript(int[] before, int[] after)
             }
             else
             {
-                var (x, y) = Middle(box);
+                var (x, y) = FindMiddlePoint(box);
                 _open.Push(box with { Left = x, Top = y });
                 _open.Push(box with { Right = x, Bottom = y });
             }
         }
     }
 
-    private Box Trim(Box box)
+    private Box TrimCommonEnds(Box box)
     {
         var (left, right, top, bottom) = box;
         while (left < right && top < bottom && before[left] == after[top])
@@ -60,32 +60,32 @@ internal sealed class EditScript(int[] before, int[] after)
     }
 
     /// <summary>A point on a shortest path, or after too many steps the one farthest from its starting point.</summary>
-    private (int X, int Y) Middle(Box box)
+    private (int X, int Y) FindMiddlePoint(Box box)
     {
-        _forward.Begin(box, box.Left - box.Top, box.Left);
-        _backward.Begin(box, box.Right - box.Bottom, box.Right);
+        _forward.BeginSearch(box, box.Left - box.Top, box.Left);
+        _backward.BeginSearch(box, box.Right - box.Bottom, box.Right);
         var isOdd = ((box.Width - box.Height) & 1) != 0;
         for (var steps = 1; steps <= _mostSteps; steps++)
         {
-            if (Forward(box, isOdd) is { } met)
+            if (StepForward(box, isOdd) is { } met)
             {
                 return met;
             }
 
-            if (Backward(box, !isOdd) is { } metBack)
+            if (StepBackward(box, !isOdd) is { } metBack)
             {
                 return metBack;
             }
         }
 
-        var ahead = _forward.Farthest(box);
-        var behind = _backward.Nearest(box);
+        var ahead = _forward.FarthestPoint(box);
+        var behind = _backward.NearestPoint(box);
         return ahead.X + ahead.Y - box.Left - box.Top > box.Right + box.Bottom - behind.X - behind.Y ? ahead : behind;
     }
 
-    private (int X, int Y)? Forward(Box box, bool meets)
+    private (int X, int Y)? StepForward(Box box, bool meets)
     {
-        _forward.Widen(-1);
+        _forward.WidenRange(-1);
         for (var diagonal = _forward.Highest; diagonal >= _forward.Lowest; diagonal -= 2)
         {
             var x = Math.Max(_forward[diagonal - 1] + 1, _forward[diagonal + 1]);
@@ -95,7 +95,7 @@ internal sealed class EditScript(int[] before, int[] after)
             }
 
             _forward[diagonal] = x;
-            if (meets && _backward.Has(diagonal) && _backward[diagonal] <= x)
+            if (meets && _backward.IsInRange(diagonal) && _backward[diagonal] <= x)
             {
                 return (x, x - diagonal);
             }
@@ -104,9 +104,9 @@ internal sealed class EditScript(int[] before, int[] after)
         return null;
     }
 
-    private (int X, int Y)? Backward(Box box, bool meets)
+    private (int X, int Y)? StepBackward(Box box, bool meets)
     {
-        _backward.Widen(int.MaxValue);
+        _backward.WidenRange(int.MaxValue);
         for (var diagonal = _backward.Highest; diagonal >= _backward.Lowest; diagonal -= 2)
         {
             var x = Math.Min(_backward[diagonal - 1], _backward[diagonal + 1] - 1);
@@ -116,7 +116,7 @@ internal sealed class EditScript(int[] before, int[] after)
             }
 
             _backward[diagonal] = x;
-            if (meets && _forward.Has(diagonal) && x <= _forward[diagonal])
+            if (meets && _forward.IsInRange(diagonal) && x <= _forward[diagonal])
             {
                 return (x, x - diagonal);
             }

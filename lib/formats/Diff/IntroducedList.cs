@@ -7,8 +7,8 @@ namespace NetworkBackend.Shared.Texts;
 /// list and another's in an item would merge into the opposite of both.
 /// </summary>
 /// <param name="Passage">The list, from the start of that sentence.</param>
-/// <param name="Items">The sentences of its items, each with a hash of the sentences that it continues.</param>
-internal sealed partial record IntroducedList(Segment Passage, List<(int Context, string Sentence)> Items)
+/// <param name="ItemSentences">The sentences of its items, each with a hash of the sentences that it continues.</param>
+internal sealed partial record IntroducedList(Segment Passage, List<(int Context, string Sentence)> ItemSentences)
 {
     private const string Month = "januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember";
 
@@ -16,16 +16,16 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
     private const string Marker = $@"(?!\d+\\?\. (?:{Month})\b)(?:\\?[-*+–—•]|(?:\d{{1,3}}|[a-zA-Z])\\?[.)])[ \t]+";
 
     /// <summary>The lists of a merge in which an item has an introduction that it has in neither edit.</summary>
-    public static IEnumerable<IntroducedList> Mixed(string merged, string mine, string theirs)
+    public static IEnumerable<IntroducedList> FindMixed(string merged, string mine, string theirs)
     {
-        var written = In(mine).Concat(In(theirs)).SelectMany(it => it.Items).ToHashSet();
-        return In(merged).Where(it => !written.IsSupersetOf(it.Items));
+        var written = FindAllIn(mine).Concat(FindAllIn(theirs)).SelectMany(it => it.ItemSentences).ToHashSet();
+        return FindAllIn(merged).Where(it => !written.IsSupersetOf(it.ItemSentences));
     }
 
-    public static IEnumerable<IntroducedList> In(string text)
+    public static IEnumerable<IntroducedList> FindAllIn(string text)
     {
         var previousEnd = 0;
-        foreach (var list in ListOfItems().Matches(text).AsEnumerable())
+        foreach (var list in ListPattern().Matches(text).AsEnumerable())
         {
             var introduction = SentencesOf(text[previousEnd..list.Index]).LastOrDefault();
             if (introduction is null or { Text: ['#', ..] })
@@ -35,17 +35,17 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
 
             var start = previousEnd + introduction.From;
             previousEnd = list.Index + list.Length;
-            yield return new(new Segment(start, text[start..previousEnd].TrimEnd()), ItemsOf(list, introduction.Text));
+            yield return new(new Segment(start, text[start..previousEnd].TrimEnd()), ItemSentencesOf(list, introduction.Text));
         }
     }
 
     /// <summary>True if the other list has the same introduction, or one of the same items.</summary>
-    public bool Resembles(IntroducedList other) =>
-        Items[0].Context == other.Items[0].Context
-        || Items.IntersectBy(other.Items.Select(it => it.Sentence), it => it.Sentence).Any();
+    public bool SharesIntroductionOrItem(IntroducedList other) =>
+        ItemSentences[0].Context == other.ItemSentences[0].Context
+        || ItemSentences.IntersectBy(other.ItemSentences.Select(it => it.Sentence), it => it.Sentence).Any();
 
     /// <summary>An indented item also continues the item above it.</summary>
-    private static List<(int Context, string Sentence)> ItemsOf(Match list, string introduction)
+    private static List<(int Context, string Sentence)> ItemSentencesOf(Match list, string introduction)
     {
         List<(int, string)> items = [];
         Stack<(int Indent, int Context)> parents = new([(-1, HashCode.Combine(introduction))]);
@@ -65,12 +65,12 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
         return items;
     }
 
-    private static List<Segment> SentencesOf(string text) => SentenceSplitter.Split(text).FindAll(it => !it.IsBreak);
+    private static List<Segment> SentencesOf(string text) => SentenceSplitter.Split(text).FindAll(it => !it.IsLineBreak);
 
     /// <summary>Also matches the dashes and letters that people type. An item can go on in the next lines.</summary>
     [GeneratedRegex(
         $@"(?>^(?<indent>[ \t]*){Marker}(?<item>\S.*(?:\n(?![ \t]*{Marker})[ \t]*[^\s#].*)*)(?:[ \t\r]*\n)*)+",
         RegexOptions.Multiline
     )]
-    private static partial Regex ListOfItems();
+    private static partial Regex ListPattern();
 }

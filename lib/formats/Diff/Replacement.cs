@@ -9,36 +9,36 @@ namespace NetworkBackend.Shared.Texts;
 internal readonly record struct Replacement(int From, int To, string Text)
 {
     /// <summary>The number of code units by which the text after it moves.</summary>
-    public int Shift => Text.Length - (To - From);
+    public int LengthChange => Text.Length - (To - From);
 
     /// <summary>Why the replacement is invalid for this text; null if it is valid.</summary>
-    public Refusal? Check(string text)
+    public Refusal? CheckAppliesTo(string text)
     {
         if (From < 0 || To < From || To > text.Length)
         {
             return TextRefusals.OutOfRange(text.Length);
         }
 
-        if (Characters.IsInsideAPair(text, From))
+        if (Characters.IsInsideSurrogatePair(text, From))
         {
             return TextRefusals.InsideACharacter(From);
         }
 
-        if (Characters.IsInsideAPair(text, To))
+        if (Characters.IsInsideSurrogatePair(text, To))
         {
             return TextRefusals.InsideACharacter(To);
         }
 
-        return Characters.FirstUnwritable(Text) is { } place ? TextRefusals.Unwritable(place) : null;
+        return Characters.IndexOfFirstInvalid(Text) is { } place ? TextRefusals.InvalidCharacterAt(place) : null;
     }
 
     /// <summary>
     /// True if the replacements conflict: their ranges overlap, one inserts inside the other, or both insert at the same position. Adjacent ranges do not
     /// conflict, because both changes are kept and their order is clear.
     /// </summary>
-    public bool Collides(Replacement other) =>
+    public bool CollidesWith(Replacement other) =>
         (From < other.To && other.From < To)
-        || (From == To && this.IsAt(other) && Text.Length > 0 && other.Text.Length > 0);
+        || (From == To && this.HasSameRange(other) && Text.Length > 0 && other.Text.Length > 0);
 
-    private bool IsAt(Replacement other) => From == other.From && To == other.To;
+    private bool HasSameRange(Replacement other) => From == other.From && To == other.To;
 }

@@ -17,33 +17,33 @@ internal sealed partial class SentenceDifference
     public SentenceDifference(List<Segment> before, List<Segment> after)
     {
         _before = before;
-        Slots = [.. Enumerable.Range(0, SlotOf(before.Count)).Select(_ => new List<Segment>())];
-        var unchanged = Unchanged(before, after);
+        SegmentsBySlot = [.. Enumerable.Range(0, SlotIndexOfSegment(before.Count)).Select(_ => new List<Segment>())];
+        var unchanged = UnchangedPairs(before, after);
         var kept = unchanged.Select(it => after[it.New]);
-        _added = [.. after.Except(kept).Where(it => !it.IsBreak).Select(it => it.Text)];
+        _added = [.. after.Except(kept).Where(it => !it.IsLineBreak).Select(it => it.Text)];
 
         var oldStart = 0;
         var newStart = 0;
         foreach (var (old, current) in unchanged)
         {
-            Align(oldStart, old, after[newStart..current]);
-            Slots[SlotOf(old)].Add(after[current]);
+            AlignIntoSlots(oldStart, old, after[newStart..current]);
+            SegmentsBySlot[SlotIndexOfSegment(old)].Add(after[current]);
             oldStart = old + 1;
             newStart = current + 1;
         }
 
-        Align(oldStart, before.Count, after[newStart..]);
+        AlignIntoSlots(oldStart, before.Count, after[newStart..]);
     }
 
     /// <summary>The segments of the edited text, by slot.</summary>
-    public List<Segment>[] Slots { get; }
+    public List<Segment>[] SegmentsBySlot { get; }
 
     /// <summary>The slots whose sentence was not deleted, but moved or joined with another one.</summary>
-    public HashSet<int> Moved { get; } = [];
+    public HashSet<int> MovedSlots { get; } = [];
 
-    private static int SlotOf(int segment) => (2 * segment) + 1;
+    private static int SlotIndexOfSegment(int segment) => (2 * segment) + 1;
 
-    private static (int Old, int New)[] Unchanged(List<Segment> before, List<Segment> after)
+    private static (int Old, int New)[] UnchangedPairs(List<Segment> before, List<Segment> after)
     {
         var numbers = before
             .Concat(after)
@@ -51,13 +51,13 @@ internal sealed partial class SentenceDifference
             .Distinct()
             .Index()
             .ToDictionary(it => it.Item, it => it.Index);
-        int[] old = [.. Enumerable.Range(0, before.Count).Where(it => !before[it].IsBreak)];
-        int[] current = [.. Enumerable.Range(0, after.Count).Where(it => !after[it].IsBreak)];
+        int[] old = [.. Enumerable.Range(0, before.Count).Where(it => !before[it].IsLineBreak)];
+        int[] current = [.. Enumerable.Range(0, after.Count).Where(it => !after[it].IsLineBreak)];
         EditScript script = new(
             [.. old.Select(it => numbers[before[it].Text])],
             [.. current.Select(it => numbers[after[it].Text])]
         );
-        script.Compare(new(0, old.Length, 0, current.Length));
+        script.MarkDifferencesIn(new(0, old.Length, 0, current.Length));
         var kept = old.Where((_, i) => !script.Removed[i]).Zip(current.Where((_, i) => !script.Added[i])).ToArray();
 
         // Of several equal sentences, the unchanged one is most likely the one that has kept its place.
@@ -66,26 +66,26 @@ internal sealed partial class SentenceDifference
     }
 
     /// <summary>Puts the segments that replace a passage into its slots.</summary>
-    private void Align(int from, int to, List<Segment> written)
+    private void AlignIntoSlots(int from, int to, List<Segment> written)
     {
         var replaced = _before[from..to];
         var next = 0;
-        var freeSlot = SlotOf(from) - 1;
-        foreach (var (old, current) in Pairs(replaced, written))
+        var freeSlot = SlotIndexOfSegment(from) - 1;
+        foreach (var (old, current) in PairSimilarSentences(replaced, written))
         {
-            Slots[freeSlot].AddRange(written[next..current]);
-            Slots[SlotOf(from + old)].Add(written[current]);
-            freeSlot = SlotOf(from + old) + 1;
+            SegmentsBySlot[freeSlot].AddRange(written[next..current]);
+            SegmentsBySlot[SlotIndexOfSegment(from + old)].Add(written[current]);
+            freeSlot = SlotIndexOfSegment(from + old) + 1;
             next = current + 1;
         }
 
-        Slots[freeSlot].AddRange(written[next..]);
-        MarkMoved(from, to, written);
+        SegmentsBySlot[freeSlot].AddRange(written[next..]);
+        MarkMovedSentences(from, to, written);
     }
 
-    private void MarkMoved(int from, int to, List<Segment> written)
+    private void MarkMovedSentences(int from, int to, List<Segment> written)
     {
-        var byRemoval = Enumerable.Range(from, to - from).ToLookup(it => Slots[SlotOf(it)].Count == 0);
+        var byRemoval = Enumerable.Range(from, to - from).ToLookup(it => SegmentsBySlot[SlotIndexOfSegment(it)].Count == 0);
         var wordsOfOthers = byRemoval[false].SelectMany(it => WordsOf(_before[it])).ToHashSet();
         var newWords = written.SelectMany(WordsOf).ToHashSet();
         foreach (var removed in byRemoval[true])
@@ -93,13 +93,13 @@ internal sealed partial class SentenceDifference
             var words = WordsOf(_before[removed]).Where(it => !wordsOfOthers.Contains(it)).ToList();
             if (_added.Contains(_before[removed].Text) || 2 * words.Count(newWords.Contains) > words.Count)
             {
-                Moved.Add(SlotOf(removed));
+                MovedSlots.Add(SlotIndexOfSegment(removed));
             }
         }
     }
 
     /// <summary>Pairs as many old sentences as possible with new ones, in order, and prefers similar ones.</summary>
-    private static List<(int Old, int New)> Pairs(List<Segment> old, List<Segment> written)
+    private static List<(int Old, int New)> PairSimilarSentences(List<Segment> old, List<Segment> written)
     {
         if ((long)old.Count * written.Count > MostPairs)
         {
@@ -137,23 +137,23 @@ internal sealed partial class SentenceDifference
         return pairs;
 
         int ScoreIfPaired(int x, int y) =>
-            (old[x].IsBreak, written[y].IsBreak) switch
+            (old[x].IsLineBreak, written[y].IsLineBreak) switch
             {
-                (false, false) => best[x + 1][y + 1] + 100_000 + PercentShared(oldWords[x], newWords[y]),
+                (false, false) => best[x + 1][y + 1] + 100_000 + PercentOfWordsShared(oldWords[x], newWords[y]),
                 (true, true) => best[x + 1][y + 1] + 20,
                 _ => -1,
             };
     }
 
-    private static int PercentShared(HashSet<string> one, HashSet<string> other)
+    private static int PercentOfWordsShared(HashSet<string> one, HashSet<string> other)
     {
         var shared = one.Count < other.Count ? one.Count(other.Contains) : other.Count(one.Contains);
         return 200 * shared / Math.Max(1, one.Count + other.Count);
     }
 
     private static HashSet<string> WordsOf(Segment segment) =>
-        [.. Word().Matches(segment.Text).Select(it => it.Value.ToUpperInvariant())];
+        [.. WordPattern().Matches(segment.Text).Select(it => it.Value.ToUpperInvariant())];
 
     [GeneratedRegex(@"\w+")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

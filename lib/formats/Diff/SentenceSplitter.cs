@@ -6,12 +6,12 @@ namespace NetworkBackend.Shared.Texts;
 /// <summary>A sentence, or the line breaks between two sentences.</summary>
 /// <param name="From">Its start in the text.</param>
 /// <param name="Text">Its characters.</param>
-/// <param name="Space">The white space between it and a sentence before it on the same line.</param>
-internal sealed record Segment(int From, string Text, string Space = " ")
+/// <param name="LeadingSpace">The white space between it and a sentence before it on the same line.</param>
+internal sealed record Segment(int From, string Text, string LeadingSpace = " ")
 {
     public int To => From + Text.Length;
 
-    public bool IsBreak => string.IsNullOrWhiteSpace(Text);
+    public bool IsLineBreak => string.IsNullOrWhiteSpace(Text);
 }
 
 /// <summary>
@@ -46,7 +46,7 @@ internal static partial class SentenceSplitter
         var start = 0;
         var wordStart = 0;
         var space = " ";
-        foreach (var gap in Gap().Matches(text).AsEnumerable())
+        foreach (var gap in GapPattern().Matches(text).AsEnumerable())
         {
             var word = text.AsSpan(wordStart..gap.Index);
             wordStart = gap.Index + gap.Length;
@@ -78,7 +78,7 @@ internal static partial class SentenceSplitter
         var before = text.AsSpan(..gap.Index);
         var line = before[(before.LastIndexOf('\n') + 1)..];
         var rest = text.AsSpan((gap.Index + gap.Length)..);
-        return gap.ValueSpan.Count('\n') > 1 || line is [] or ['#', ..] || rest.IsEmpty || BlockStart().IsMatch(rest);
+        return gap.ValueSpan.Count('\n') > 1 || line is [] or ['#', ..] || rest.IsEmpty || BlockStartPattern().IsMatch(rest);
     }
 
     private static bool BeginsSentence(ReadOnlySpan<char> text) =>
@@ -101,23 +101,23 @@ internal static partial class SentenceSplitter
         }
 
         var stem = word[(word.LastIndexOfAny("/-–(") + 1)..].TrimStart(Openers).TrimEnd("*_\\");
-        return !Year().IsMatch(stem) && (ShortForm().IsMatch(stem) || abbreviations.Contains(stem.ToString()));
+        return !YearPattern().IsMatch(stem) && (AbbreviationPattern().IsMatch(stem) || abbreviations.Contains(stem.ToString()));
     }
 
     [GeneratedRegex(@"[ \t\r\n]+")]
-    private static partial Regex Gap();
+    private static partial Regex GapPattern();
 
     [GeneratedRegex(
         @"\A(?:[-*+] |#{1,6} |\||\d{1,3}\) |\d{1,3}\. (?!jan|feb|mars|apr|mai|jun|jul|aug|sep|okt|nov|des))"
     )]
-    private static partial Regex BlockStart();
+    private static partial Regex BlockStartPattern();
 
     [GeneratedRegex(@"\A(?:19|20)\d\d\z")]
-    private static partial Regex Year();
+    private static partial Regex YearPattern();
 
     /// <summary>
     /// Matches "f.eks", an initial, a Roman numeral, and what has no vowel, such as "jf" or an ordinal.
     /// </summary>
     [GeneratedRegex(@"\.|\A(?:.|[IVX]+|[^aeiouyæøåéAEIOUYÆØÅ]*)\z")]
-    private static partial Regex ShortForm();
+    private static partial Regex AbbreviationPattern();
 }

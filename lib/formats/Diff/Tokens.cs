@@ -4,11 +4,11 @@ using System.Text;
 namespace NetworkBackend.Shared.Texts;
 
 /// <summary>A text split into words, white space and other single characters, never within a grapheme. Each distinct token has a number.</summary>
-/// <param name="Numbers">The tokens' numbers, in order.</param>
-/// <param name="Starts">The start of each token, followed by the length of the text.</param>
-internal sealed record Tokens(int[] Numbers, int[] Starts)
+/// <param name="TokenIds">The tokens' numbers, in order.</param>
+/// <param name="StartOffsets">The start of each token, followed by the length of the text.</param>
+internal sealed record Tokens(int[] TokenIds, int[] StartOffsets)
 {
-    private enum Sort
+    private enum TokenKind
     {
         Word,
         Space,
@@ -16,16 +16,16 @@ internal sealed record Tokens(int[] Numbers, int[] Starts)
     }
 
     /// <summary>Splits two texts, with the same numbers for equal tokens.</summary>
-    public static (Tokens Before, Tokens After) Of(string before, string after)
+    public static (Tokens Before, Tokens After) Tokenise(string before, string after)
     {
         Dictionary<string, int> numbers = new(StringComparer.Ordinal);
-        return (Of(before, numbers), Of(after, numbers));
+        return (Tokenise(before, numbers), Tokenise(after, numbers));
     }
 
-    private static Tokens Of(string text, Dictionary<string, int> known)
+    private static Tokens Tokenise(string text, Dictionary<string, int> known)
     {
         var bySpan = known.GetAlternateLookup<ReadOnlySpan<char>>();
-        var starts = Cut(text);
+        var starts = FindTokenStarts(text);
         var numbers = new int[starts.Count - 1];
         for (var i = 0; i < numbers.Length; i++)
         {
@@ -39,14 +39,14 @@ internal sealed record Tokens(int[] Numbers, int[] Starts)
         return new(numbers, [.. starts]);
     }
 
-    private static List<int> Cut(string text)
+    private static List<int> FindTokenStarts(string text)
     {
         List<int> starts = [];
-        var last = Sort.Single;
+        var last = TokenKind.Single;
         for (var at = 0; at < text.Length; at += StringInfo.GetNextTextElementLength(text, at))
         {
-            var sort = IsInsideANumber(text, at) ? Sort.Word : SortAt(text, at);
-            if (sort == Sort.Single || sort != last)
+            var sort = IsInsideANumber(text, at) ? TokenKind.Word : TokenKindAt(text, at);
+            if (sort == TokenKind.Single || sort != last)
             {
                 starts.Add(at);
             }
@@ -73,18 +73,18 @@ internal sealed record Tokens(int[] Numbers, int[] Starts)
         rest.Length - rest.TrimStart("0123456789").Length == 3;
 
     /// <summary>A line break is a token of its own, so that empty lines are compared one by one.</summary>
-    private static Sort SortAt(string text, int at)
+    private static TokenKind TokenKindAt(string text, int at)
     {
         if (text[at] is '\n' or '\r' || !Rune.TryGetRuneAt(text, at, out var first))
         {
-            return Sort.Single;
+            return TokenKind.Single;
         }
 
         if (Rune.IsLetterOrDigit(first))
         {
-            return Sort.Word;
+            return TokenKind.Word;
         }
 
-        return Rune.IsWhiteSpace(first) ? Sort.Space : Sort.Single;
+        return Rune.IsWhiteSpace(first) ? TokenKind.Space : TokenKind.Single;
     }
 }

@@ -9,24 +9,24 @@ internal static class UniquePassages
     private const int Passage = 8;
 
     /// <summary>The start positions of common passages, ascending in both sequences.</summary>
-    public static List<(int Before, int After)> Between(int[] before, int[] after)
+    public static List<(int Before, int After)> FindCommon(int[] before, int[] after)
     {
-        var places = Single(after);
+        var places = PositionsByHash(after);
         List<(int Before, int After)> pairs =
         [
-            .. from passage in Single(before)
+            .. from passage in PositionsByHash(before)
             where
                 passage.Value >= 0
                 && places.GetValueOrDefault(passage.Key, -1) is >= 0 and var place
-                && IsSame(before, passage.Value, after, place)
+                && IsSamePassage(before, passage.Value, after, place)
             orderby passage.Value
             select (passage.Value, places[passage.Key]),
         ];
-        return Rising(pairs);
+        return LongestIncreasingSubsequence(pairs);
     }
 
     /// <summary>The position of each passage by its hash; negative if it occurs several times.</summary>
-    private static Dictionary<ulong, int> Single(int[] elements)
+    private static Dictionary<ulong, int> PositionsByHash(int[] elements)
     {
         Dictionary<ulong, int> places = [];
         for (var i = 0; i + Passage <= elements.Length; i++)
@@ -44,11 +44,11 @@ internal static class UniquePassages
         return places;
     }
 
-    private static bool IsSame(int[] before, int from, int[] after, int place) =>
+    private static bool IsSamePassage(int[] before, int from, int[] after, int place) =>
         before.AsSpan(from, Passage).SequenceEqual(after.AsSpan(place, Passage));
 
     /// <summary>The longest subsequence whose second positions are ascending too.</summary>
-    private static List<(int Before, int After)> Rising(List<(int Before, int After)> pairs)
+    private static List<(int Before, int After)> LongestIncreasingSubsequence(List<(int Before, int After)> pairs)
     {
         List<int> ends = []; // for each length, the ascending subsequence with the lowest end
         var previous = new int[pairs.Count];

@@ -10,8 +10,8 @@ internal sealed record DocumentModel(
     Wording Wording,
     string Title,
     string Author,
-    DateTimeOffset At,
-    ImmutableArray<(string Name, string Value)> Facts,
+    DateTimeOffset DocumentDate,
+    ImmutableArray<(string Name, string Value)> HeaderFacts,
     ImmutableArray<Block> Blocks
 )
 {
@@ -19,11 +19,11 @@ internal sealed record DocumentModel(
     private const int DeepestListed = 3;
 
     /// <summary>The headings in the table of contents; empty for a document without one.</summary>
-    public ImmutableArray<Heading> Contents { get; init; } =
-    [.. Blocks.SelectMany(Headings).Where(it => it.Level <= DeepestListed)];
+    public ImmutableArray<Heading> ContentsHeadings { get; init; } =
+    [.. Blocks.SelectMany(HeadingsIn).Where(it => it.Level <= DeepestListed)];
 
     /// <summary>All headings, in order.</summary>
-    public IEnumerable<Heading> AllHeadings => Blocks.SelectMany(Headings);
+    public IEnumerable<Heading> AllHeadings => Blocks.SelectMany(HeadingsIn);
 
     /// <summary>Creates a document, converts names and values to plain text, and drops empty facts.</summary>
     public static DocumentModel Of(
@@ -36,19 +36,19 @@ internal sealed record DocumentModel(
     ) =>
         new(
             wording,
-            PlainText.OfName(title),
-            PlainText.OfName(author),
+            PlainText.CleanName(title),
+            PlainText.CleanName(author),
             at.ToUniversalTime(),
-            [.. facts.Select(it => (it.Name, PlainText.OfName(it.Value))).Where(it => it.Item2.Length > 0)],
+            [.. facts.Select(it => (it.Name, PlainText.CleanName(it.Value))).Where(it => it.Item2.Length > 0)],
             blocks
         );
 
-    private static IEnumerable<Heading> Headings(Block block) =>
+    private static IEnumerable<Heading> HeadingsIn(Block block) =>
         block switch
         {
             Heading heading => [heading],
-            Quote quote => quote.Blocks.SelectMany(Headings),
-            Listing listing => listing.Items.SelectMany(it => it.SelectMany(Headings)),
+            Quote quote => quote.Blocks.SelectMany(HeadingsIn),
+            ItemListBlock listing => listing.Items.SelectMany(it => it.SelectMany(HeadingsIn)),
             _ => [],
         };
 }

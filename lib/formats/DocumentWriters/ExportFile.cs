@@ -13,11 +13,11 @@ internal enum ExportFormat
 /// <summary>Renders a document as a file. The same document always gives the same bytes.</summary>
 internal static class ExportFile
 {
-    public static byte[] Of(DocumentModel model, ExportFormat format) =>
+    public static byte[] Render(DocumentModel model, ExportFormat format) =>
         format switch
         {
-            ExportFormat.Markdown => Encoding.UTF8.GetBytes(MarkdownExport.Of(model)),
-            ExportFormat.Html => Encoding.UTF8.GetBytes(HtmlExport.Of(model)),
-            _ => OfficeExport.Of(model),
+            ExportFormat.Markdown => Encoding.UTF8.GetBytes(MarkdownExport.Render(model)),
+            ExportFormat.Html => Encoding.UTF8.GetBytes(HtmlExport.Render(model)),
+            _ => OfficeExport.Render(model),
         };
 }

@@ -10,8 +10,8 @@ namespace NetworkBackend.Shared.Exports;
 /// <param name="Title">The title of the document.</param>
 /// <param name="Issuer">The body that issued the consultation.</param>
 /// <param name="Reference">The issuer's reference; empty if there is none.</param>
-/// <param name="Lead">The name of the centre that leads the response; empty if it must not be named.</param>
-/// <param name="Day">The deadline, or the time of the submission.</param>
+/// <param name="LeadCentreName">The name of the centre that leads the response; empty if it must not be named.</param>
+/// <param name="DocumentDate">The deadline, or the time of the submission.</param>
 /// <param name="Sections">The joint text.</param>
 /// <param name="Verdicts">At most one verdict for each organisation. The caller leaves out those that must not be named.</param>
 internal sealed record ExportedResponse(
@@ -19,8 +19,8 @@ internal sealed record ExportedResponse(
     string Title,
     string Issuer,
     string Reference,
-    string Lead,
-    ResponseDay Day,
+    string LeadCentreName,
+    ResponseDay DocumentDate,
     ImmutableArray<ResponseSection> Sections,
     ImmutableArray<OrganisationVerdict> Verdicts
 )
@@ -42,7 +42,7 @@ internal sealed record ResponseSender(string Address, string Contact, string Tel
 }
 
 /// <summary>The date on the document: the deadline, or once it is submitted, the time of the submission.</summary>
-internal sealed record ResponseDay(bool Submitted, DateTimeOffset At);
+internal sealed record ResponseDay(bool IsSubmitted, DateTimeOffset At);
 
 /// <summary>A section of the joint text, numbered from 1. Headings within its text are placed below the section's own.</summary>
 internal sealed record ResponseSection(int Number, string Title, string Text);
@@ -55,14 +55,14 @@ internal sealed record OrganisationVerdict(
     string Organisation,
     ResponseVerdict Verdict,
     DateTimeOffset At,
-    ImmutableArray<int> Except,
-    string Words
+    ImmutableArray<int> ExceptedSections,
+    string WrittenStatement
 )
 {
     /// <summary>True for a signature on the whole text, whose statement is a reservation.</summary>
     public bool IsReservation { get; init; }
 
-    /// <summary>True for a no that was not repeated after a correction.</summary>
+    /// <summary>True for a decline that was not repeated after a correction.</summary>
     public bool IsForEarlierDraft { get; init; }
 }
 

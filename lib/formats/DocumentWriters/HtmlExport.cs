@@ -8,24 +8,24 @@ namespace NetworkBackend.Shared.Exports;
 /// <summary>Renders a document as one self-contained HTML page: no scripts, no external resources, the style sheet included.</summary>
 internal static class HtmlExport
 {
-    public static string Of(ExportedResponse response) => Of(ResponseDocumentModel.Of(response));
+    public static string Render(ExportedResponse response) => Render(ResponseDocumentModel.Of(response));
 
-    public static string Of(DocumentModel model)
+    public static string Render(DocumentModel model)
     {
         SanitizedHtmlWriter page = new();
-        Header(model, page);
-        Contents(model, page);
-        page.Open("main", []);
+        WriteHeader(model, page);
+        WriteTableOfContents(model, page);
+        page.OpenElement("main", []);
         new HtmlBlocks(page).Write(model.Blocks);
-        page.Close("main");
+        page.CloseElement("main");
         return $"""
             <!doctype html>
-            <html lang="{model.Wording.Region}">
+            <html lang="{model.Wording.LanguageTag}">
             <head>
             <meta charset="utf-8">
             <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>{Escaped(model.Title)}</title>
-            {(model.Author.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escaped(model.Author)}\">\n")}<style>
+            <title>{Escape(model.Title)}</title>
+            {(model.Author.Length == 0 ? "" : $"<meta name=\"author\" content=\"{Escape(model.Author)}\">\n")}<style>
             {StyleSheet.Text}
             </style>
             </head>
@@ -36,55 +36,55 @@ internal static class HtmlExport
             """.ReplaceLineEndings("\n");
     }
 
-    private static void Header(DocumentModel model, SanitizedHtmlWriter page)
+    private static void WriteHeader(DocumentModel model, SanitizedHtmlWriter page)
     {
-        page.Open("header", []);
-        page.Line("h1", [], model.Title);
-        page.Open("dl", []);
-        foreach (var (name, value) in model.Facts)
+        page.OpenElement("header", []);
+        page.WriteTextElement("h1", [], model.Title);
+        page.OpenElement("dl", []);
+        foreach (var (name, value) in model.HeaderFacts)
         {
-            page.Open("div", []);
-            page.Line("dt", [], name);
-            page.Line("dd", [], value);
-            page.Close("div");
+            page.OpenElement("div", []);
+            page.WriteTextElement("dt", [], name);
+            page.WriteTextElement("dd", [], value);
+            page.CloseElement("div");
         }
 
-        page.Close("dl");
-        page.Close("header");
+        page.CloseElement("dl");
+        page.CloseElement("header");
     }
 
-    private static void Contents(DocumentModel model, SanitizedHtmlWriter page)
+    private static void WriteTableOfContents(DocumentModel model, SanitizedHtmlWriter page)
     {
         if (
-            ContentsList.Of(model.Contents, it => [new Link($"#{it.Anchor}", [new Words(PlainText.Of(it.Words))])])
+            ContentsList.Of(model.ContentsHeadings, it => [new Link($"#{it.Anchor}", [new TextInline(PlainText.Of(it.Inlines))])])
             is not { } list
         )
         {
             return;
         }
 
-        page.Open("nav", [("aria-labelledby", "contents")]);
-        page.Line("h2", [("id", "contents")], model.Wording.Contents);
+        page.OpenElement("nav", [("aria-labelledby", "contents")]);
+        page.WriteTextElement("h2", [("id", "contents")], model.Wording.ContentsHeading);
         new HtmlBlocks(page).Write([list]);
-        page.Close("nav");
+        page.CloseElement("nav");
     }
 
-    private static void Line(
+    private static void WriteTextElement(
         this SanitizedHtmlWriter page,
         string name,
         ImmutableArray<(string Name, string Value)> attributes,
         string text
     )
     {
-        page.Open(name, attributes);
-        page.Text(text);
-        page.Close(name);
+        page.OpenElement(name, attributes);
+        page.WriteText(text);
+        page.CloseElement(name);
     }
 
-    private static string Escaped(string text)
+    private static string Escape(string text)
     {
         SanitizedHtmlWriter escaped = new();
-        escaped.Text(text);
+        escaped.WriteText(text);
         return escaped.ToString();
     }
 }

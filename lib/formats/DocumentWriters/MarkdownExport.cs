@@ -10,32 +10,32 @@ namespace NetworkBackend.Shared.Exports;
 /// </summary>
 internal static class MarkdownExport
 {
-    public static string Of(ExportedResponse response) => Of(ResponseDocumentModel.Of(response));
+    public static string Render(ExportedResponse response) => Render(ResponseDocumentModel.Of(response));
 
-    public static string Of(DocumentModel model)
+    public static string Render(DocumentModel model)
     {
-        Heading title = new(1, "", [new Words(model.Title)]);
-        ImmutableArray<Heading> contents = model.Contents.IsEmpty
+        Heading title = new(1, "", [new TextInline(model.Title)]);
+        ImmutableArray<Heading> contents = model.ContentsHeadings.IsEmpty
             ? []
-            : [new(2, "", [new Words(model.Wording.Contents)])];
-        var anchors = MarkdownAnchors.Of([title, .. contents, .. model.AllHeadings]);
-        return MarkdownBlocks.Of([
+            : [new(2, "", [new TextInline(model.Wording.ContentsHeading)])];
+        var anchors = MarkdownAnchors.AssignAnchors([title, .. contents, .. model.AllHeadings]);
+        return MarkdownBlocks.Render([
             title,
-            .. model.Facts.Select(fact => new Paragraph([
-                new Marked(Mark.Strong, [new Words($"{fact.Name}:")]),
-                new Words($" {fact.Value}"),
+            .. model.HeaderFacts.Select(fact => new Paragraph([
+                new EmphasisedInline(EmphasisKind.Strong, [new TextInline($"{fact.Name}:")]),
+                new TextInline($" {fact.Value}"),
             ])),
             .. contents,
-            .. Contents(model.Contents, anchors),
+            .. TableOfContents(model.ContentsHeadings, anchors),
             .. model.Blocks,
         ]);
     }
 
-    private static IEnumerable<Block> Contents(
+    private static IEnumerable<Block> TableOfContents(
         ImmutableArray<Heading> headings,
         IReadOnlyDictionary<Heading, string> anchors
     ) =>
-        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new Words(PlainText.Of(it.Words))])]) is { } list
+        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new TextInline(PlainText.Of(it.Inlines))])]) is { } list
             ? [list]
             : [];
 }

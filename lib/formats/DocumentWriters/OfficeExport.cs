@@ -10,9 +10,9 @@ internal static class OfficeExport
 {
     private const string FooterName = "footer";
 
-    public static byte[] Of(ExportedResponse response) => Of(ResponseDocumentModel.Of(response));
+    public static byte[] Render(ExportedResponse response) => Render(ResponseDocumentModel.Of(response));
 
-    public static byte[] Of(DocumentModel model)
+    public static byte[] Render(DocumentModel model)
     {
         using MemoryStream file = new();
         using (var package = WordprocessingDocument.Create(file, WordprocessingDocumentType.Document))
@@ -21,7 +21,7 @@ internal static class OfficeExport
                 "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml",
                 "document"
             );
-            Write(main, model);
+            WriteMainPart(main, model);
             CoreProperties.Write(
                 package.AddNewPart<CoreFilePropertiesPart>(
                     "application/vnd.openxmlformats-package.core-properties+xml",
@@ -31,27 +31,27 @@ internal static class OfficeExport
             );
         }
 
-        return DeterministicPackage.Of(file);
+        return DeterministicPackage.Rewrite(file);
     }
 
-    private static void Write(MainDocumentPart main, DocumentModel model)
+    private static void WriteMainPart(MainDocumentPart main, DocumentModel model)
     {
         OfficeLists lists = new();
         main.Document = new Document(
             new Body([
-                OfficeParagraphs.Of("Title", model.Title),
-                .. model.Facts.Select(it => OfficeParagraphs.Fact(it.Name, it.Value)),
-                .. OfficeContents.Of(model),
-                .. new OfficeBlocks(lists, new OfficeLinks(main)).Of(model.Blocks),
-                OfficeFooter.PageWith(FooterName),
+                OfficeParagraphs.CreateStyled("Title", model.Title),
+                .. model.HeaderFacts.Select(it => OfficeParagraphs.CreateFactLine(it.Name, it.Value)),
+                .. OfficeContents.Render(model),
+                .. new OfficeBlocks(lists, new OfficeLinks(main)).Render(model.Blocks),
+                OfficeFooter.PageLayoutWithFooter(FooterName),
             ])
         );
-        main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.In(model.Wording.Region);
-        main.AddNewPart<NumberingDefinitionsPart>("numbering").Numbering = lists.Definitions;
-        main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.In(model.Wording);
+        main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.ForLanguage(model.Wording.LanguageTag);
+        main.AddNewPart<NumberingDefinitionsPart>("numbering").Numbering = lists.NumberingDefinitions;
+        main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.CreateFooter(model.Wording);
         main.AddNewPart<DocumentSettingsPart>("settings").Settings = new Settings(
-            new Compatibility(OfficeStyles.AsWordHasItToday()),
-            new ThemeFontLanguages { Val = model.Wording.Region }
+            new Compatibility(OfficeStyles.CurrentWordCompatibility()),
+            new ThemeFontLanguages { Val = model.Wording.LanguageTag }
         );
     }
 }

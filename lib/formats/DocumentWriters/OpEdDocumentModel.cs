@@ -15,29 +15,29 @@ internal static class OpEdDocumentModel
     public static DocumentModel Of(ExportedResponse text)
     {
         Wording wording = new(text.Language);
-        var isPrinted = text.Day.Submitted;
+        var isPrinted = text.DocumentDate.IsSubmitted;
         (string, string)[] facts =
         [
             (isPrinted ? wording.OpEdIn : wording.OpEdFor, text.Issuer),
-            (wording.By, wording.Enumerate([.. text.Verdicts.Select(it => Author(it, text.Sections, wording))])),
-            (wording.Contact, text.Sender.Contact),
-            (wording.Telephone, text.Sender.Telephone),
-            (wording.Email, text.Sender.Email),
-            (wording.Characters, isPrinted ? "" : Characters(text.Sections).ToString(CultureInfo.InvariantCulture)),
+            (wording.BylineLabel, wording.JoinNames([.. text.Verdicts.Select(it => FormatAuthor(it, text.Sections, wording))])),
+            (wording.ContactPersonLabel, text.Sender.Contact),
+            (wording.TelephoneLabel, text.Sender.Telephone),
+            (wording.EmailLabel, text.Sender.Email),
+            (wording.CharacterCountLabel, isPrinted ? "" : CountCharacters(text.Sections).ToString(CultureInfo.InvariantCulture)),
         ];
-        var blocks = text.Sections.SelectMany(Section).Concat(new Positions(wording).Reservations(text.Verdicts));
-        var document = DocumentModel.Of(wording, text.Title, text.Lead, text.Day.At, facts, [.. blocks]);
-        return document with { Contents = [] };
+        var blocks = text.Sections.SelectMany(SectionBlocks).Concat(new VerdictSections(wording).ReservationsSection(text.Verdicts));
+        var document = DocumentModel.Of(wording, text.Title, text.LeadCentreName, text.DocumentDate.At, facts, [.. blocks]);
+        return document with { ContentsHeadings = [] };
     }
 
     /// <summary>Counts as newspapers do: with spaces and subheadings, and without headline, byline and line breaks.</summary>
-    public static int Characters(ImmutableArray<ResponseSection> sections) =>
+    public static int CountCharacters(ImmutableArray<ResponseSection> sections) =>
         sections
-            .SelectMany(it => HtmlSanitizer.PlainOfMarkdown(it.Text).Split('\n', StringSplitOptions.TrimEntries))
+            .SelectMany(it => HtmlSanitizer.RenderMarkdownAsPlainText(it.Text).Split('\n', StringSplitOptions.TrimEntries))
             .Concat(sections.Skip(1).Select(it => it.Title))
             .Sum(it => new StringInfo(it).LengthInTextElements);
 
-    private static string Author(
+    private static string FormatAuthor(
         OrganisationVerdict signature,
         ImmutableArray<ResponseSection> sections,
         Wording wording
@@ -45,32 +45,32 @@ internal static class OpEdDocumentModel
     {
         if (signature.IsReservation)
         {
-            return wording.Reserving(signature.Organisation);
+            return wording.NameWithReservation(signature.Organisation);
         }
 
         string[] excepted =
         [
             .. signature
-                .Except.Order()
-                .Select(it => it == 1 ? wording.Opening : wording.Quoted(sections[it - 1].Title)),
+                .ExceptedSections.Order()
+                .Select(it => it == 1 ? wording.OpeningSectionName : wording.InQuotationMarks(sections[it - 1].Title)),
         ];
         return excepted is []
             ? signature.Organisation
-            : wording.Excepting(signature.Organisation, wording.Enumerate(excepted));
+            : wording.NameWithExceptions(signature.Organisation, wording.JoinNames(excepted));
     }
 
-    private static IEnumerable<Block> Section(ResponseSection section, int index)
+    private static IEnumerable<Block> SectionBlocks(ResponseSection section, int index)
     {
         var anchor = FormattableString.Invariant($"section-{index + 1}");
         if (index == 0)
         {
-            return [new Rule(), .. Passage.Of(section.Text, 1, anchor)];
+            return [new HorizontalRule(), .. PassageParser.Parse(section.Text, 1, anchor)];
         }
 
         return
         [
-            new Heading(2, anchor, [new Words(PlainText.OfName(section.Title))]),
-            .. Passage.Of(section.Text, 2, anchor),
+            new Heading(2, anchor, [new TextInline(PlainText.CleanName(section.Title))]),
+            .. PassageParser.Parse(section.Text, 2, anchor),
         ];
     }
 }

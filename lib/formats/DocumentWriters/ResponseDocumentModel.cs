@@ -15,18 +15,18 @@ internal static class ResponseDocumentModel
     public static DocumentModel Of(ExportedResponse response)
     {
         var wording = new Wording(response.Language);
-        var blocks = Blocks(response, JointTextKind.Response, wording);
+        var blocks = TextAndVerdictBlocks(response, JointTextKind.Response, wording);
         var letter = DocumentModel.Of(
             wording,
             response.Title,
-            response.Lead,
-            response.Day.At,
-            Facts(response, wording),
+            response.LeadCentreName,
+            response.DocumentDate.At,
+            HeaderFacts(response, wording),
             blocks
         );
 
         // A text without a heading would read as a part of the table of contents above it.
-        return IsUntitled(response, JointTextKind.Response) ? letter with { Contents = [] } : letter;
+        return HasOnlyUntitledSection(response, JointTextKind.Response) ? letter with { ContentsHeadings = [] } : letter;
     }
 
     /// <summary>Notes are read at a lectern, so they begin with the time and the speakers, and have no table of contents.</summary>
@@ -39,82 +39,82 @@ internal static class ResponseDocumentModel
         Wording wording = new(notes.Language);
         (string, string)[] facts =
         [
-            (wording.To, notes.Issuer),
-            (wording.Reference, notes.Reference),
-            (wording.HeldAt, heldAt is { } time ? wording.Moment(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""),
-            (wording.SignedBy, Signers(notes, wording)),
-            (wording.Speakers, wording.Enumerate(speakers)),
-            (wording.Contact, notes.Sender.Contact),
-            (wording.Telephone, notes.Sender.Telephone),
-            (wording.Email, notes.Sender.Email),
+            (wording.RecipientLabel, notes.Issuer),
+            (wording.ReferenceLabel, notes.Reference),
+            (wording.HearingTimeLabel, heldAt is { } time ? wording.FormatDateAndTime(Oslo.DayOf(time), Oslo.TimeOf(time)) : ""),
+            (wording.SignedByLabel, DescribeSigners(notes, wording)),
+            (wording.SpeakersLabel, wording.JoinNames(speakers)),
+            (wording.ContactPersonLabel, notes.Sender.Contact),
+            (wording.TelephoneLabel, notes.Sender.Telephone),
+            (wording.EmailLabel, notes.Sender.Email),
         ];
-        var blocks = Blocks(notes, JointTextKind.OralHearing, wording);
-        return DocumentModel.Of(wording, notes.Title, notes.Lead, notes.Day.At, facts, blocks) with { Contents = [] };
+        var blocks = TextAndVerdictBlocks(notes, JointTextKind.OralHearing, wording);
+        return DocumentModel.Of(wording, notes.Title, notes.LeadCentreName, notes.DocumentDate.At, facts, blocks) with { ContentsHeadings = [] };
     }
 
-    private static IEnumerable<(string Name, string Value)> Facts(ExportedResponse response, Wording wording) =>
+    private static IEnumerable<(string Name, string Value)> HeaderFacts(ExportedResponse response, Wording wording) =>
         [
-            (wording.Sender, response.AreSignersSenders ? Signers(response, wording) : response.Lead),
-            (wording.Address, response.Sender.Address),
-            (wording.Contact, response.Sender.Contact),
-            (wording.Telephone, response.Sender.Telephone),
-            (wording.Email, response.Sender.Email),
-            (wording.To, response.Issuer),
-            (wording.Reference, response.Reference),
-            response.Day.Submitted
-                ? (wording.Date, wording.Day(Oslo.DayOf(response.Day.At)))
-                : (wording.Deadline, Deadline(response.Day.At, wording)),
-            (wording.SignedBy, response.AreSignersSenders ? "" : Signers(response, wording)),
+            (wording.SenderLabel, response.AreSignersSenders ? DescribeSigners(response, wording) : response.LeadCentreName),
+            (wording.AddressLabel, response.Sender.Address),
+            (wording.ContactPersonLabel, response.Sender.Contact),
+            (wording.TelephoneLabel, response.Sender.Telephone),
+            (wording.EmailLabel, response.Sender.Email),
+            (wording.RecipientLabel, response.Issuer),
+            (wording.ReferenceLabel, response.Reference),
+            response.DocumentDate.IsSubmitted
+                ? (wording.DateLabel, wording.FormatDate(Oslo.DayOf(response.DocumentDate.At)))
+                : (wording.DeadlineLabel, FormatDeadline(response.DocumentDate.At, wording)),
+            (wording.SignedByLabel, response.AreSignersSenders ? "" : DescribeSigners(response, wording)),
         ];
 
-    private static string Deadline(DateTimeOffset at, Wording wording)
+    private static string FormatDeadline(DateTimeOffset at, Wording wording)
     {
-        var (day, hour) = WrittenDeadline.Of(Oslo.Local(at).DateTime);
-        return hour is { } time ? wording.Moment(day, time) : wording.Day(day);
+        var (day, hour) = WrittenDeadline.Of(Oslo.ToLocalTime(at).DateTime);
+        return hour is { } time ? wording.FormatDateAndTime(day, time) : wording.FormatDate(day);
     }
 
     /// <summary>The signers' names or their number. Neither hides that some signed only with a reservation or an exception.</summary>
-    private static string Signers(ExportedResponse response, Wording wording)
+    private static string DescribeSigners(ExportedResponse response, Wording wording)
     {
         var signatures = response
             .Verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)
             .ToArray();
         if (signatures.Length > MostNamedSigners)
         {
-            return wording.ManySigners(
+            return wording.DescribeSignerCount(
                 signatures.Length,
                 signatures.Count(it => it.Verdict == ResponseVerdict.SignExcept)
             );
         }
 
-        return wording.Enumerate([.. signatures.Select(new Positions(wording).Signer)]);
+        return wording.JoinNames([.. signatures.Select(new VerdictSections(wording).FormatSigner)]);
     }
 
-    private static ImmutableArray<Block> Blocks(ExportedResponse response, JointTextKind kind, Wording wording) =>
-        [.. Text(response, kind), .. new Positions(wording).Of(response.Verdicts)];
+    private static ImmutableArray<Block> TextAndVerdictBlocks(ExportedResponse response, JointTextKind kind, Wording wording) =>
+        [.. JointTextBlocks(response, kind), .. new VerdictSections(wording).Render(response.Verdicts)];
 
-    private static IEnumerable<Block> Text(ExportedResponse response, JointTextKind kind)
+    private static IEnumerable<Block> JointTextBlocks(ExportedResponse response, JointTextKind kind)
     {
-        if (IsUntitled(response, kind))
+        if (HasOnlyUntitledSection(response, kind))
         {
-            return [new Rule(), .. Passage.Of(response.Sections[0].Text, above: 1, "section-1")];
+            return [new HorizontalRule(), .. PassageParser.Parse(response.Sections[0].Text, above: 1, "section-1")];
         }
 
-        var isNumbered = IsNumbered(response);
-        return response.Sections.SelectMany((section, index) => Section(section, index, isNumbered));
+        var isNumbered = HasNumberedSections(response);
+        return response.Sections.SelectMany((section, index) => SectionBlocks(section, index, isNumbered));
     }
 
     /// <summary>An exception names its section by number, even a sole one.</summary>
-    private static bool IsNumbered(ExportedResponse response) =>
-        response.Sections.Length != 1 || response.Verdicts.Any(it => !it.Except.IsDefaultOrEmpty);
+    private static bool HasNumberedSections(ExportedResponse response) =>
+        response.Sections.Length != 1 || response.Verdicts.Any(it => !it.ExceptedSections.IsDefaultOrEmpty);
 
-    private static bool IsUntitled(ExportedResponse response, JointTextKind kind) =>
-        !IsNumbered(response) && response.Sections[0].Title == DraftTitle.Of(kind, response.Language);
+    private static bool HasOnlyUntitledSection(ExportedResponse response, JointTextKind kind) =>
+        !HasNumberedSections(response) && response.Sections[0].Title == DraftTitle.Of(kind, response.Language);
 
-    private static IEnumerable<Block> Section(ResponseSection section, int index, bool isNumbered)
+    private static IEnumerable<Block> SectionBlocks(ResponseSection section, int index, bool isNumbered)
     {
         var anchor = FormattableString.Invariant($"section-{index + 1}");
         var title = isNumbered ? FormattableString.Invariant($"{section.Number}. {section.Title}") : section.Title;
-        return [new Heading(2, anchor, [new Words(PlainText.OfName(title))]), .. Passage.Of(section.Text, 2, anchor)];
+        return [new Heading(2, anchor, [new TextInline(PlainText.CleanName(title))]), .. PassageParser.Parse(section.Text, 2, anchor)];
     }
 }

@@ -23,7 +23,7 @@ internal static class Oslo
                 .Where(it => it.DateStart <= local && local <= it.DateEnd)
                 .Select(it => it.DaylightDelta)
                 .First(it => it > TimeSpan.Zero);
-            return (null, TimeRefusals.Skipped(local, local + gap));
+            return (null, TimeRefusals.SkippedHour(local, local + gap));
         }
 
         if (Zone.IsAmbiguousTime(local))
@@ -32,7 +32,7 @@ internal static class Oslo
                 .OrderDescending()
                 .Select(it => new DateTimeOffset(local, it))
                 .ToArray();
-            return (null, TimeRefusals.Doubled(twice[0], twice[1]));
+            return (null, TimeRefusals.DoubledHour(twice[0], twice[1]));
         }
 
         return (new DateTimeOffset(local, Zone.GetUtcOffset(local)).ToUniversalTime(), null);
@@ -43,7 +43,7 @@ internal static class Oslo
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
 
     /// <summary>The same instant with the offset of Europe/Oslo.</summary>
-    public static DateTimeOffset Local(DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, Zone);
+    public static DateTimeOffset ToLocalTime(DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, Zone);
 
     /// <summary>The local time in Europe/Oslo.</summary>
     public static TimeOnly TimeOf(DateTimeOffset time) =>
@@ -57,22 +57,22 @@ internal static class Oslo
     /// The instant a number of days earlier, at the same local time in Europe/Oslo. A skipped local time is read with the offset before the change; of a
     /// repeated one, the first is used.
     /// </summary>
-    public static DateTimeOffset DaysBefore(DateTimeOffset instant, int days)
+    public static DateTimeOffset SameLocalTimeDaysBefore(DateTimeOffset instant, int days)
     {
-        return InstantAt(TimeZoneInfo.ConvertTime(instant, Zone).DateTime.AddDays(-days));
+        return InstantOfLocalTime(TimeZoneInfo.ConvertTime(instant, Zone).DateTime.AddDays(-days));
     }
 
     /// <summary>
-    /// Moves an instant by the difference in local time between two others. Skipped and repeated local times are handled as in <see cref="DaysBefore"/>.
+    /// Moves an instant by the difference in local time between two others. Skipped and repeated local times are handled as in <see cref="SameLocalTimeDaysBefore"/>.
     /// </summary>
-    public static DateTimeOffset Moved(DateTimeOffset instant, DateTimeOffset from, DateTimeOffset to) =>
-        InstantAt(
+    public static DateTimeOffset ShiftByLocalDifference(DateTimeOffset instant, DateTimeOffset from, DateTimeOffset to) =>
+        InstantOfLocalTime(
             TimeZoneInfo.ConvertTime(instant, Zone).DateTime
                 + (TimeZoneInfo.ConvertTime(to, Zone).DateTime - TimeZoneInfo.ConvertTime(from, Zone).DateTime)
         );
 
-    /// <summary>The instant of a local time, without refusals. Skipped and repeated local times are handled as in <see cref="DaysBefore"/>.</summary>
-    public static DateTimeOffset InstantAt(DateTime local)
+    /// <summary>The instant of a local time, without refusals. Skipped and repeated local times are handled as in <see cref="SameLocalTimeDaysBefore"/>.</summary>
+    public static DateTimeOffset InstantOfLocalTime(DateTime local)
     {
         return new DateTimeOffset(local, Offset()).ToUniversalTime();
 
@@ -89,7 +89,7 @@ internal static class Oslo
     }
 
     /// <summary>The end of a day in Europe/Oslo, which is the start of the next. The clocks never change at midnight there.</summary>
-    public static DateTimeOffset EndOf(DateOnly day)
+    public static DateTimeOffset EndOfDay(DateOnly day)
     {
         var midnight = day.AddDays(1).ToDateTime(TimeOnly.MinValue);
         return new DateTimeOffset(midnight, Zone.GetUtcOffset(midnight)).ToUniversalTime();
@@ -99,7 +99,7 @@ internal static class Oslo
 /// <summary>The refusals for times. Their codes are public and never change.</summary>
 internal static class TimeRefusals
 {
-    public static Refusal Skipped(DateTime local, DateTime instead) =>
+    public static Refusal SkippedHour(DateTime local, DateTime instead) =>
         new(
             RefusalKind.Invalid,
             "time.skipped_hour",
@@ -110,7 +110,7 @@ internal static class TimeRefusals
             )
         );
 
-    public static Refusal Doubled(DateTimeOffset first, DateTimeOffset second) =>
+    public static Refusal DoubledHour(DateTimeOffset first, DateTimeOffset second) =>
         new(
             RefusalKind.Invalid,
             "time.doubled_hour",

@@ -41,7 +41,7 @@ internal sealed class FileTextOutput(TextWriter output)
     public bool HasPicture { get; set; }
 
     /// <summary>False if readers can see something that was not read.</summary>
-    public bool IsWhole => !hasMissed && (hasText || !HasPicture);
+    public bool IsComplete => !hasMissed && (hasText || !HasPicture);
 
     /// <summary>True when more text would be of no use.</summary>
     public bool IsFull => hasMissed && left[FileTextKind.Searched] <= 0;
@@ -79,7 +79,7 @@ internal sealed class FileTextOutput(TextWriter output)
     public void Write(FileTextKind kind, string text)
     {
         var room = left[kind] - (kind == current ? 0 : AnnouncementLength);
-        var kept = Cut(text.Replace('\0', ' ').Replace(Announcement, ' '), Math.Max(0, room));
+        var kept = Truncate(text.Replace('\0', ' ').Replace(Announcement, ' '), Math.Max(0, room));
         hasMissed |= kept.Length < text.Length;
         hasText |= kind == FileTextKind.Searched && !string.IsNullOrWhiteSpace(kept);
         left[kind] = kept.Length < text.Length ? 0 : left[kind];
@@ -108,7 +108,7 @@ internal sealed class FileTextOutput(TextWriter output)
     }
 
     /// <summary>Writes an author or a title once: to be shown, and to be checked like all other text.</summary>
-    public void WriteProperty(FileTextKind kind, string? text)
+    public void WriteDocumentProperty(FileTextKind kind, string? text)
     {
         var line = string.Join(' ', (text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         if (line.Length > 0 && properties.Add((kind, line)))
@@ -119,12 +119,12 @@ internal sealed class FileTextOutput(TextWriter output)
     }
 
     /// <summary>Notes that readers can see something that is not read, such as a scanned page.</summary>
-    public void Missed() => hasMissed = true;
+    public void MarkIncomplete() => hasMissed = true;
 
     public void Flush() => output.Flush();
 
     /// <summary>Never within a character of two code units, which no database stores.</summary>
-    private static string Cut(string text, int longest) =>
+    private static string Truncate(string text, int longest) =>
         text.Length <= longest
             ? text
             : text[..(longest > 0 && char.IsHighSurrogate(text[longest - 1]) ? longest - 1 : longest)];

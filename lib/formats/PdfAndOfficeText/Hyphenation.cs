@@ -7,10 +7,10 @@ internal static partial class Hyphenation
 {
     public const string SoftHyphen = "\u00AD";
 
-    public static string Undo(string page) =>
-        LineEnd().Replace(page, it => Joint(it, page)).Replace(SoftHyphen, "", StringComparison.Ordinal);
+    public static string JoinDividedWords(string page) =>
+        LineEndHyphenPattern().Replace(page, it => ReplacementForLineEnd(it, page)).Replace(SoftHyphen, "", StringComparison.Ordinal);
 
-    private static string Joint(Match lineEnd, string page)
+    private static string ReplacementForLineEnd(Match lineEnd, string page)
     {
         var before = lineEnd.Groups["before"].Value;
         var after = lineEnd.Groups["after"].Value;
@@ -39,5 +39,5 @@ internal static partial class Hyphenation
             """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex LineEnd();
+    private static partial Regex LineEndHyphenPattern();
 }

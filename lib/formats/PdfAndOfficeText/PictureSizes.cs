@@ -27,12 +27,12 @@ internal sealed class PictureSizes
     private double area;
     private double large = HalfOfAPage;
 
-    public bool HasAny { get; private set; }
+    public bool HasAnyPicture { get; private set; }
 
-    public bool HasLarge { get; private set; }
+    public bool HasLargePicture { get; private set; }
 
     /// <summary>The size comes before a picture in OpenDocument and in older Word documents, and within it in the others.</summary>
-    public void Begin(XmlReader xml)
+    public void OnElementStart(XmlReader xml)
     {
         switch (xml.LocalName)
         {
@@ -46,16 +46,16 @@ internal sealed class PictureSizes
                 area = 0; // tables and charts have a picture of themselves as a preview
                 break;
             case "ext" when xml.GetAttribute("cx") is { } width:
-                area = NumberIn(width) / UnitsPerCentimetre * NumberIn(xml.GetAttribute("cy")) / UnitsPerCentimetre;
+                area = ParseNumber(width) / UnitsPerCentimetre * ParseNumber(xml.GetAttribute("cy")) / UnitsPerCentimetre;
                 break;
             case "frame":
-                area = Centimetres(xml.GetAttribute("svg:width")) * Centimetres(xml.GetAttribute("svg:height"));
+                area = ParseCentimetres(xml.GetAttribute("svg:width")) * ParseCentimetres(xml.GetAttribute("svg:height"));
                 break;
             case "shape" when xml.GetAttribute("style") is { } style:
-                area = Centimetres(ValueIn(style, "width")) * Centimetres(ValueIn(style, "height"));
+                area = ParseCentimetres(StyleValue(style, "width")) * ParseCentimetres(StyleValue(style, "height"));
                 break;
             case "blip":
-                HasAny = true;
+                HasAnyPicture = true;
                 break;
             case "image" or "imagedata" or "img":
                 Count();
@@ -63,7 +63,7 @@ internal sealed class PictureSizes
         }
     }
 
-    public void End(string element)
+    public void OnElementEnd(string element)
     {
         if (element == "pic")
         {
@@ -71,15 +71,15 @@ internal sealed class PictureSizes
         }
     }
 
-    private static double NumberIn(string? text) =>
+    private static double ParseNumber(string? text) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    private static double Centimetres(string? length) =>
+    private static double ParseCentimetres(string? length) =>
         units
             .Where(it => length?.EndsWith(it.Unit, StringComparison.Ordinal) == true)
-            .Sum(it => NumberIn(length![..^it.Unit.Length]) * it.Centimetres);
+            .Sum(it => ParseNumber(length![..^it.Unit.Length]) * it.Centimetres);
 
-    private static string? ValueIn(string style, string property) =>
+    private static string? StyleValue(string style, string property) =>
         style
             .Split(';')
             .Select(it => it.Split(':', StringSplitOptions.TrimEntries))
@@ -88,8 +88,8 @@ internal sealed class PictureSizes
 
     private void Count()
     {
-        HasAny = true;
-        HasLarge |= area > large;
+        HasAnyPicture = true;
+        HasLargePicture |= area > large;
         area = 0;
     }
 }

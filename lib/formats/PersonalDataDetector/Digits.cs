@@ -17,12 +17,12 @@ internal static class Digits
     private const string Marks = ".-/\u2010\u2011\u2013\u2212";
     private const int LongestGap = 3;
 
-    public static IEnumerable<ImmutableArray<DigitGroup>> Runs(string text)
+    public static IEnumerable<ImmutableArray<DigitGroup>> FindRuns(string text)
     {
         List<DigitGroup> run = [];
-        foreach (var group in Groups(text))
+        foreach (var group in FindGroups(text))
         {
-            if (run.Count > 0 && !IsGap(text.AsSpan(run[^1].To..group.From)))
+            if (run.Count > 0 && !IsGroupSeparator(text.AsSpan(run[^1].To..group.From)))
             {
                 yield return [.. run];
                 run.Clear();
@@ -37,7 +37,7 @@ internal static class Digits
         }
     }
 
-    public static string Of(string text, ReadOnlySpan<DigitGroup> groups)
+    public static string Concatenate(string text, ReadOnlySpan<DigitGroup> groups)
     {
         var digits = "";
         foreach (var digitGroup in groups)
@@ -49,7 +49,7 @@ internal static class Digits
     }
 
     /// <summary>The lengths of the groups, for example 2-2-2-2.</summary>
-    public static string Shape(ReadOnlySpan<DigitGroup> groups)
+    public static string GroupLengths(ReadOnlySpan<DigitGroup> groups)
     {
         List<int> lengths = [];
         foreach (var digitGroup in groups)
@@ -61,7 +61,7 @@ internal static class Digits
     }
 
     /// <summary>True if a single space, dot or hyphen separates the groups, as in a telephone number.</summary>
-    public static bool AreClose(string text, ReadOnlySpan<DigitGroup> groups)
+    public static bool HaveSingleSeparators(string text, ReadOnlySpan<DigitGroup> groups)
     {
         for (var i = 1; i < groups.Length; i++)
         {
@@ -74,7 +74,7 @@ internal static class Digits
         return true;
     }
 
-    private static IEnumerable<DigitGroup> Groups(string text)
+    private static IEnumerable<DigitGroup> FindGroups(string text)
     {
         for (var i = 0; i < text.Length; i++)
         {
@@ -91,7 +91,7 @@ internal static class Digits
         }
     }
 
-    private static bool IsGap(ReadOnlySpan<char> between)
+    private static bool IsGroupSeparator(ReadOnlySpan<char> between)
     {
         var marks = 0;
         foreach (var character in between)

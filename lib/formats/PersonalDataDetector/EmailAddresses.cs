@@ -11,11 +11,11 @@ internal static class EmailAddresses
 
     private static readonly string[] hidden = ["(at)", "[at]", "{at}", "(a)", "[a]", "(krøllalfa)", "[krøllalfa]"];
 
-    public static IEnumerable<PossibleFinding> In(string text)
+    public static IEnumerable<PossibleFinding> FindIn(string text)
     {
         for (var at = 0; at < text.Length; at++)
         {
-            if (SignAt(text, at) is { } sign && Around(text, sign.From, sign.To) is { } found)
+            if (FindAtSign(text, at) is { } sign && FindAddressAround(text, sign.From, sign.To) is { } found)
             {
                 yield return found;
                 at = found.To - 1;
@@ -23,7 +23,7 @@ internal static class EmailAddresses
         }
     }
 
-    private static (int From, int To)? SignAt(string text, int at)
+    private static (int From, int To)? FindAtSign(string text, int at)
     {
         if (text[at] == '@')
         {
@@ -42,10 +42,10 @@ internal static class EmailAddresses
         return null;
     }
 
-    private static PossibleFinding? Around(string text, int signFrom, int signTo)
+    private static PossibleFinding? FindAddressAround(string text, int signFrom, int signTo)
     {
         var from = signFrom;
-        while (from > 0 && signFrom - from < LongestName && IsOfAName(text[from - 1]))
+        while (from > 0 && signFrom - from < LongestName && IsLocalPartCharacter(text[from - 1]))
         {
             from--;
         }
@@ -77,6 +77,6 @@ internal static class EmailAddresses
             : null;
     }
 
-    private static bool IsOfAName(char character) =>
+    private static bool IsLocalPartCharacter(char character) =>
         char.IsLetterOrDigit(character) || character is '.' or '_' or '-' or '+' or '%' or '\'' or '&';
 }

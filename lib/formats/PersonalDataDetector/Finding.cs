@@ -18,8 +18,8 @@ internal sealed record Finding(string Id, FindingKind Kind, int From, int To, st
 /// <param name="From">The start of the passage.</param>
 /// <param name="To">The end of the passage, exclusive.</param>
 /// <param name="Reason">The reason for the finding.</param>
-/// <param name="Known">The canonical form from which the id is derived, equal for all spellings; null to use the passage itself.</param>
-internal readonly record struct PossibleFinding(FindingKind Kind, int From, int To, string Reason, string? Known = null)
+/// <param name="CanonicalForm">The canonical form from which the id is derived, equal for all spellings; null to use the passage itself.</param>
+internal readonly record struct PossibleFinding(FindingKind Kind, int From, int To, string Reason, string? CanonicalForm = null)
 {
     public bool Overlaps(PossibleFinding other) => From < other.To && other.From < To;
 }

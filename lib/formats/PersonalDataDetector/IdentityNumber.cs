@@ -9,17 +9,17 @@ namespace NetworkBackend.Shared.PersonalData;
 /// </summary>
 internal static class IdentityNumber
 {
-    public static bool IsValid(string digits) => digits.Length == 11 && IsADate(digits) && HasCheckDigits(digits);
+    public static bool IsValid(string digits) => digits.Length == 11 && StartsWithValidDate(digits) && HasValidCheckDigits(digits);
 
     /// <summary>
     /// An FH-number, which the health service gives to people without another number, or whose number is unknown: 8 or 9, eight digits, and the
     /// same check digits.
     /// </summary>
     public static bool IsFhNumber(string digits) =>
-        digits.Length == 11 && digits[0] is '8' or '9' && HasCheckDigits(digits);
+        digits.Length == 11 && digits[0] is '8' or '9' && HasValidCheckDigits(digits);
 
     /// <summary>The weighted sum of the first digits, modulo 11.</summary>
-    public static int Remainder(string digits, ReadOnlySpan<int> weights)
+    public static int WeightedSumModulo11(string digits, ReadOnlySpan<int> weights)
     {
         var sum = 0;
         for (var i = 0; i < weights.Length; i++)
@@ -30,15 +30,15 @@ internal static class IdentityNumber
         return sum % 11;
     }
 
-    private static bool HasCheckDigits(string digits) =>
-        Remainder(digits, [3, 7, 6, 1, 8, 9, 4, 5, 2, 1]) == 0
-        && Remainder(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
+    private static bool HasValidCheckDigits(string digits) =>
+        WeightedSumModulo11(digits, [3, 7, 6, 1, 8, 9, 4, 5, 2, 1]) == 0
+        && WeightedSumModulo11(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
 
-    private static bool IsADate(string digits)
+    private static bool StartsWithValidDate(string digits)
     {
-        var day = Two(digits, 0);
-        var month = Two(digits, 2);
-        var year = Two(digits, 4);
+        var day = TwoDigitsAt(digits, 0);
+        var month = TwoDigitsAt(digits, 2);
+        var year = TwoDigitsAt(digits, 4);
         day -= day > 40 ? 40 : 0;
         month -= month switch
         {
@@ -52,7 +52,7 @@ internal static class IdentityNumber
         return month is >= 1 and <= 12 && day >= 1 && day <= DateTime.DaysInMonth(2000 + year, month);
     }
 
-    private static int Two(string digits, int at) => ((digits[at] - '0') * 10) + digits[at + 1] - '0';
+    private static int TwoDigitsAt(string digits, int at) => ((digits[at] - '0') * 10) + digits[at + 1] - '0';
 }
 
 /// <summary>
@@ -62,7 +62,7 @@ internal static class IdentityNumber
 internal static class BankAccount
 {
     public static bool IsValid(string digits) =>
-        digits.Length == 11 && IdentityNumber.Remainder(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
+        digits.Length == 11 && IdentityNumber.WeightedSumModulo11(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
 }
 
 /// <summary>
@@ -75,6 +75,6 @@ internal static class DufNumber
     public static bool IsValid(string digits) =>
         digits.Length == Length
         && digits[..2] is "19" or "20"
-        && IdentityNumber.Remainder(digits, [4, 6, 3, 2, 4, 6, 3, 2, 7, 5])
+        && IdentityNumber.WeightedSumModulo11(digits, [4, 6, 3, 2, 4, 6, 3, 2, 7, 5])
             == int.Parse(digits.AsSpan(10), CultureInfo.InvariantCulture);
 }

@@ -17,16 +17,16 @@ internal static class PersonalDataCheck
     /// <summary>The findings in the text's order. They never overlap.</summary>
     /// <param name="text">The text, up to some hundred kB. The duration grows linearly with its length.</param>
     /// <param name="secret">The key from which ids are derived. Another key gives other ids.</param>
-    public static ImmutableArray<Finding> Run(string text, ReadOnlySpan<byte> secret)
+    public static ImmutableArray<Finding> Scan(string text, ReadOnlySpan<byte> secret)
     {
         var findings = ImmutableArray.CreateBuilder<Finding>();
         Dictionary<string, int> equals = new(StringComparer.Ordinal);
-        foreach (var (finding, passage) in Passages(text))
+        foreach (var (finding, passage) in FindPassages(text))
         {
             var number = equals[passage] = equals.GetValueOrDefault(passage) + 1;
             findings.Add(
                 new(
-                    IdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{passage}", secret),
+                    FindingIdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{passage}", secret),
                     finding.Kind,
                     finding.From,
                     finding.To,
@@ -41,56 +41,56 @@ internal static class PersonalDataCheck
 
     /// <summary>The passages in the text's order, each with its canonical form, which is equal for equal passages.</summary>
     /// <param name="isNews">True for texts that announce activities: what these are about is nobody's health.</param>
-    public static IEnumerable<(PossibleFinding Passage, string What)> Passages(string text, bool isNews = false) =>
-        Suspicions(text, isNews).OrderBy(it => it.From).Select(it => (it, What(text, it)));
+    public static IEnumerable<(PossibleFinding Passage, string What)> FindPassages(string text, bool isNews = false) =>
+        FindPossibleFindings(text, isNews).OrderBy(it => it.From).Select(it => (it, CanonicalFormOf(text, it)));
 
     /// <summary>The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.</summary>
-    public static IEnumerable<string> Contacts(string text) =>
-        Numbers
-            .In(text)
-            .Concat(EmailAddresses.In(text))
+    public static IEnumerable<string> FindContactDetails(string text) =>
+        IdentifyingNumbers
+            .FindIn(text)
+            .Concat(EmailAddresses.FindIn(text))
             .Where(it => it.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress)
-            .Select(it => What(text, it));
+            .Select(it => CanonicalFormOf(text, it));
 
     /// <summary>An id that reveals nothing about the passage without the secret.</summary>
-    public static string IdOf(string passage, ReadOnlySpan<byte> secret) =>
+    public static string FindingIdOf(string passage, ReadOnlySpan<byte> secret) =>
         Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes(passage)))[..32];
 
-    private static string What(string text, PossibleFinding finding) =>
-        $"{finding.Kind}\n{finding.Known ?? Collapsed(text[finding.From..finding.To])}";
+    private static string CanonicalFormOf(string text, PossibleFinding finding) =>
+        $"{finding.Kind}\n{finding.CanonicalForm ?? CollapseWhiteSpace(text[finding.From..finding.To])}";
 
-    private static List<PossibleFinding> Suspicions(string text, bool isNews)
+    private static List<PossibleFinding> FindPossibleFindings(string text, bool isNews)
     {
-        Covered certain = new(text.Length);
+        CoveredCharacters certain = new(text.Length);
         List<PossibleFinding> kept =
         [
-            .. Numbers
-                .In(text)
-                .Concat(EmailAddresses.In(text))
+            .. IdentifyingNumbers
+                .FindIn(text)
+                .Concat(EmailAddresses.FindIn(text))
                 .OrderBy(it => it.Kind)
                 .ThenBy(it => it.From)
-                .Where(certain.Takes),
+                .Where(certain.TryCover),
         ];
-        Covered all = new(certain);
+        CoveredCharacters all = new(certain);
         kept.AddRange(
-            HealthOfPersons
-                .In(text, isNews)
-                .SelectMany(it => certain.Touches(it.Statement) ? it.Names : [it.Statement])
-                .Where(all.Takes)
+            HealthStatementFinder
+                .FindIn(text, isNews)
+                .SelectMany(it => certain.Overlaps(it.WholeStatementFinding) ? it.NameFindings : [it.WholeStatementFinding])
+                .Where(all.TryCover)
         );
         return kept;
     }
 
     /// <summary>Tracks which characters are part of a finding.</summary>
-    private sealed class Covered
+    private sealed class CoveredCharacters
     {
         private readonly BitArray _characters;
 
-        public Covered(int length) => _characters = new(length);
+        public CoveredCharacters(int length) => _characters = new(length);
 
-        public Covered(Covered other) => _characters = new(other._characters);
+        public CoveredCharacters(CoveredCharacters other) => _characters = new(other._characters);
 
-        public bool Touches(PossibleFinding finding)
+        public bool Overlaps(PossibleFinding finding)
         {
             for (var at = finding.From; at < finding.To; at++)
             {
@@ -104,9 +104,9 @@ internal static class PersonalDataCheck
         }
 
         /// <summary>Marks the passage, unless another finding overlaps it.</summary>
-        public bool Takes(PossibleFinding finding)
+        public bool TryCover(PossibleFinding finding)
         {
-            if (Touches(finding))
+            if (Overlaps(finding))
             {
                 return false;
             }
@@ -121,6 +121,6 @@ internal static class PersonalDataCheck
     }
 
     /// <summary>Ignores differences in white space and line breaks.</summary>
-    private static string Collapsed(string excerpt) =>
+    private static string CollapseWhiteSpace(string excerpt) =>
         string.Join(' ', excerpt.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

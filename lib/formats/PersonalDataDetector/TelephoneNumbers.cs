@@ -36,11 +36,11 @@ internal static class TelephoneNumbers
         ["sak", "saksn*", "arkivsak*", "journaln*", "ref", "referanse*", "doi", "diarie*", "løpen*", "dok",
             "dokumentn*", "prosjektn*", "kid", "faktura*", "artikkel", "id", "nok", "kr"];
 
-    public static IEnumerable<PossibleFinding> In(string text, ImmutableArray<DigitGroup> run)
+    public static IEnumerable<PossibleFinding> FindIn(string text, ImmutableArray<DigitGroup> run)
     {
         for (var first = 0; first < run.Length; first++)
         {
-            if (IsCode(text, run[first]))
+            if (IsCountryCode(text, run[first]))
             {
                 continue; // the number begins after it
             }
@@ -52,7 +52,7 @@ internal static class TelephoneNumbers
                 length += run[++last].Length;
             }
 
-            if (length == Length && IsNumber(text, run, first, last))
+            if (length == Length && IsTelephoneNumber(text, run, first, last))
             {
                 var groups = run.AsSpan()[first..(last + 1)];
                 yield return new(
@@ -60,11 +60,11 @@ internal static class TelephoneNumbers
                     run[first].From,
                     run[last].To,
                     Reason,
-                    Digits.Of(text, groups)
+                    Digits.Concatenate(text, groups)
                 );
                 first = last;
             }
-            else if (run[first].Length is 10 or 12 && Coded(text, run[first]) is { } coded)
+            else if (run[first].Length is 10 or 12 && FindUnspacedWithCountryCode(text, run[first]) is { } coded)
             {
                 yield return coded;
             }
@@ -72,68 +72,68 @@ internal static class TelephoneNumbers
     }
 
     /// <summary>A number with country code and without separators: +4722334455 or 004722334455.</summary>
-    private static PossibleFinding? Coded(string text, DigitGroup group)
+    private static PossibleFinding? FindUnspacedWithCountryCode(string text, DigitGroup group)
     {
         var code = group.Length == 10 ? "47" : "0047";
         var digits = text[(group.From + code.Length)..group.To];
         return
             string.CompareOrdinal(text, group.From, code, 0, code.Length) == 0
             && digits[0] is >= '2' and <= '9'
-            && (code.Length == 4 || IsAt(text, group.From - 1, '+'))
+            && (code.Length == 4 || HasCharacterAt(text, group.From - 1, '+'))
             ? new(FindingKind.TelephoneNumber, group.From, group.To, Reason, digits)
             : null;
     }
 
-    private static bool IsNumber(string text, ImmutableArray<DigitGroup> run, int first, int last)
+    private static bool IsTelephoneNumber(string text, ImmutableArray<DigitGroup> run, int first, int last)
     {
         var groups = run.AsSpan()[first..(last + 1)];
         var from = run[first].From;
         var to = run[last].To;
-        if (text[from] is < '2' or > '9' || !Digits.AreClose(text, groups) || IsGlued(text, from, to))
+        if (text[from] is < '2' or > '9' || !Digits.HaveSingleSeparators(text, groups) || IsPartOfLongerToken(text, from, to))
         {
             return false;
         }
 
-        var hasCode = HasCode(text, run, first);
+        var hasCode = HasCountryCode(text, run, first);
         var isAlone =
-            (first == 0 || hasCode || !IsClose(text, run[first - 1], run[first]))
-            && (last + 1 == run.Length || !IsClose(text, run[last], run[last + 1]));
-        var isCalled = hasCode || TextContext.Before(text, from, called);
-        return Digits.Shape(groups) switch
+            (first == 0 || hasCode || !HaveSingleSeparator(text, run[first - 1], run[first]))
+            && (last + 1 == run.Length || !HaveSingleSeparator(text, run[last], run[last + 1]));
+        var isCalled = hasCode || TextContext.HasWordBefore(text, from, called);
+        return Digits.GroupLengths(groups) switch
         {
-            _ when TextContext.Before(text, from, "issn", "isbn", "org", "orgn*", "organisasjonsn*") => false,
+            _ when TextContext.HasWordBefore(text, from, "issn", "isbn", "org", "orgn*", "organisasjonsn*") => false,
             "2-2-2-2" or "3-2-3" => isAlone || isCalled,
             "8" => isCalled
                 || (
                     isAlone
-                    && !IsDay(text[from..to])
-                    && !TextContext.Before(text, from, filed)
-                    && !TextContext.Next(text, to, counted)
+                    && !IsDate(text[from..to])
+                    && !TextContext.HasWordBefore(text, from, filed)
+                    && !TextContext.HasWordAfter(text, to, counted)
                 ),
-            "2-3-3" or "4-4" or "5-3" or "2-6" or "3-5" => isCalled && !TextContext.Next(text, to, counted),
+            "2-3-3" or "4-4" or "5-3" or "2-6" or "3-5" => isCalled && !TextContext.HasWordAfter(text, to, counted),
             _ => hasCode,
         };
     }
 
     /// <summary>True if it is part of something longer, such as a URL, a case number or a code.</summary>
-    private static bool IsGlued(string text, int from, int to) =>
+    private static bool IsPartOfLongerToken(string text, int from, int to) =>
         (from > 0 && (char.IsLetter(text[from - 1]) || text[from - 1] is '/' or '=' or '_' or '§' or '#'))
         || (to < text.Length && (char.IsLetter(text[to]) || text[to] is '/' or '_' or '%' or '@'));
 
-    private static bool HasCode(string text, ImmutableArray<DigitGroup> run, int first) =>
-        first > 0 && IsClose(text, run[first - 1], run[first])
-            ? IsCode(text, run[first - 1])
-            : BracketedCode(text, run[first].From);
+    private static bool HasCountryCode(string text, ImmutableArray<DigitGroup> run, int first) =>
+        first > 0 && HaveSingleSeparator(text, run[first - 1], run[first])
+            ? IsCountryCode(text, run[first - 1])
+            : FollowsBracketedCountryCode(text, run[first].From);
 
-    private static bool IsCode(string text, DigitGroup group) =>
+    private static bool IsCountryCode(string text, DigitGroup group) =>
         text[group.From..group.To] switch
         {
             "0047" => true,
-            "47" => IsAt(text, group.From - 1, '+'),
+            "47" => HasCharacterAt(text, group.From - 1, '+'),
             _ => false,
         };
 
-    private static bool BracketedCode(string text, int at)
+    private static bool FollowsBracketedCountryCode(string text, int at)
     {
         var before = text[Math.Max(0, at - 8)..at].Trim();
         return before.EndsWith("+47)", StringComparison.Ordinal)
@@ -141,9 +141,9 @@ internal static class TelephoneNumbers
             || before.EndsWith("(0047)", StringComparison.Ordinal);
     }
 
-    private static bool IsClose(string text, DigitGroup one, DigitGroup next) => Digits.AreClose(text, [one, next]);
+    private static bool HaveSingleSeparator(string text, DigitGroup one, DigitGroup next) => Digits.HaveSingleSeparators(text, [one, next]);
 
-    private static bool IsDay(string digits) =>
+    private static bool IsDate(string digits) =>
         DateOnly.TryParseExact(
             digits,
             ["yyyyMMdd", "ddMMyyyy"],
@@ -152,6 +152,6 @@ internal static class TelephoneNumbers
             out var day
         ) && day.Year is > 1800 and < 2200;
 
-    private static bool IsAt(string text, int at, char character) =>
+    private static bool HasCharacterAt(string text, int at, char character) =>
         at >= 0 && at < text.Length && text[at] == character;
 }

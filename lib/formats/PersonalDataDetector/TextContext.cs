@@ -6,11 +6,11 @@ internal static class TextContext
     private const int Reach = 30;
 
     /// <summary>True if one of the words occurs within 30 characters before the position. Ignores case.</summary>
-    public static bool Before(string text, int at, params ReadOnlySpan<string> words)
+    public static bool HasWordBefore(string text, int at, params ReadOnlySpan<string> words)
     {
         for (var from = Math.Max(0, at - Reach); from < at; from++)
         {
-            if ((from == 0 || !char.IsLetter(text[from - 1])) && IsAt(text, from, words))
+            if ((from == 0 || !char.IsLetter(text[from - 1])) && HasWordAt(text, from, words))
             {
                 return true;
             }
@@ -20,17 +20,17 @@ internal static class TextContext
     }
 
     /// <summary>True if one of the words follows the position.</summary>
-    public static bool Next(string text, int at, params ReadOnlySpan<string> words)
+    public static bool HasWordAfter(string text, int at, params ReadOnlySpan<string> words)
     {
         while (at < text.Length && char.IsWhiteSpace(text[at]))
         {
             at++;
         }
 
-        return IsAt(text, at, words);
+        return HasWordAt(text, at, words);
     }
 
-    private static bool IsAt(string text, int at, ReadOnlySpan<string> words)
+    private static bool HasWordAt(string text, int at, ReadOnlySpan<string> words)
     {
         foreach (var word in words)
         {

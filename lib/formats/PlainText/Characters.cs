@@ -6,7 +6,7 @@ internal static class Characters
     /// <summary>
     /// The offset of the first invalid code unit: an unpaired surrogate, U+0000, which PostgreSQL cannot store, or U+FFFE, which is never a character.
     /// </summary>
-    public static int? FirstUnwritable(string text)
+    public static int? IndexOfFirstInvalid(string text)
     {
         for (var i = 0; i < text.Length; i++)
         {
@@ -24,6 +24,6 @@ internal static class Characters
     }
 
     /// <summary>True if the offset lies between the two halves of a surrogate pair.</summary>
-    public static bool IsInsideAPair(string text, int offset) =>
+    public static bool IsInsideSurrogatePair(string text, int offset) =>
         offset > 0 && offset < text.Length && char.IsSurrogatePair(text[offset - 1], text[offset]);
 }

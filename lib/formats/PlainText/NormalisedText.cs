@@ -29,12 +29,12 @@ internal sealed record NormalisedText
     public string Hash => Digest.Of(Text);
 
     /// <summary>Normalises a text, or returns why it is invalid. A normalised text stays the same.</summary>
-    public static (NormalisedText? Text, Refusal? Refusal) Of(string written) =>
-        Characters.FirstUnwritable(written) is { } place
-            ? (null, TextRefusals.Unwritable(place))
-            : (new(Tidy(written.Normalize(NormalizationForm.FormC).ReplaceLineEndings("\n").Split('\n'))), null);
+    public static (NormalisedText? Text, Refusal? Refusal) Normalise(string written) =>
+        Characters.IndexOfFirstInvalid(written) is { } place
+            ? (null, TextRefusals.InvalidCharacterAt(place))
+            : (new(JoinTrimmedLines(written.Normalize(NormalizationForm.FormC).ReplaceLineEndings("\n").Split('\n'))), null);
 
-    private static string Tidy(string[] lines)
+    private static string JoinTrimmedLines(string[] lines)
     {
         StringBuilder text = new();
         var last = Array.FindLastIndex(lines, it => !string.IsNullOrWhiteSpace(it));

@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Texts;
 internal static class OneLine
 {
     /// <summary>True if the text is not blank and has no line breaks or control characters, including those of Unicode.</summary>
-    public static bool Is(string text) =>
+    public static bool IsValid(string text) =>
         !string.IsNullOrWhiteSpace(text)
         && !text.Any(character =>
             char.GetUnicodeCategory(character)
@@ -20,7 +20,7 @@ internal static class OneLine
 internal static class HttpUrl
 {
     /// <summary>True for an absolute http or https URL.</summary>
-    public static bool Is(string text) =>
+    public static bool IsValid(string text) =>
         Uri.TryCreate(text, UriKind.Absolute, out var uri)
         && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
 }

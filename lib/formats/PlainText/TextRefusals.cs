@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Texts;
 /// <summary>The refusals for texts and positions in them. Their codes are public and never change.</summary>
 internal static class TextRefusals
 {
-    public static Refusal Unwritable(int place) =>
+    public static Refusal InvalidCharacterAt(int place) =>
         new(
             RefusalKind.Invalid,
             "text.unwritable",

@@ -33,19 +33,19 @@ internal static class CompoundSplitter
 
     /// <summary>Stems of words that look like compounds but are none.</summary>
     private static readonly FrozenSet<string> wholes = Lexicon
-        .Lines("wholes.txt")
+        .ReadLines("wholes.txt")
         .SelectMany(it => it.Split(' '))
-        .Select(WordStems.Of)
+        .Select(WordStems.StemOf)
         .ToFrozenSet(StringComparer.Ordinal);
 
-    private static readonly FrozenDictionary<string, float> weights = Read();
+    private static readonly FrozenDictionary<string, float> weights = LoadWeights();
     private static readonly FrozenDictionary<string, float>.AlternateLookup<ReadOnlySpan<char>> found =
         weights.GetAlternateLookup<ReadOnlySpan<char>>();
 
     /// <summary>The parts of a word in order, each with its linking letter; the word itself if it is no compound.</summary>
     public static ImmutableArray<string> Split(string word)
     {
-        if (IsWhole(word))
+        if (IsFalseCompound(word))
         {
             return [word];
         }
@@ -54,7 +54,7 @@ internal static class CompoundSplitter
         SortedSet<int> places = [0, word.Length];
         var likely =
             from at in Enumerable.Range(ShortestFirst, Math.Max(0, word.Length - ShortestOther - ShortestFirst + 1))
-            let weight = Weigh(framed, at + 1) + (Lexicon.Forms.ContainsKey(word[at..]) ? KnownRest : 0)
+            let weight = BoundaryWeightAt(framed, at + 1) + (Lexicon.CanonicalWordsByForm.ContainsKey(word[at..]) ? KnownRest : 0)
             where weight > Least
             orderby weight descending
             select at;
@@ -72,29 +72,29 @@ internal static class CompoundSplitter
     }
 
     /// <summary>True for a word that only looks like a compound.</summary>
-    public static bool IsWhole(string word) => wholes.Contains(WordStems.Of(word));
+    public static bool IsFalseCompound(string word) => wholes.Contains(WordStems.StemOf(word));
 
     /// <summary>The total weight for a boundary before a position.</summary>
-    private static double Weigh(string framed, int at)
+    private static double BoundaryWeightAt(string framed, int at)
     {
         Span<char> key = stackalloc char[Reach + 1];
         var sum = 0.0;
         for (var count = 1; count <= Reach; count++)
         {
-            sum += count <= at ? Of(framed, at - count, at, at, key) : 0;
-            sum += at + count <= framed.Length ? Of(framed, at, at, at + count, key) : 0;
+            sum += count <= at ? WeightOfLetters(framed, at - count, at, at, key) : 0;
+            sum += at + count <= framed.Length ? WeightOfLetters(framed, at, at, at + count, key) : 0;
         }
 
         foreach (var (before, after) in across)
         {
-            sum += at > before && framed.Length - at > after ? Of(framed, at - before, at, at + after, key) : 0;
+            sum += at > before && framed.Length - at > after ? WeightOfLetters(framed, at - before, at, at + after, key) : 0;
         }
 
         return sum;
     }
 
     /// <summary>The weight of the letters in a range with the boundary at a given position.</summary>
-    private static float Of(string framed, int from, int juncture, int to, Span<char> key)
+    private static float WeightOfLetters(string framed, int from, int juncture, int to, Span<char> key)
     {
         framed.AsSpan(from, juncture - from).CopyTo(key);
         key[juncture - from] = Juncture;
@@ -103,9 +103,9 @@ internal static class CompoundSplitter
     }
 
     /// <summary>Each line has a weight, followed by the letter sequences with that weight.</summary>
-    private static FrozenDictionary<string, float> Read() =>
+    private static FrozenDictionary<string, float> LoadWeights() =>
         (
-            from line in Lexicon.Lines("junctures.txt")
+            from line in Lexicon.ReadLines("junctures.txt")
             let words = line.Split(' ')
             from letters in words.Skip(1)
             select KeyValuePair.Create(letters, float.Parse(words[0], CultureInfo.InvariantCulture))

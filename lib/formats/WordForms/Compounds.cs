@@ -15,19 +15,19 @@ internal static class Compounds
     private static readonly string[] links = ["", "s", "e"];
 
     /// <summary>The canonical words of a compound's parts, in order; empty if the word is no compound of known words.</summary>
-    public static ImmutableArray<string> Of(string word) => Of(word, isTypedPlain: false);
+    public static ImmutableArray<string> SplitIntoKnownWords(string word) => SplitIntoKnownWords(word, isTypedPlain: false);
 
     /// <summary>The parts of a word that the lexicon has in one piece: <c>erfaringskonsulent</c> is also a <c>konsulent</c>.</summary>
-    public static ImmutableArray<string> Within(string known) =>
-        CompoundSplitter.IsWhole(known)
+    public static ImmutableArray<string> SplitLexiconWord(string known) =>
+        CompoundSplitter.IsFalseCompound(known)
         || Split(known, MostParts, isTypedPlain: false, ShortestFirst, isKnown: true) is not { Length: > 1 } parts
             ? []
             : parts;
 
-    /// <summary>Like <see cref="Of(string)"/>, for a compound typed without Norwegian or Sámi letters: <c>horingssvar</c>.</summary>
-    public static ImmutableArray<string> OfTyped(string word) => Of(word, isTypedPlain: true);
+    /// <summary>Like <see cref="SplitIntoKnownWords(string)"/>, for a compound typed without Norwegian or Sámi letters: <c>horingssvar</c>.</summary>
+    public static ImmutableArray<string> SplitPlainSpelling(string word) => SplitIntoKnownWords(word, isTypedPlain: true);
 
-    private static ImmutableArray<string> Of(string word, bool isTypedPlain)
+    private static ImmutableArray<string> SplitIntoKnownWords(string word, bool isTypedPlain)
     {
         if (word.Length < ShortestFirst + ShortestPart)
         {
@@ -46,7 +46,7 @@ internal static class Compounds
         bool isKnown = false
     )
     {
-        if (!isKnown && WholeForm(word, isTypedPlain) is { } whole)
+        if (!isKnown && FindCanonicalWord(word, isTypedPlain) is { } whole)
         {
             return [whole];
         }
@@ -59,7 +59,7 @@ internal static class Compounds
         ImmutableArray<string> best = [];
         for (var end = word.Length - ShortestPart; end >= shortest; end--)
         {
-            if (First(word[..end], isTypedPlain) is not { } first)
+            if (FindCanonicalFirstPart(word[..end], isTypedPlain) is not { } first)
             {
                 continue;
             }
@@ -83,23 +83,23 @@ internal static class Compounds
         return best;
     }
 
-    private static string? WholeForm(string word, bool isTypedPlain)
+    private static string? FindCanonicalWord(string word, bool isTypedPlain)
     {
-        if (Lexicon.Forms.TryGetValue(word, out var form))
+        if (Lexicon.CanonicalWordsByForm.TryGetValue(word, out var form))
         {
             return form;
         }
 
-        return isTypedPlain && Lexicon.Unaccented.TryGetValue(word, out form) ? form : null;
+        return isTypedPlain && Lexicon.UnaccentedForms.TryGetValue(word, out form) ? form : null;
     }
 
-    private static string? First(string part, bool isTypedPlain)
+    private static string? FindCanonicalFirstPart(string part, bool isTypedPlain)
     {
-        if (Lexicon.Firsts.Contains(part))
+        if (Lexicon.FirstParts.Contains(part))
         {
-            return Lexicon.Forms[part];
+            return Lexicon.CanonicalWordsByForm[part];
         }
 
-        return isTypedPlain ? Lexicon.UnaccentedFirsts.GetValueOrDefault(part) : null;
+        return isTypedPlain ? Lexicon.UnaccentedFirstParts.GetValueOrDefault(part) : null;
     }
 }

@@ -23,23 +23,23 @@ internal static class Inflections
 
     /// <summary>All forms of a word, including the genitives of nouns.</summary>
     /// <exception cref="KeyNotFoundException">The class does not exist.</exception>
-    public static IEnumerable<string> Of(string word, string kind) =>
+    public static IEnumerable<string> AllForms(string word, string kind) =>
         kind switch
         {
             "el" => new[] { word, $"{word}en", $"{word[..^3]}{word[^1]}er", $"{word[..^3]}{word[^1]}ene" }.SelectMany(
-                WithGenitive
+                FormAndItsGenitive
             ),
             "v" => endings[kind].Select(it => word + it).Append($"{word[..^1]}a").Append($"{word[..^1]}ar"),
             "m" when word[^1] == 'e' => endings[kind]
                 .Concat(nynorsk)
-                .Select(it => Put(word, it))
-                .SelectMany(WithGenitive),
-            "adj" or "x" => endings[kind].Select(it => Put(word, it)),
-            _ => endings[kind].Select(it => Put(word, it)).SelectMany(WithGenitive),
+                .Select(it => AddEnding(word, it))
+                .SelectMany(FormAndItsGenitive),
+            "adj" or "x" => endings[kind].Select(it => AddEnding(word, it)),
+            _ => endings[kind].Select(it => AddEnding(word, it)).SelectMany(FormAndItsGenitive),
         };
 
     /// <summary>Adds an ending, which replaces or merges with a final e.</summary>
-    private static string Put(string word, string ending) =>
+    private static string AddEnding(string word, string ending) =>
         (word[^1], ending) switch
         {
             ('e', "en" or "et" or "er" or "ene" or "e" or "t") => word + ending[(ending[0] == 'e' ? 1 : 0)..],
@@ -47,6 +47,6 @@ internal static class Inflections
             _ => word + ending,
         };
 
-    private static IEnumerable<string> WithGenitive(string form) =>
+    private static IEnumerable<string> FormAndItsGenitive(string form) =>
         form[^1] is 's' or 'x' or 'z' ? [form] : [form, $"{form}s"];
 }

@@ -6,33 +6,33 @@ namespace NetworkBackend.Shared.Search.Words;
 /// <summary>The words known to the search, from lexicon.txt and stopwords.txt. Both files describe their format.</summary>
 internal static class Lexicon
 {
-    private static readonly (FrozenDictionary<string, string> Forms, FrozenSet<string> Firsts) words = Read();
+    private static readonly (FrozenDictionary<string, string> Forms, FrozenSet<string> Firsts) words = Load();
 
     /// <summary>All known forms, each with the canonical word for its meaning.</summary>
-    public static FrozenDictionary<string, string> Forms => words.Forms;
+    public static FrozenDictionary<string, string> CanonicalWordsByForm => words.Forms;
 
     /// <summary>The words that can be the first or a middle part of a compound, without linking letters.</summary>
-    public static FrozenSet<string> Firsts => words.Firsts;
+    public static FrozenSet<string> FirstParts => words.Firsts;
 
     /// <summary>Plain spellings of known forms that have Norwegian or Sámi letters, with their canonical words.</summary>
-    public static FrozenDictionary<string, string> Unaccented { get; } =
-        Forms
-            .SelectMany(it => Folding.Of(it.Key).Select(folded => (folded, it.Value)))
+    public static FrozenDictionary<string, string> UnaccentedForms { get; } =
+        CanonicalWordsByForm
+            .SelectMany(it => AsciiFolding.PlainSpellings(it.Key).Select(folded => (folded, it.Value)))
             .DistinctBy(it => it.folded)
             .ToFrozenDictionary(it => it.folded, it => it.Value, StringComparer.Ordinal);
 
-    /// <summary>Plain spellings of the words in <see cref="Firsts"/>, with their canonical words.</summary>
-    public static FrozenDictionary<string, string> UnaccentedFirsts { get; } =
-        Firsts
-            .SelectMany(it => Folding.Of(it).Select(folded => (folded, Forms[it])))
+    /// <summary>Plain spellings of the words in <see cref="FirstParts"/>, with their canonical words.</summary>
+    public static FrozenDictionary<string, string> UnaccentedFirstParts { get; } =
+        FirstParts
+            .SelectMany(it => AsciiFolding.PlainSpellings(it).Select(folded => (folded, CanonicalWordsByForm[it])))
             .DistinctBy(it => it.folded)
             .ToFrozenDictionary(it => it.folded, it => it.Item2, StringComparer.Ordinal);
 
     public static FrozenSet<string> StopWords { get; } =
-        Lines("stopwords.txt").SelectMany(it => it.Split(' ')).ToFrozenSet(StringComparer.Ordinal);
+        ReadLines("stopwords.txt").SelectMany(it => it.Split(' ')).ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>The lines of an embedded file, without comments.</summary>
-    public static IEnumerable<string> Lines(string file)
+    public static IEnumerable<string> ReadLines(string file)
     {
         using StreamReader reader = new(typeof(Lexicon).Assembly.GetManifestResourceStream($"search.{file}")!);
         while (reader.ReadLine() is { } line)
@@ -45,7 +45,7 @@ internal static class Lexicon
     }
 
     /// <summary>The words of a line, each with all its forms.</summary>
-    public static IEnumerable<(string Word, IEnumerable<string> Forms)> Entries(string line) =>
+    public static IEnumerable<(string Word, IEnumerable<string> Forms)> ParseEntries(string line) =>
         line.Split(' ')
             .Select(entry =>
                 entry.Split('/', '=') switch
@@ -54,19 +54,19 @@ internal static class Lexicon
                         word,
                         forms.Split('+').Prepend(word)
                     ),
-                    [var word, var kind] => (word, Inflections.Of(word, kind)),
+                    [var word, var kind] => (word, Inflections.AllForms(word, kind)),
                     _ => throw new InvalidDataException($"the lexicon has {entry}"),
                 }
             );
 
-    private static (FrozenDictionary<string, string> Forms, FrozenSet<string> Firsts) Read()
+    private static (FrozenDictionary<string, string> Forms, FrozenSet<string> Firsts) Load()
     {
         Dictionary<string, string> forms = new(StringComparer.Ordinal);
         HashSet<string> firsts = new(StringComparer.Ordinal);
-        foreach (var line in Lines("lexicon.txt"))
+        foreach (var line in ReadLines("lexicon.txt"))
         {
             var canonical = line[..line.AsSpan().IndexOfAny('/', '=')];
-            foreach (var (word, all) in Entries(line))
+            foreach (var (word, all) in ParseEntries(line))
             {
                 firsts.Add(word);
                 foreach (var form in all)

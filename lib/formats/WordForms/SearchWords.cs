@@ -22,12 +22,12 @@ internal static class SearchWords
     );
 
     /// <summary>The words in order. A word with hyphens gives its parts first, then the whole.</summary>
-    public static IEnumerable<FoundWord> Of(string text)
+    public static IEnumerable<FoundWord> Split(string text)
     {
         List<FoundWord> joined = [];
         for (var at = 0; at < text.Length; )
         {
-            var word = Next(text, at);
+            var word = ReadWordAt(text, at);
             if (word.Length == 0)
             {
                 at += RuneAt(text, at).Utf16SequenceLength;
@@ -41,7 +41,7 @@ internal static class SearchWords
                 joined.Add(word);
             }
 
-            var goesOn = at + 1 < text.Length && IsHyphen(text[at]) && IsPart(RuneAt(text, at + 1));
+            var goesOn = at + 1 < text.Length && IsHyphen(text[at]) && IsWordCharacter(RuneAt(text, at + 1));
             if (goesOn)
             {
                 at++;
@@ -64,7 +64,7 @@ internal static class SearchWords
     }
 
     /// <summary>The word that starts at a position; with length 0 if there is none.</summary>
-    private static FoundWord Next(string text, int start)
+    private static FoundWord ReadWordAt(string text, int start)
     {
         // Nearly all words of a text are of these letters, and end at a blank or at punctuation. They need no normalising.
         var length = text.AsSpan(start).IndexOfAnyExcept(usualLetters) is >= 0 and var end ? end : text.Length - start;
@@ -81,14 +81,14 @@ internal static class SearchWords
         while (at < text.Length)
         {
             var rune = RuneAt(text, at);
-            if (IsPart(rune) || (at > start && IsMark(rune)))
+            if (IsWordCharacter(rune) || (at > start && IsCombiningMark(rune)))
             {
                 if (letters.Length < 2 * Longest)
                 {
                     letters.Append(rune);
                 }
             }
-            else if (at == start || !JoinsLetters(text, at))
+            else if (at == start || !IsJoinerWithinWord(text, at))
             {
                 break;
             }
@@ -96,17 +96,17 @@ internal static class SearchWords
             at += rune.Utf16SequenceLength;
         }
 
-        return new(Plain(letters.ToString()), start, at - start);
+        return new(Normalise(letters.ToString()), start, at - start);
     }
 
-    private static bool JoinsLetters(string text, int at) =>
-        IsInvisible(text[at]) || (IsApostrophe(text[at]) && at + 1 < text.Length && IsPart(RuneAt(text, at + 1)));
+    private static bool IsJoinerWithinWord(string text, int at) =>
+        IsInvisible(text[at]) || (IsApostrophe(text[at]) && at + 1 < text.Length && IsWordCharacter(RuneAt(text, at + 1)));
 
-    private static string Plain(string letters)
+    private static string Normalise(string letters)
     {
         if (Ascii.IsValid(letters))
         {
-            return Cut(letters.ToLowerInvariant());
+            return Truncate(letters.ToLowerInvariant());
         }
 
         // Normalises compatibility characters, such as ligatures and full-width letters, to ordinary letters.
@@ -119,24 +119,24 @@ internal static class SearchWords
                 .EnumerateRunes()
         )
         {
-            if (IsPart(rune))
+            if (IsWordCharacter(rune))
             {
                 plain.Append(rune);
             }
         }
 
-        return Cut(plain.ToString());
+        return Truncate(plain.ToString());
     }
 
-    private static string Cut(string word) =>
+    private static string Truncate(string word) =>
         word.Length <= Longest ? word : word[..(char.IsHighSurrogate(word[Longest - 1]) ? Longest - 1 : Longest)];
 
     private static Rune RuneAt(string text, int at) =>
         Rune.TryGetRuneAt(text, at, out var rune) ? rune : Rune.ReplacementChar;
 
-    private static bool IsPart(Rune rune) => Rune.IsLetterOrDigit(rune);
+    private static bool IsWordCharacter(Rune rune) => Rune.IsLetterOrDigit(rune);
 
-    private static bool IsMark(Rune rune) =>
+    private static bool IsCombiningMark(Rune rune) =>
         Rune.GetUnicodeCategory(rune)
             is UnicodeCategory.NonSpacingMark
                 or UnicodeCategory.SpacingCombiningMark

@@ -19,56 +19,56 @@ internal static class WordForms
     private const int ShortestRespelled = 5;
 
     /// <summary>The forms of a word in a text, which may be in plain spelling.</summary>
-    public static IEnumerable<string> OfText(string word)
+    public static IEnumerable<string> ForTextWord(string word)
     {
-        if (IsNumber(word))
+        if (HasNoLetters(word))
         {
             return [word];
         }
 
-        var forms = Spelled(word).SelectMany(Meanings);
+        var forms = WithNorwegianSpelling(word).SelectMany(WholeAndPartMeanings);
         if (
             word.Length >= ShortestRespelled
-            && !Lexicon.Forms.ContainsKey(word)
-            && Lexicon.Unaccented.TryGetValue(word, out var meant)
+            && !Lexicon.CanonicalWordsByForm.ContainsKey(word)
+            && Lexicon.UnaccentedForms.TryGetValue(word, out var meant)
         )
         {
             forms = forms.Append(meant);
         }
 
-        return forms.SelectMany(it => Folding.Of(it).Select(folded => Plain + folded).Prepend(it)).Distinct();
+        return forms.SelectMany(it => AsciiFolding.PlainSpellings(it).Select(folded => Plain + folded).Prepend(it)).Distinct();
     }
 
     /// <summary>The forms that match a search word. A compound matches as a whole, not by its parts.</summary>
-    public static IEnumerable<string> OfQuery(string word) =>
-        IsNumber(word) ? [word] : Spelled(word).SelectMany(QueryForms).Distinct();
+    public static IEnumerable<string> ForQueryWord(string word) =>
+        HasNoLetters(word) ? [word] : WithNorwegianSpelling(word).SelectMany(QueryForms).Distinct();
 
     private static IEnumerable<string> QueryForms(string word)
     {
-        var whole = Wholes(word, Compounds.Of(word));
-        if (!Folding.IsPlain(word))
+        var whole = WholeWordForms(word, Compounds.SplitIntoKnownWords(word));
+        if (!AsciiFolding.IsAscii(word))
         {
-            return whole.Concat(HalfTyped(word));
+            return whole.Concat(MeaningsOfPartlyPlainSpelling(word));
         }
 
         return
         [
             .. whole,
             .. whole.Select(one => Plain + one),
-            .. Folding.HasPairs(word) ? [Plain + word] : Array.Empty<string>(),
-            .. Meant(word),
+            .. AsciiFolding.HasDigraphs(word) ? [Plain + word] : Array.Empty<string>(),
+            .. MeaningsOfPlainSpelling(word),
         ];
     }
 
     /// <summary>The meaning of a word in plain spelling: a known word, or a compound that can only be split this way.</summary>
-    private static IEnumerable<string> Meant(string word)
+    private static IEnumerable<string> MeaningsOfPlainSpelling(string word)
     {
-        if (Lexicon.Unaccented.TryGetValue(word, out var known))
+        if (Lexicon.UnaccentedForms.TryGetValue(word, out var known))
         {
             return [known];
         }
 
-        if (IsKnown(word) || Compounds.OfTyped(word) is not { IsEmpty: false } parts)
+        if (IsLexiconWordOrCompound(word) || Compounds.SplitPlainSpelling(word) is not { IsEmpty: false } parts)
         {
             return [];
         }
@@ -77,69 +77,69 @@ internal static class WordForms
     }
 
     /// <summary>The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.</summary>
-    private static IEnumerable<string> HalfTyped(string word) =>
-        word.Length < ShortestRespelled || Lexicon.Forms.ContainsKey(word)
+    private static IEnumerable<string> MeaningsOfPartlyPlainSpelling(string word) =>
+        word.Length < ShortestRespelled || Lexicon.CanonicalWordsByForm.ContainsKey(word)
             ? []
-            : Folding.Of(word).SelectMany(it => Meant(it).Append(WordStems.Of(it)));
+            : AsciiFolding.PlainSpellings(word).SelectMany(it => MeaningsOfPlainSpelling(it).Append(WordStems.StemOf(it)));
 
-    private static bool IsKnown(string word) => Lexicon.Forms.ContainsKey(word) || !Compounds.Of(word).IsEmpty;
+    private static bool IsLexiconWordOrCompound(string word) => Lexicon.CanonicalWordsByForm.ContainsKey(word) || !Compounds.SplitIntoKnownWords(word).IsEmpty;
 
     /// <summary>The word as written, and with Norwegian letters for foreign ones: <c>möte</c>, <c>idé</c>.</summary>
-    private static IEnumerable<string> Spelled(string word)
+    private static IEnumerable<string> WithNorwegianSpelling(string word)
     {
-        if (Folding.IsPlain(word))
+        if (AsciiFolding.IsAscii(word))
         {
             return [word];
         }
 
-        var norwegian = Folding.Norwegian(word);
+        var norwegian = AsciiFolding.ToNorwegianLetters(word);
         return norwegian == word ? [word] : [word, norwegian];
     }
 
     /// <summary>A part of a compound without its linking letter, where that is clear: <c>barne</c> is barn, but <c>hytte</c> may be either.</summary>
-    private static string[] Unlinked(string part)
+    private static string[] WithoutLinkingLetter(string part)
     {
-        if (part.Length <= ShortestStem || part[^1] is not ('s' or 'e') || Lexicon.Forms.ContainsKey(part))
+        if (part.Length <= ShortestStem || part[^1] is not ('s' or 'e') || Lexicon.CanonicalWordsByForm.ContainsKey(part))
         {
             return [part];
         }
 
-        return Lexicon.Forms.ContainsKey(part[..^1]) ? [part[..^1]] : [part, part[..^1]];
+        return Lexicon.CanonicalWordsByForm.ContainsKey(part[..^1]) ? [part[..^1]] : [part, part[..^1]];
     }
 
     /// <summary>The plain spellings under which a text may contain the search word.</summary>
-    public static IEnumerable<string> Spellings(string word) => word.Length < ShortestRespelled ? [] : Folding.Of(word);
+    public static IEnumerable<string> PlainSpellings(string word) => word.Length < ShortestRespelled ? [] : AsciiFolding.PlainSpellings(word);
 
     public static bool IsStopWord(string word) => Lexicon.StopWords.Contains(word);
 
     /// <summary>True for a word without letters, such as a year or a telephone number. It has no other forms.</summary>
-    public static bool IsNumber(string word) => !word.Any(char.IsLetter);
+    public static bool HasNoLetters(string word) => !word.Any(char.IsLetter);
 
     /// <summary>The meaning of the whole word, and for a compound those of its parts and of each sequence of parts.</summary>
-    private static IEnumerable<string> Meanings(string word)
+    private static IEnumerable<string> WholeAndPartMeanings(string word)
     {
-        var parts = Compounds.Of(word);
-        var wholes = Wholes(word, parts);
+        var parts = Compounds.SplitIntoKnownWords(word);
+        var wholes = WholeWordForms(word, parts);
         if (!parts.IsEmpty)
         {
-            return wholes.Concat(Stretches(parts));
+            return wholes.Concat(PartSequences(parts));
         }
 
-        if (Lexicon.Forms.TryGetValue(word, out var known))
+        if (Lexicon.CanonicalWordsByForm.TryGetValue(word, out var known))
         {
-            return wholes.Concat(Stretches(Compounds.Within(known)));
+            return wholes.Concat(PartSequences(Compounds.SplitLexiconWord(known)));
         }
 
-        return wholes.Concat(Guessed(word));
+        return wholes.Concat(GuessPartMeanings(word));
     }
 
     /// <summary>
     /// The forms of a whole word. Rules cannot tell whether a short stem ends in e (<c>kaker</c> of <c>kake</c>, but <c>biler</c> of <c>bil</c>), so it gets
     /// both forms.
     /// </summary>
-    private static ImmutableArray<string> Wholes(string word, ImmutableArray<string> parts)
+    private static ImmutableArray<string> WholeWordForms(string word, ImmutableArray<string> parts)
     {
-        if (Lexicon.Forms.TryGetValue(word, out var known))
+        if (Lexicon.CanonicalWordsByForm.TryGetValue(word, out var known))
         {
             return [known];
         }
@@ -149,25 +149,25 @@ internal static class WordForms
             return [string.Concat(parts)];
         }
 
-        var stem = WordStems.Of(word);
+        var stem = WordStems.StemOf(word);
         return stem.Length == ShortestStem && stem.Length < word.Length ? [stem, $"{stem}e"] : [stem];
     }
 
     /// <summary>The meanings of the parts of a compound that is not fully in the lexicon.</summary>
-    private static IEnumerable<string> Guessed(string word)
+    private static IEnumerable<string> GuessPartMeanings(string word)
     {
         var parts = CompoundSplitter.Split(word);
         return from start in Enumerable.Range(0, parts.Length)
             from count in Enumerable.Range(1, parts.Length - start)
             where count < parts.Length
             let part = string.Concat(parts.AsSpan(start, count))
-            from unlinked in start + count < parts.Length ? Unlinked(part) : [part]
+            from unlinked in start + count < parts.Length ? WithoutLinkingLetter(part) : [part]
             where !IsStopWord(unlinked)
-            from meaning in Wholes(unlinked, count == 1 ? [] : Compounds.Of(unlinked))
+            from meaning in WholeWordForms(unlinked, count == 1 ? [] : Compounds.SplitIntoKnownWords(unlinked))
             select meaning;
     }
 
-    private static IEnumerable<string> Stretches(ImmutableArray<string> parts) =>
+    private static IEnumerable<string> PartSequences(ImmutableArray<string> parts) =>
         from start in Enumerable.Range(0, parts.Length)
         from count in Enumerable.Range(1, parts.Length - start)
         where count < parts.Length

@@ -22,7 +22,7 @@ internal static class WordStems
     /// <summary>The neuter endings of adjectives: regionalt, individuelt, effektivt.</summary>
     private static readonly string[] neuters = ["alt", "elt", "ivt", "ært"];
 
-    public static string Of(string word)
+    public static string StemOf(string word)
     {
         if (word.Length < ShortestWord || char.IsDigit(word[0]))
         {
@@ -30,7 +30,7 @@ internal static class WordStems
         }
 
         var stem = WithoutEnding(WithoutGenitive(word));
-        if (stem.EndsWith("er", StringComparison.Ordinal) && stem != word && IsStem(stem[..^2]))
+        if (stem.EndsWith("er", StringComparison.Ordinal) && stem != word && IsPlausibleStem(stem[..^2]))
         {
             stem = stem[..^2]; // kunstneren and kunstnere become kunstner, whose own -er looks like an ending
         }
@@ -43,13 +43,13 @@ internal static class WordStems
     {
         foreach (var (ending, stays) in endings)
         {
-            if (word.EndsWith(ending, StringComparison.Ordinal) && IsStem(word[..^ending.Length]))
+            if (word.EndsWith(ending, StringComparison.Ordinal) && IsPlausibleStem(word[..^ending.Length]))
             {
                 return word[..^ending.Length] + stays;
             }
         }
 
-        return neuters.Any(it => word.EndsWith(it, StringComparison.Ordinal)) && IsStem(word[..^3]) ? word[..^1] : word;
+        return neuters.Any(it => word.EndsWith(it, StringComparison.Ordinal)) && IsPlausibleStem(word[..^3]) ? word[..^1] : word;
     }
 
     private static string WithoutGenitive(string word) =>
@@ -57,5 +57,5 @@ internal static class WordStems
             ? word[..^1]
             : word;
 
-    private static bool IsStem(string stem) => stem.Length >= ShortestStem && stem.AsSpan().ContainsAny(vowels);
+    private static bool IsPlausibleStem(string stem) => stem.Length >= ShortestStem && stem.AsSpan().ContainsAny(vowels);
 }

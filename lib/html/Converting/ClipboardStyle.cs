@@ -10,24 +10,24 @@ namespace NetworkBackend.Html.Converting;
 /// </summary>
 internal static partial class ClipboardStyle
 {
-    public static void Apply(IElement body)
+    public static void ConvertStylesToElements(IElement body)
     {
         foreach (var hidden in body.QuerySelectorAll("[style*='mso-hide:all'], [style*='mso-hide: all']").ToArray())
         {
             hidden.Remove();
         }
 
-        ListLabels.Apply(body);
-        MakeLists(body);
-        ListLabels.IndentLevels(body);
+        ListLabels.WriteIntoItems(body);
+        ConvertWordParagraphsToLists(body);
+        ListLabels.IndentNestedItems(body);
         foreach (var element in body.QuerySelectorAll("b, strong, span[style]").ToArray())
         {
-            var weight = Weight().Match(element.GetAttribute("style") ?? "").Groups[1].Value.ToLowerInvariant();
+            var weight = FontWeightPattern().Match(element.GetAttribute("style") ?? "").Groups[1].Value.ToLowerInvariant();
             if (element.LocalName == "span")
             {
                 // Both marks, because a text can be bold and italic.
-                Wrap(element, "b", weight is "bold" or "600" or "700" or "800" or "900");
-                Wrap(element, "i", Italic().IsMatch(element.GetAttribute("style")!));
+                WrapContentIf(element, "b", weight is "bold" or "600" or "700" or "800" or "900");
+                WrapContentIf(element, "i", ItalicPattern().IsMatch(element.GetAttribute("style")!));
             }
             else if (weight is "normal" or "400")
             {
@@ -36,7 +36,7 @@ internal static partial class ClipboardStyle
         }
     }
 
-    private static void Wrap(IElement element, string name, bool isMarked)
+    private static void WrapContentIf(IElement element, string name, bool isMarked)
     {
         if (isMarked && !string.IsNullOrWhiteSpace(element.TextContent))
         {
@@ -47,24 +47,24 @@ internal static partial class ClipboardStyle
     }
 
     /// <summary>Makes lists of Word's paragraphs. Each has its level in its style, and its bullet or number in an element with the style "Ignore".</summary>
-    private static void MakeLists(IElement body)
+    private static void ConvertWordParagraphsToLists(IElement body)
     {
         Stack<(IElement List, int Level)> open = new();
         INode? last = null;
         foreach (var paragraph in body.QuerySelectorAll("p[style*='mso-list']").ToArray())
         {
-            if (ListLevel().Match(paragraph.GetAttribute("style")!) is not { Success: true } found)
+            if (ListLevelPattern().Match(paragraph.GetAttribute("style")!) is not { Success: true } found)
             {
                 continue;
             }
 
             var level = int.Parse(found.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
-            var bullet = LabelOf(paragraph);
+            var bullet = FindListLabel(paragraph);
             var label = bullet is null || IsBullet(bullet) ? "" : bullet.TextContent.Trim();
-            var number = Number().Match(label);
+            var number = ItemNumberPattern().Match(label);
             var name = number.Success ? "ol" : "ul";
             bullet?.Remove();
-            if (last is null || Before(paragraph) != last)
+            if (last is null || PreviousNonBlankNode(paragraph) != last)
             {
                 open.Clear();
             }
@@ -101,7 +101,7 @@ internal static partial class ClipboardStyle
             }
             else if (label.Length > 0)
             {
-                ListLabels.Write(item, label);
+                ListLabels.PrependLabel(item, label);
             }
 
             open.Peek().List.AppendChild(item);
@@ -110,8 +110,8 @@ internal static partial class ClipboardStyle
     }
 
     /// <summary>Word breaks long lines, also within a style.</summary>
-    public static IElement? LabelOf(IElement paragraph) =>
-        paragraph.QuerySelectorAll("[style]").FirstOrDefault(it => Ignored().IsMatch(it.GetAttribute("style")!));
+    public static IElement? FindListLabel(IElement paragraph) =>
+        paragraph.QuerySelectorAll("[style]").FirstOrDefault(it => ListLabelStylePattern().IsMatch(it.GetAttribute("style")!));
 
     /// <summary>Many of Word's bullets are letters in a font of symbols.</summary>
     private static bool IsBullet(IElement label)
@@ -123,11 +123,11 @@ internal static partial class ClipboardStyle
 
         var styles = label.GetAttribute("style") + label.ParentElement?.GetAttribute("style");
         var canCount = char.IsLetter(only) || char.IsNumber(only);
-        return !canCount || only is 'o' or 'Ø' or 'ü' || SymbolFont().IsMatch(styles);
+        return !canCount || only is 'o' or 'Ø' or 'ü' || SymbolFontPattern().IsMatch(styles);
     }
 
     /// <summary>The node before a paragraph, but for white space.</summary>
-    private static INode? Before(IElement paragraph)
+    private static INode? PreviousNonBlankNode(IElement paragraph)
     {
         var before = paragraph.PreviousSibling;
         while (before is IComment || (before is IText text && string.IsNullOrWhiteSpace(text.Data)))
@@ -139,21 +139,21 @@ internal static partial class ClipboardStyle
     }
 
     [GeneratedRegex(@"mso-list:\s*l\d+\s+level(\d)")]
-    private static partial Regex ListLevel();
+    private static partial Regex ListLevelPattern();
 
     [GeneratedRegex(@"mso-list:\s*Ignore", RegexOptions.IgnoreCase)]
-    private static partial Regex Ignored();
+    private static partial Regex ListLabelStylePattern();
 
     [GeneratedRegex("Symbol|Wingdings|Webdings", RegexOptions.IgnoreCase)]
-    private static partial Regex SymbolFont();
+    private static partial Regex SymbolFontPattern();
 
     [GeneratedRegex(@"^([1-9][0-9]{0,8})\.$")]
-    private static partial Regex Number();
+    private static partial Regex ItemNumberPattern();
 
     /// <summary>Not Word's <c>mso-bidi-font-weight</c>, which concerns only scripts such as Arabic.</summary>
     [GeneratedRegex(@"(?<![\w-])font-weight\s*:\s*(\w+)", RegexOptions.IgnoreCase)]
-    private static partial Regex Weight();
+    private static partial Regex FontWeightPattern();
 
     [GeneratedRegex(@"(?<![\w-])font-style\s*:\s*italic", RegexOptions.IgnoreCase)]
-    private static partial Regex Italic();
+    private static partial Regex ItalicPattern();
 }

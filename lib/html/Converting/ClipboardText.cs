@@ -12,23 +12,23 @@ internal static partial class ClipboardText
     private const int Longest = 2_000_000;
 
     /// <summary>The Markdown; null if the text is too long or nested too deeply.</summary>
-    public static string? Markdown(string html)
+    public static string? ToMarkdown(string html)
     {
-        if (BodyOf(html) is not { } body)
+        if (ParseBody(html) is not { } body)
         {
             return null;
         }
 
-        ReviewMarks.Remove(body);
-        ClipboardStyle.Apply(body);
+        ReviewMarks.AcceptChangesAndRemoveComments(body);
+        ClipboardStyle.ConvertStylesToElements(body);
         MarkdownText text = new(null);
-        text.Write(body);
+        text.ConvertToBlocks(body);
         StringBuilder markdown = new();
         var wasItem = false;
         int[] levels = [.. text.Blocks.Select(it => it.HeadingLevel).Where(it => it > 0).Distinct()];
-        foreach (var typed in text.Blocks.Select(it => AsTyped(it, HeadingMark(it, levels))))
+        foreach (var typed in text.Blocks.Select(it => SimplifyForEditing(it, MarkdownHeadingPrefix(it, levels))))
         {
-            var isItem = Item().IsMatch(typed);
+            var isItem = ListItemPattern().IsMatch(typed);
             if (markdown.Length > 0)
             {
                 markdown.Append(isItem && wasItem ? "\n" : "\n\n");
@@ -41,14 +41,14 @@ internal static partial class ClipboardText
         return markdown.ToString();
     }
 
-    /// <summary>True if the text has comments or tracked changes, which <see cref="Markdown"/> settles.</summary>
-    public static bool HasReviewMarks(string html) => BodyOf(html) is { } body && ReviewMarks.AreIn(body);
+    /// <summary>True if the text has comments or tracked changes, which <see cref="ToMarkdown"/> settles.</summary>
+    public static bool HasReviewMarks(string html) => ParseBody(html) is { } body && ReviewMarks.ExistIn(body);
 
-    private static IHtmlElement? BodyOf(string html) =>
-        html.Length > Longest || Nesting.IsDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
+    private static IHtmlElement? ParseBody(string html) =>
+        html.Length > Longest || Nesting.IsTooDeep(html) ? null : new HtmlParser().ParseDocument(html).Body;
 
     /// <summary>The highest headings of a text get level 2, below the title of its page. No level is skipped.</summary>
-    private static string HeadingMark(TextBlock block, int[] levels)
+    private static string MarkdownHeadingPrefix(TextBlock block, int[] levels)
     {
         var level = 2 + levels.Count(it => it < block.HeadingLevel);
         return $"{new string('#', Math.Min(level, 6))} ";
@@ -57,48 +57,48 @@ internal static partial class ClipboardText
     /// <summary>
     /// Removes escapes, brackets around URLs and backslashes at line ends, if the text reads the same without. They would only confuse people who edit it.
     /// </summary>
-    private static string AsTyped(TextBlock block, string headingMark)
+    private static string SimplifyForEditing(TextBlock block, string headingMark)
     {
-        var exact = Heading().Replace(block.Markdown, headingMark);
+        var exact = HeadingPattern().Replace(block.Markdown, headingMark);
 
         // An item that stands alone shows its marker as it is written, and the author saw a full stop.
-        exact = BracketMarker().Replace(exact, "$1. ");
-        var links = BreakBeforeLetter().Replace(exact, "  \n").Replace("\\\n", "\n", StringComparison.Ordinal);
-        links = WholeAddress().Replace(Target().Replace(links, "]($1)"), "$1");
-        var plain = Letters(block.Plain);
-        return new[] { Escape().Replace(links, "$1"), links }.FirstOrDefault(it =>
-            Letters(HtmlSanitizer.PlainOfMarkdown(it)) == plain
+        exact = BracketMarkerPattern().Replace(exact, "$1. ");
+        var links = BreakBeforeLetterPattern().Replace(exact, "  \n").Replace("\\\n", "\n", StringComparison.Ordinal);
+        links = AutolinkPattern().Replace(LinkTargetPattern().Replace(links, "]($1)"), "$1");
+        var plain = WithoutMarkersAndWhiteSpace(block.Plain);
+        return new[] { EscapePattern().Replace(links, "$1"), links }.FirstOrDefault(it =>
+            WithoutMarkersAndWhiteSpace(HtmlSanitizer.RenderMarkdownAsPlainText(it)) == plain
         )
             ?? exact;
     }
 
     /// <summary>The numbers of list items are no part of a block's plain text.</summary>
-    private static string Letters(string text) =>
-        string.Concat(ItemNumber().Replace(text, "").Where(it => !char.IsWhiteSpace(it)));
+    private static string WithoutMarkersAndWhiteSpace(string text) =>
+        string.Concat(ItemNumberPattern().Replace(text, "").Where(it => !char.IsWhiteSpace(it)));
 
     [GeneratedRegex(@"^ *(?:-|[0-9]{1,9}[.)]) ")]
-    private static partial Regex Item();
+    private static partial Regex ListItemPattern();
 
     [GeneratedRegex(@"^\s*(?:-|•|[0-9]{1,9}[.)])\s", RegexOptions.Multiline)]
-    private static partial Regex ItemNumber();
+    private static partial Regex ItemNumberPattern();
 
     /// <summary>Such a break has to be marked, or "b)" would be read as the rest of a wrapped line.</summary>
     [GeneratedRegex(@"\\\n(?=[ >]*\(?(?:\p{Ll}|[ivx]{2,6})[.)] )")]
-    private static partial Regex BreakBeforeLetter();
+    private static partial Regex BreakBeforeLetterPattern();
 
     [GeneratedRegex("^### ")]
-    private static partial Regex Heading();
+    private static partial Regex HeadingPattern();
 
     [GeneratedRegex(@"\]\(<([^\s()<>\\]+)>\)")]
-    private static partial Regex Target();
+    private static partial Regex LinkTargetPattern();
 
     [GeneratedRegex(@"<(https?://[^\s()<>\\]+)>")]
-    private static partial Regex WholeAddress();
+    private static partial Regex AutolinkPattern();
 
     [GeneratedRegex(@"^([ >]*[0-9]{1,9})\) ")]
-    private static partial Regex BracketMarker();
+    private static partial Regex BracketMarkerPattern();
 
     /// <summary>Not the escape in "1\)": without it, the line becomes an item of a list, which shows "1.".</summary>
     [GeneratedRegex(@"(?!(?<=^[ >]*[0-9]{1,9})\\\))\\([!-/:-@\[-`{-~])", RegexOptions.Multiline)]
-    private static partial Regex Escape();
+    private static partial Regex EscapePattern();
 }

@@ -20,19 +20,19 @@ internal static class CounterStyle
     public static string? Format(int number, string style) =>
         style switch
         {
-            "decimal" => Digits(number),
-            "decimal-leading-zero" => Digits(number).PadLeft(2, '0'),
-            "lower-alpha" or "lower-latin" => Alphabetic(number, Latin),
-            "upper-alpha" or "upper-latin" => Alphabetic(number, Latin).ToUpperInvariant(),
-            "lower-greek" => Alphabetic(number, Greek),
-            "lower-roman" => Roman(number),
-            "upper-roman" => Roman(number).ToUpperInvariant(),
+            "decimal" => FormatDecimal(number),
+            "decimal-leading-zero" => FormatDecimal(number).PadLeft(2, '0'),
+            "lower-alpha" or "lower-latin" => FormatAlphabetic(number, Latin),
+            "upper-alpha" or "upper-latin" => FormatAlphabetic(number, Latin).ToUpperInvariant(),
+            "lower-greek" => FormatAlphabetic(number, Greek),
+            "lower-roman" => FormatRoman(number),
+            "upper-roman" => FormatRoman(number).ToUpperInvariant(),
             _ => null,
         };
 
-    private static string Digits(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatDecimal(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private static string Alphabetic(int number, string alphabet)
+    private static string FormatAlphabetic(int number, string alphabet)
     {
         var letters = "";
         for (var rest = number; rest > 0; rest = (rest - 1) / alphabet.Length)
@@ -40,17 +40,17 @@ internal static class CounterStyle
             letters = alphabet[(rest - 1) % alphabet.Length] + letters;
         }
 
-        return number > 0 ? letters : Digits(number);
+        return number > 0 ? letters : FormatDecimal(number);
     }
 
-    private static string Roman(int number)
+    private static string FormatRoman(int number)
     {
         if (number is < 1 or > LargestRoman)
         {
-            return Digits(number);
+            return FormatDecimal(number);
         }
 
         var (value, letters) = numerals.First(it => it.Value <= number);
-        return number == value ? letters : letters + Roman(number - value);
+        return number == value ? letters : letters + FormatRoman(number - value);
     }
 }

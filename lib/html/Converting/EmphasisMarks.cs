@@ -11,24 +11,24 @@ internal static class EmphasisMarks
     /// <summary>The maximum distance to search for the neighbour of a mark. Beyond it a letter is assumed, which is the critical case.</summary>
     private const int Farthest = 50;
 
-    public static void Settle(List<char> characters)
+    public static void MoveToValidPositions(List<char> characters)
     {
         Stack<int> open = new();
         for (var i = 0; i < characters.Count; i++)
         {
-            if (!IsEmphasis(characters[i]))
+            if (!IsEmphasisMark(characters[i]))
             {
                 continue;
             }
 
-            if (IsBeginning(characters[i]))
+            if (IsOpeningMark(characters[i]))
             {
                 open.Push(i);
             }
             else if (open.TryPop(out var begin))
             {
                 var isWithinTheSame = open.Any(it => characters[it] == characters[begin]);
-                Settle(characters, begin, i, isWithinTheSame);
+                MoveToValidPositions(characters, begin, i, isWithinTheSame);
             }
         }
 
@@ -38,22 +38,22 @@ internal static class EmphasisMarks
         }
     }
 
-    private static void Settle(List<char> characters, int begin, int end, bool isWithinTheSame)
+    private static void MoveToValidPositions(List<char> characters, int begin, int end, bool isWithinTheSame)
     {
         var mark = characters[begin];
-        while (begin + 1 < end && GoesOut(characters[begin + 1], Beside(characters, begin, -1)))
+        while (begin + 1 < end && MovesOutOfEmphasis(characters[begin + 1], CharacterBeside(characters, begin, -1)))
         {
             (characters[begin], characters[begin + 1]) = (characters[begin + 1], characters[begin]);
             begin++;
         }
 
-        while (end - 1 > begin && GoesOut(characters[end - 1], Beside(characters, end, 1)))
+        while (end - 1 > begin && MovesOutOfEmphasis(characters[end - 1], CharacterBeside(characters, end, 1)))
         {
             (characters[end], characters[end - 1]) = (characters[end - 1], characters[end]);
             end--;
         }
 
-        var before = Before(characters, begin);
+        var before = FindAdjacentEndMark(characters, begin);
         if (before is { } same && characters[same] == mark + 1 && !isWithinTheSame)
         {
             // Joins two adjacent emphases of the same kind.
@@ -73,27 +73,27 @@ internal static class EmphasisMarks
     }
 
     /// <summary>True for a character that moves out of the emphasis: white space always, punctuation only next to a letter outside.</summary>
-    private static bool GoesOut(char inside, char outside) =>
+    private static bool MovesOutOfEmphasis(char inside, char outside) =>
         inside == InlineText.Nothing
         || char.IsWhiteSpace(inside)
-        || (!IsOfWord(inside) && !InlineText.IsMark(inside) && (IsOfWord(outside) || char.IsSurrogate(outside)));
+        || (!IsWordCharacter(inside) && !InlineText.IsFormattingMark(inside) && (IsWordCharacter(outside) || char.IsSurrogate(outside)));
 
     /// <summary>True for another mark at the edge, next to a letter outside. Marks count as punctuation and do not move out.</summary>
     private static bool IsMarkBesideLetter(List<char> characters, int begin, int end) =>
-        (IsOther(characters[begin + 1], characters[begin]) && IsOfWord(Beside(characters, begin, -1)))
-        || (IsOther(characters[end - 1], characters[begin]) && IsOfWord(Beside(characters, end, 1)));
+        (UsesOtherDelimiter(characters[begin + 1], characters[begin]) && IsWordCharacter(CharacterBeside(characters, begin, -1)))
+        || (UsesOtherDelimiter(characters[end - 1], characters[begin]) && IsWordCharacter(CharacterBeside(characters, end, 1)));
 
     /// <summary>
     /// The index of a mark that ends directly before this one begins, because adjacent asterisks would be read as one. Ignores blanks between marks of the same
     /// kind.
     /// </summary>
-    private static int? Before(List<char> characters, int begin)
+    private static int? FindAdjacentEndMark(List<char> characters, int begin)
     {
         var isBeside = true;
         for (var i = begin - 1; i >= 0 && i > begin - Farthest; i--)
         {
             var c = characters[i];
-            if (IsEmphasis(c) && !IsBeginning(c))
+            if (IsEmphasisMark(c) && !IsOpeningMark(c))
             {
                 return
                     c == characters[begin] + 1
@@ -114,7 +114,7 @@ internal static class EmphasisMarks
     }
 
     /// <summary>The character beside a mark, ignoring other emphasis marks; a blank at either end of the text.</summary>
-    private static char Beside(List<char> characters, int place, int step)
+    private static char CharacterBeside(List<char> characters, int place, int step)
     {
         for (var i = place + step; i >= 0 && i < characters.Count; i += step)
         {
@@ -123,7 +123,7 @@ internal static class EmphasisMarks
                 return 'x';
             }
 
-            if (characters[i] != InlineText.Nothing && !IsEmphasis(characters[i]))
+            if (characters[i] != InlineText.Nothing && !IsEmphasisMark(characters[i]))
             {
                 return characters[i];
             }
@@ -132,21 +132,21 @@ internal static class EmphasisMarks
         return ' ';
     }
 
-    private static bool IsOfWord(char c) =>
+    private static bool IsWordCharacter(char c) =>
         char.IsLetterOrDigit(c)
         || CharUnicodeInfo.GetUnicodeCategory(c)
             is UnicodeCategory.NonSpacingMark
                 or UnicodeCategory.SpacingCombiningMark;
 
-    private static bool IsEmphasis(char c) => InlineText.IsMark(c) && !IsLink(c);
+    private static bool IsEmphasisMark(char c) => InlineText.IsFormattingMark(c) && !IsLinkMark(c);
 
-    private static bool IsLink(char c) => c is (char)InlineMark.Link or (char)(InlineMark.Link + 1);
+    private static bool IsLinkMark(char c) => c is (char)InlineMark.Link or (char)(InlineMark.Link + 1);
 
     /// <summary>True for a mark that is written with another character.</summary>
-    private static bool IsOther(char inside, char mark) =>
-        InlineText.IsMark(inside) && (IsLink(inside) || IsStruck(inside) != IsStruck(mark));
+    private static bool UsesOtherDelimiter(char inside, char mark) =>
+        InlineText.IsFormattingMark(inside) && (IsLinkMark(inside) || IsStrikethroughMark(inside) != IsStrikethroughMark(mark));
 
-    private static bool IsStruck(char c) => c is (char)InlineMark.Struck or (char)(InlineMark.Struck + 1);
+    private static bool IsStrikethroughMark(char c) => c is (char)InlineMark.Struck or (char)(InlineMark.Struck + 1);
 
-    private static bool IsBeginning(char mark) => (mark & 1) == 0;
+    private static bool IsOpeningMark(char mark) => (mark & 1) == 0;
 }

@@ -13,59 +13,59 @@ internal sealed partial class HtmlPictures(Uri? at)
 
     private readonly List<(string Text, string? Link)> _descriptions = [];
 
-    public List<string> Addresses { get; } = [];
+    public List<string> Urls { get; } = [];
 
     /// <summary>What people can know each picture by: its alternative text or its file; empty if it has neither.</summary>
-    public List<string> Names { get; } = [];
+    public List<string> DisplayNames { get; } = [];
 
     /// <summary>The number of alternative texts so far.</summary>
     public int Count => _descriptions.Count;
 
     /// <summary>The alternative texts, one block each, in order.</summary>
-    public IReadOnlyList<TextBlock> Descriptions =>
+    public IReadOnlyList<TextBlock> AltTextBlocks =>
         [
             .. _descriptions.Select(picture => new TextBlock(
                 picture.Link is null
-                    ? Written(picture.Text)
-                    : MarkdownSyntax.Link(MarkdownSyntax.Of(picture.Text), picture.Text, picture.Link),
+                    ? ToMarkdown(picture.Text)
+                    : MarkdownSyntax.FormatLink(MarkdownSyntax.Escape(picture.Text), picture.Text, picture.Link),
                 picture.Text
             )),
         ];
 
-    /// <summary>The <see cref="Names"/> of the pictures in some HTML. Nothing is fetched.</summary>
-    public static IReadOnlyList<string> NamesIn(string html)
+    /// <summary>The <see cref="DisplayNames"/> of the pictures in some HTML. Nothing is fetched.</summary>
+    public static IReadOnlyList<string> DisplayNamesIn(string html)
     {
         HtmlPictures pictures = new(at: null);
-        foreach (var picture in new HtmlParser().ParseDocument(Nesting.IsDeep(html) ? "" : html).Images)
+        foreach (var picture in new HtmlParser().ParseDocument(Nesting.IsTooDeep(html) ? "" : html).Images)
         {
             pictures.Add(picture);
         }
 
-        return pictures.Names;
+        return pictures.DisplayNames;
     }
 
     /// <summary>Adds a picture, and returns the character that it represents; otherwise an empty string.</summary>
     public string Add(IElement picture)
     {
-        var text = White().Replace(picture.GetAttribute("alt") ?? "", " ").Trim();
-        var address = PictureAddress.Of(picture, at);
+        var text = WhiteSpacePattern().Replace(picture.GetAttribute("alt") ?? "", " ").Trim();
+        var address = PictureAddress.Find(picture, at);
         if (IsEmoji(picture, text, address))
         {
             return text;
         }
 
-        if (IsPixel(picture, address))
+        if (IsTrackingPixel(picture, address))
         {
             return "";
         }
 
-        Names.Add(text.Length > 0 ? text : Uri.UnescapeDataString(Path.GetFileName(address?.AbsolutePath ?? "")));
+        DisplayNames.Add(text.Length > 0 ? text : Uri.UnescapeDataString(Path.GetFileName(address?.AbsolutePath ?? "")));
         if (address is not null)
         {
-            Addresses.Add(address.AbsoluteUri);
+            Urls.Add(address.AbsoluteUri);
         }
 
-        if (text.Length <= LongestDescription && Says().IsMatch(text) && !SaysNothing().IsMatch(text))
+        if (text.Length <= LongestDescription && TwoLettersPattern().IsMatch(text) && !MeaninglessDescriptionPattern().IsMatch(text))
         {
             _descriptions.Add((text, null));
         }
@@ -74,19 +74,19 @@ internal sealed partial class HtmlPictures(Uri? at)
     }
 
     /// <summary>Links the alternative texts from an index on, unless the target is only a picture file.</summary>
-    public void Link(int first, string? address)
+    public void LinkDescriptionsFrom(int first, string? address)
     {
-        for (var i = first; i < _descriptions.Count && address is not null && !File().IsMatch(address); i++)
+        for (var i = first; i < _descriptions.Count && address is not null && !PictureFilePattern().IsMatch(address); i++)
         {
             _descriptions[i] = _descriptions[i] with { Link = address };
         }
     }
 
-    private static string Written(string text)
+    private static string ToMarkdown(string text)
     {
         InlineText written = new();
-        written.AddWithAddresses(text);
-        return MarkdownSyntax.Line(written.Markdown());
+        written.AddAndLinkUrls(text);
+        return MarkdownSyntax.EscapeLineStart(written.ToMarkdown());
     }
 
     private static bool IsEmoji(IElement picture, string text, Uri? address)
@@ -98,14 +98,14 @@ internal sealed partial class HtmlPictures(Uri? at)
 
         var isMarkedAsEmoji =
             picture.ClassList.Any(it => it is "emoji" or "wp-smiley" or "emoticon" or "smiley")
-            || (address is not null && EmojiAddress().IsMatch(address.AbsolutePath));
+            || (address is not null && EmojiUrlPattern().IsMatch(address.AbsolutePath));
         return isMarkedAsEmoji
             || (!text.Any(char.IsLetterOrDigit) && text.Any(it => char.IsSurrogate(it) || char.IsSymbol(it)));
     }
 
-    private static bool IsPixel(IElement picture, Uri? address) =>
-        IsTiny(picture.GetAttribute("width"))
-        || IsTiny(picture.GetAttribute("height"))
+    private static bool IsTrackingPixel(IElement picture, Uri? address) =>
+        IsAtMostOnePixel(picture.GetAttribute("width"))
+        || IsAtMostOnePixel(picture.GetAttribute("height"))
         || address?.Host
             is "pixel.wp.com"
                 or "stats.wordpress.com"
@@ -113,15 +113,15 @@ internal sealed partial class HtmlPictures(Uri? at)
                 or "feedburner.google.com"
                 or "www.facebook.com"
                 or "b.scorecardresearch.com"
-        || (address is not null && EmojiAddress().IsMatch(address.AbsolutePath));
+        || (address is not null && EmojiUrlPattern().IsMatch(address.AbsolutePath));
 
-    private static bool IsTiny(string? size) => size?.Trim().TrimEnd('p', 'x') is "0" or "1";
+    private static bool IsAtMostOnePixel(string? size) => size?.Trim().TrimEnd('p', 'x') is "0" or "1";
 
     [GeneratedRegex(@"/emoji\.php$|/images/(?:core/)?emoji", RegexOptions.IgnoreCase)]
-    private static partial Regex EmojiAddress();
+    private static partial Regex EmojiUrlPattern();
 
     [GeneratedRegex(@"\p{L}{2}")]
-    private static partial Regex Says();
+    private static partial Regex TwoLettersPattern();
 
     /// <summary>File names, generic words, and the automatic descriptions of Facebook.</summary>
     [GeneratedRegex(
@@ -132,11 +132,11 @@ internal sealed partial class HtmlPictures(Uri? at)
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace,
         1000
     )]
-    private static partial Regex SaysNothing();
+    private static partial Regex MeaninglessDescriptionPattern();
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp|heic|avif|svg)(?:\?|$)", RegexOptions.IgnoreCase)]
-    private static partial Regex File();
+    private static partial Regex PictureFilePattern();
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex White();
+    private static partial Regex WhiteSpacePattern();
 }

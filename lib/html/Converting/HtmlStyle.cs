@@ -8,23 +8,23 @@ internal static class HtmlStyle
 {
     public static bool IsHidden(IElement element) =>
         element.HasAttribute("hidden")
-        || Says(element, "display:none")
-        || Says(element, "visibility:hidden")
+        || HasStyle(element, "display:none")
+        || HasStyle(element, "visibility:hidden")
         || element.ClassList.Contains("screen-reader-text");
 
     /// <summary>True for struck-out text, which is no longer valid.</summary>
-    public static bool IsStruck(IElement element) =>
+    public static bool IsStruckOut(IElement element) =>
         element.LocalName is "s" or "strike" or "del"
-        || (Says(element, "line-through") && Says(element, "text-decoration"));
+        || (HasStyle(element, "line-through") && HasStyle(element, "text-decoration"));
 
     /// <summary>Returns <c>sup</c> for raised text, <c>sub</c> for lowered text, and otherwise null.</summary>
-    public static string? Shift(IElement element) =>
+    public static string? SuperscriptOrSubscript(IElement element) =>
         element.LocalName switch
         {
             "sup" or "sub" => element.LocalName,
             not ("span" or "a" or "font" or "small" or "b" or "strong" or "i" or "em") => null,
-            _ when Says(element, "vertical-align:super") => "sup",
-            _ when Says(element, "vertical-align:sub") => "sub",
+            _ when HasStyle(element, "vertical-align:super") => "sup",
+            _ when HasStyle(element, "vertical-align:sub") => "sub",
             _ when element.ClassList.Contains("MsoFootnoteReference") && element.TextContent is not ['[', ..] => "sup",
             _ => null,
         };
@@ -37,15 +37,15 @@ internal static class HtmlStyle
 
     /// <summary>The level of a heading, from 1. A title counts as one of the highest level.</summary>
     public static int HeadingLevel(IElement heading) =>
-        heading.LocalName is ['h', var digit] ? digit - '0' : Number(heading.GetAttribute("aria-level")) ?? 1;
+        heading.LocalName is ['h', var digit] ? digit - '0' : ParseLevel(heading.GetAttribute("aria-level")) ?? 1;
 
     /// <summary>The level that a list item names, from 1. Word in the browser, Google Docs and Quill do that instead of nesting it.</summary>
     public static int? ListLevel(IElement item)
     {
         const string Indent = "ql-indent-";
-        return Number(item.GetAttribute("data-aria-level") ?? item.GetAttribute("aria-level"))
+        return ParseLevel(item.GetAttribute("data-aria-level") ?? item.GetAttribute("aria-level"))
             ?? (
-                Number(
+                ParseLevel(
                     item.ClassList.FirstOrDefault(it => it.StartsWith(Indent, StringComparison.Ordinal))?[
                         Indent.Length..
                     ]
@@ -53,11 +53,11 @@ internal static class HtmlStyle
             );
     }
 
-    private static int? Number(string? text) =>
+    private static int? ParseLevel(string? text) =>
         byte.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Word breaks long lines, also within a style.</summary>
-    private static bool Says(IElement element, string style)
+    private static bool HasStyle(IElement element, string style)
     {
         var written = element.GetAttribute("style")?.ReplaceLineEndings("").Replace(" ", "", StringComparison.Ordinal);
         return written?.Contains(style, StringComparison.OrdinalIgnoreCase) == true;

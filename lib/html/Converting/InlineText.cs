@@ -28,10 +28,10 @@ internal sealed class InlineText
     private readonly List<string> _addresses = [];
 
     /// <summary>True for a character that begins or ends formatting.</summary>
-    public static bool IsMark(char c) => c is >= FirstMark and <= LastMark;
+    public static bool IsFormattingMark(char c) => c is >= FirstMark and <= LastMark;
 
     /// <summary>The last character of the text; a line feed if it is empty.</summary>
-    public char Last { get; private set; } = '\n';
+    public char LastCharacter { get; private set; } = '\n';
 
     /// <summary>True while there is only white space.</summary>
     public bool IsEmpty { get; private set; } = true;
@@ -39,22 +39,22 @@ internal sealed class InlineText
     /// <summary>Adds text. A line feed is a line break.</summary>
     public void Add(string text)
     {
-        foreach (var c in text.Where(c => c != Nothing && !IsMark(c)))
+        foreach (var c in text.Where(c => c != Nothing && !IsFormattingMark(c)))
         {
             _characters.Add(c);
-            Last = c;
+            LastCharacter = c;
             IsEmpty &= char.IsWhiteSpace(c);
         }
     }
 
     /// <summary>Adds text, and turns the URLs in it into links.</summary>
-    public void AddWithAddresses(string text)
+    public void AddAndLinkUrls(string text)
     {
         var from = 0;
-        foreach (var (place, address) in MarkdownSyntax.Addresses(text))
+        foreach (var (place, address) in MarkdownSyntax.FindUrls(text))
         {
             Add(text[from..place.Start.Value]);
-            Begin(InlineMark.Link);
+            BeginMark(InlineMark.Link);
             Add(text[place]);
             EndLink(address);
             from = place.End.Value;
@@ -64,34 +64,34 @@ internal sealed class InlineText
     }
 
     /// <summary>Begins formatting, and returns its index.</summary>
-    public int Begin(InlineMark mark)
+    public int BeginMark(InlineMark mark)
     {
         _characters.Add((char)mark);
         return _characters.Count - 1;
     }
 
-    public void End(InlineMark mark) => _characters.Add((char)(mark + 1));
+    public void EndMark(InlineMark mark) => _characters.Add((char)(mark + 1));
 
     /// <summary>Ends a link.</summary>
     public void EndLink(string address)
     {
         _addresses.Add(address);
-        End(InlineMark.Link);
+        EndMark(InlineMark.Link);
     }
 
     /// <summary>Removes the beginning of formatting at an index.</summary>
-    public void Forget(int place) => _characters[place] = Nothing;
+    public void RemoveMarkAt(int place) => _characters[place] = Nothing;
 
     /// <summary>The text from an index on, without marks.</summary>
-    public string Plain(int from = 0) => Plain(_characters, from, _characters.Count);
+    public string ToPlainText(int from = 0) => ToPlainText(_characters, from, _characters.Count);
 
     /// <summary>The text as Markdown, with a backslash at each line break.</summary>
-    public string Markdown()
+    public string ToMarkdown()
     {
-        ForgetUnendedLinks();
-        EmphasisMarks.Settle(_characters);
-        var markdown = Written();
-        if (!_characters.Any(IsStress) || ShowsNoMark(WithoutLastBreak(markdown)))
+        RemoveUnclosedLinks();
+        EmphasisMarks.MoveToValidPositions(_characters);
+        var markdown = Render();
+        if (!_characters.Any(IsBoldOrItalic) || RendersAsPlainText(WithoutLastBreak(markdown)))
         {
             return markdown;
         }
@@ -99,30 +99,30 @@ internal sealed class InlineText
         // Emphasis inside of a word with other formatting can be impossible in Markdown. Then all emphasis is removed, so that readers see no asterisks.
         for (var i = 0; i < _characters.Count; i++)
         {
-            _characters[i] = IsStress(_characters[i]) ? Nothing : _characters[i];
+            _characters[i] = IsBoldOrItalic(_characters[i]) ? Nothing : _characters[i];
         }
 
-        return Written();
+        return Render();
     }
 
-    private string Written()
+    private string Render()
     {
         StringBuilder markdown = new();
-        Write(markdown, 0, _characters.Count, new(_addresses));
+        WriteMarkdown(markdown, 0, _characters.Count, new(_addresses));
         return markdown.ToString();
     }
 
     /// <summary>True if the rendered Markdown shows exactly the plain text.</summary>
-    private bool ShowsNoMark(string markdown) =>
-        Letters(HtmlSanitizer.PlainOfMarkdown(string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.Line))))
-            .SequenceEqual(Letters(Plain()));
+    private bool RendersAsPlainText(string markdown) =>
+        WithoutWhiteSpace(HtmlSanitizer.RenderMarkdownAsPlainText(string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.EscapeLineStart))))
+            .SequenceEqual(WithoutWhiteSpace(ToPlainText()));
 
-    private static IEnumerable<char> Letters(string text) => text.Where(it => !char.IsWhiteSpace(it));
+    private static IEnumerable<char> WithoutWhiteSpace(string text) => text.Where(it => !char.IsWhiteSpace(it));
 
-    private static bool IsStress(char c) => c is >= (char)InlineMark.Bold and <= (char)(InlineMark.Italic + 1);
+    private static bool IsBoldOrItalic(char c) => c is >= (char)InlineMark.Bold and <= (char)(InlineMark.Italic + 1);
 
     /// <summary>Removes links that do not end in this block.</summary>
-    private void ForgetUnendedLinks()
+    private void RemoveUnclosedLinks()
     {
         var isEnded = false;
         for (var i = _characters.Count - 1; i >= 0; i--)
@@ -139,12 +139,12 @@ internal sealed class InlineText
         }
     }
 
-    private static string Plain(List<char> characters, int from, int to)
+    private static string ToPlainText(List<char> characters, int from, int to)
     {
         StringBuilder plain = new();
         for (var i = from; i < to; i++)
         {
-            if (characters[i] != Nothing && !IsMark(characters[i]))
+            if (characters[i] != Nothing && !IsFormattingMark(characters[i]))
             {
                 plain.Append(characters[i]);
             }
@@ -157,13 +157,13 @@ internal sealed class InlineText
     /// <param name="from">The first index.</param>
     /// <param name="end">The index after the last one.</param>
     /// <param name="addresses">The URLs of the remaining links; null inside of a link.</param>
-    private void Write(StringBuilder to, int from, int end, Queue<string>? addresses)
+    private void WriteMarkdown(StringBuilder to, int from, int end, Queue<string>? addresses)
     {
         StringBuilder text = new();
         for (var i = from; i < end; i++)
         {
             var c = _characters[i];
-            if (c != '\n' && !IsMark(c))
+            if (c != '\n' && !IsFormattingMark(c))
             {
                 if (c != Nothing)
                 {
@@ -173,29 +173,29 @@ internal sealed class InlineText
                 continue;
             }
 
-            to.Append(MarkdownSyntax.Of(text.ToString()));
+            to.Append(MarkdownSyntax.Escape(text.ToString()));
             text.Clear();
             if (c != (char)InlineMark.Link)
             {
-                to.Append(Written(c));
+                to.Append(Render(c));
                 continue;
             }
 
             var close = _characters.IndexOf((char)(InlineMark.Link + 1), i);
             StringBuilder within = new();
-            Write(within, i + 1, close, null);
-            MarkdownSyntax.Append(
+            WriteMarkdown(within, i + 1, close, null);
+            MarkdownSyntax.AppendLink(
                 to,
-                MarkdownSyntax.Link(
+                MarkdownSyntax.FormatLink(
                     WithoutLastBreak(within.ToString()),
-                    Plain(_characters, i, close),
+                    ToPlainText(_characters, i, close),
                     addresses!.Dequeue()
                 )
             );
             i = close;
         }
 
-        to.Append(MarkdownSyntax.Of(text.ToString()));
+        to.Append(MarkdownSyntax.Escape(text.ToString()));
     }
 
     /// <summary>Removes final line breaks. Their backslash would show, or escape the closing bracket of a link.</summary>
@@ -209,7 +209,7 @@ internal sealed class InlineText
         return markdown;
     }
 
-    private static string Written(char mark)
+    private static string Render(char mark)
     {
         if (mark == '\n')
         {

@@ -18,24 +18,24 @@ internal static class Links
         "guccounter", "guce_referrer", "guce_referrer_sig");
 
     /// <summary>True for an absolute http or https URL without a user name.</summary>
-    public static bool IsOnTheWeb(Uri address) =>
+    public static bool IsWebUrl(Uri address) =>
         address is { IsAbsoluteUri: true, Host.Length: > 0, UserInfo.Length: 0 }
         && (address.Scheme == Uri.UriSchemeHttp || address.Scheme == Uri.UriSchemeHttps);
 
     /// <summary>The URL without tracking parameters and redirects; null if it is not http or https.</summary>
-    public static string? Clean(string? address)
+    public static string? RemoveTracking(string? address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !IsOnTheWeb(uri))
+        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || !IsWebUrl(uri))
         {
             return null;
         }
 
-        for (var i = 0; i < MostWrappings && Unwrapped(uri) is { } within; i++)
+        for (var i = 0; i < MostWrappings && UnwrapRedirect(uri) is { } within; i++)
         {
             uri = within;
         }
 
-        var kept = Parameters(uri).Where(it => !IsTracking(it.Name)).Select(it => it.Whole);
+        var kept = QueryParameters(uri).Where(it => !IsTrackingParameter(it.Name)).Select(it => it.Whole);
         UriBuilder clean = new(uri) { Query = string.Join('&', kept) };
         if (clean.Fragment is "#" or "" || clean.Fragment.StartsWith("#xtor=", StringComparison.OrdinalIgnoreCase))
         {
@@ -48,15 +48,15 @@ internal static class Links
     /// <summary>The target of a link as an absolute URL without tracking; null if it is invalid.</summary>
     /// <param name="reference">The link's <c>href</c>.</param>
     /// <param name="at">The base URL; null if it is unknown.</param>
-    public static string? Target(string? reference, Uri? at)
+    public static string? ResolveTarget(string? reference, Uri? at)
     {
-        var completed = Completed(reference?.Trim() ?? "");
+        var completed = AddMissingScheme(reference?.Trim() ?? "");
         if (completed.Length == 0)
         {
             return null;
         }
 
-        if (Contacts.Of(completed) is { } contact)
+        if (ContactLinkNormaliser.Normalise(completed) is { } contact)
         {
             return contact;
         }
@@ -66,18 +66,18 @@ internal static class Links
             return null;
         }
 
-        return Clean(uri.IsAbsoluteUri ? uri.AbsoluteUri : null);
+        return RemoveTracking(uri.IsAbsoluteUri ? uri.AbsoluteUri : null);
     }
 
     /// <summary>Adds the scheme that people leave out: http:// before www, mailto: before an e-mail address.</summary>
-    public static string Completed(string address)
+    public static string AddMissingScheme(string address)
     {
         if (address.StartsWith("www.", StringComparison.OrdinalIgnoreCase))
         {
             return $"http://{address}";
         }
 
-        return Contacts.IsMailbox(address) ? $"mailto:{address}" : address;
+        return ContactLinkNormaliser.IsEmailAddress(address) ? $"mailto:{address}" : address;
     }
 
     /// <summary>True for links that share the text on social media.</summary>
@@ -111,13 +111,13 @@ internal static class Links
         };
 
     /// <summary>The decoded value of a query parameter; null if it is missing.</summary>
-    public static string? Parameter(Uri address, string name) =>
-        Parameters(address)
+    public static string? QueryParameter(Uri address, string name) =>
+        QueryParameters(address)
             .Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
             .Select(it => Uri.UnescapeDataString(it.Value.Replace('+', ' ')))
             .FirstOrDefault();
 
-    private static Uri? Unwrapped(Uri address)
+    private static Uri? UnwrapRedirect(Uri address)
     {
         var parameter = (address.Host.ToLowerInvariant(), address.AbsolutePath) switch
         {
@@ -130,7 +130,7 @@ internal static class Links
                 "/l.php"
                     or "/"
             ) => "u",
-            ("www.google.com" or "google.com" or "www.google.no", "/url") => Parameter(address, "q") is null
+            ("www.google.com" or "google.com" or "www.google.no", "/url") => QueryParameter(address, "q") is null
                 ? "url"
                 : "q",
             ("out.reddit.com" or "www.youtube.com", "/redirect") => "q",
@@ -138,13 +138,13 @@ internal static class Links
         };
         return
             parameter is not null
-            && Uri.TryCreate(Parameter(address, parameter), UriKind.Absolute, out var within)
-            && IsOnTheWeb(within)
+            && Uri.TryCreate(QueryParameter(address, parameter), UriKind.Absolute, out var within)
+            && IsWebUrl(within)
             ? within
             : null;
     }
 
-    private static bool IsTracking(string name) =>
+    private static bool IsTrackingParameter(string name) =>
         tracking.Contains(name)
         || name.StartsWith("utm_", StringComparison.OrdinalIgnoreCase)
         || name.StartsWith("mtm_", StringComparison.OrdinalIgnoreCase)
@@ -153,7 +153,7 @@ internal static class Links
         || name.StartsWith("__cft__", StringComparison.OrdinalIgnoreCase)
         || name.StartsWith("__xts__", StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<(string Name, string Value, string Whole)> Parameters(Uri address)
+    private static IEnumerable<(string Name, string Value, string Whole)> QueryParameters(Uri address)
     {
         foreach (var part in address.Query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries))
         {

@@ -19,16 +19,16 @@ internal static partial class ListLabels
     private const string Headings = "h1, h2, h3, h4, h5, h6";
 
     /// <summary>True if the item's text has its label, so that it needs no bullet or number.</summary>
-    public static bool IsInText(IElement item) => item.HasAttribute(Labelled);
+    public static bool HasLabelInText(IElement item) => item.HasAttribute(Labelled);
 
     /// <summary>The indentation of an item below so many others. Markdown would drop ordinary spaces.</summary>
-    public static string Indent(int depth) => new(EmSpace, Math.Min(2 * depth, WidestIndent));
+    public static string IndentForDepth(int depth) => new(EmSpace, Math.Min(2 * depth, WidestIndent));
 
     /// <summary>What stands before the label in an item's text.</summary>
-    public static string IndentOf(IElement item) => IndentIn(item.GetAttribute(Labelled) ?? "");
+    public static string IndentBeforeLabel(IElement item) => LeadingIndent(item.GetAttribute(Labelled) ?? "");
 
     /// <summary>Works out the labels that a browser shows, and writes those that Markdown lacks.</summary>
-    public static void Apply(IElement body)
+    public static void WriteIntoItems(IElement body)
     {
         ListStyles styles = new(body.Owner!);
         Dictionary<IElement, ListNumbers.Numbering> numberings = [];
@@ -39,81 +39,81 @@ internal static partial class ListLabels
             var numbering = numberings.GetValueOrDefault(list) ?? new(new ListNumbers(), list, prefix: "");
             numberings[list] = numbering;
             var number = numbering.Count(item);
-            var style = styles.Of(item) ?? styles.Of(list) ?? (list.LocalName == "ol" ? "decimal" : "disc");
+            var style = styles.CounterStyleOf(item) ?? styles.CounterStyleOf(list) ?? (list.LocalName == "ol" ? "decimal" : "disc");
             if (style == "none" && HasTypedLabel(item))
             {
                 item.SetAttribute(Labelled, "");
             }
             else if (CounterStyle.Format(number, style) is { } counter)
             {
-                counterOfLevel[$"%{LevelOf(item)}"] = counter;
-                var pattern = styles.PatternOf(item) ?? $"{counter}.";
-                var label = Placeholder().Replace(pattern, it => counterOfLevel.GetValueOrDefault(it.Value, counter));
-                if (label != $"{number}." || list.LocalName == "ul" || FirstBlock(item).Matches(Headings))
+                counterOfLevel[$"%{NestingLevelOf(item)}"] = counter;
+                var pattern = styles.LabelPatternOf(item) ?? $"{counter}.";
+                var label = CounterPlaceholderPattern().Replace(pattern, it => counterOfLevel.GetValueOrDefault(it.Value, counter));
+                if (label != $"{number}." || list.LocalName == "ul" || InnermostFirstBlock(item).Matches(Headings))
                 {
-                    Write(item, label);
+                    PrependLabel(item, label);
                 }
             }
         }
     }
 
     /// <summary>Indents items below those that became paragraphs, and keeps that indentation when they are edited.</summary>
-    public static void IndentLevels(IElement body)
+    public static void IndentNestedItems(IElement body)
     {
         Stack<(int Level, bool IsInText)> above = new();
         foreach (var item in body.QuerySelectorAll("li"))
         {
-            var level = LevelOf(item);
+            var level = NestingLevelOf(item);
             while (above.TryPeek(out var last) && last.Level >= level)
             {
                 above.Pop();
             }
 
-            if (IsInText(item))
+            if (HasLabelInText(item))
             {
-                item.SetAttribute(Labelled, Indent(above.TakeWhile(it => it.IsInText).Count()));
+                item.SetAttribute(Labelled, IndentForDepth(above.TakeWhile(it => it.IsInText).Count()));
             }
 
-            above.Push((level, IsInText(item)));
+            above.Push((level, HasLabelInText(item)));
         }
 
         foreach (var paragraph in body.QuerySelectorAll("p").Where(it => it.TextContent.StartsWith(EmSpace)))
         {
-            paragraph.SetAttribute(Labelled, IndentIn(paragraph.TextContent));
+            paragraph.SetAttribute(Labelled, LeadingIndent(paragraph.TextContent));
         }
     }
 
-    public static void Write(IElement item, string label)
+    public static void PrependLabel(IElement item, string label)
     {
         item.SetAttribute(Labelled, "");
-        FirstBlock(item).Prepend(item.Owner!.CreateTextNode($"{label} "));
+        InnermostFirstBlock(item).Prepend(item.Owner!.CreateTextNode($"{label} "));
     }
 
     /// <summary>The innermost block that an item begins with.</summary>
-    private static IElement FirstBlock(IElement item)
+    private static IElement InnermostFirstBlock(IElement item)
     {
         var first = item.ChildNodes.FirstOrDefault(it =>
             it is not IComment && !string.IsNullOrWhiteSpace(it.TextContent)
         );
-        return first is IElement block && block.Matches($"p, div, {Headings}") ? FirstBlock(block) : item;
+        return first is IElement block && block.Matches($"p, div, {Headings}") ? InnermostFirstBlock(block) : item;
     }
 
     /// <summary>Some programs name the level of an item, and others nest it.</summary>
-    private static int LevelOf(IElement item) =>
+    private static int NestingLevelOf(IElement item) =>
         HtmlStyle.ListLevel(item) ?? item.Ancestors<IElement>().Count(it => it.LocalName is "ol" or "ul");
 
-    private static string IndentIn(string text) =>
+    private static string LeadingIndent(string text) =>
         new(EmSpace, text.Take(WidestIndent).TakeWhile(it => it == EmSpace).Count());
 
     private static bool HasTypedLabel(IElement item) =>
-        TypedLabel().IsMatch(item.TextContent) || BareLabel().IsMatch(item.FirstElementChild?.TextContent ?? "");
+        TypedLabelPattern().IsMatch(item.TextContent) || BareLabelPattern().IsMatch(item.FirstElementChild?.TextContent ?? "");
 
     [GeneratedRegex(@"^\s*(?:[0-9]{1,4}|\p{L})\s*$")]
-    private static partial Regex BareLabel();
+    private static partial Regex BareLabelPattern();
 
     [GeneratedRegex("%[1-9]")]
-    private static partial Regex Placeholder();
+    private static partial Regex CounterPlaceholderPattern();
 
     [GeneratedRegex(@"^\s*(?:§|\(?(?:[0-9]{1,4}|\p{L}|[ivxIVX]{2,6})[.)])")]
-    private static partial Regex TypedLabel();
+    private static partial Regex TypedLabelPattern();
 }

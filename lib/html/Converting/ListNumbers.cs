@@ -17,10 +17,10 @@ internal sealed class ListNumbers
     /// <summary>The numbering of one list.</summary>
     /// <param name="parent">The item above, in a list with several levels. The items below each are counted apart.</param>
     /// <param name="prefix">The beginning of each of its lines.</param>
-    public Numbering Of(IElement list, IElement? parent, string prefix) =>
+    public Numbering NumberingOf(IElement list, IElement? parent, string prefix) =>
         _numberings[(list, parent)] = _numberings.GetValueOrDefault((list, parent)) ?? new(this, list, prefix);
 
-    private string Mark(string prefix, int number)
+    private string FormatMarker(string prefix, int number)
     {
         var goesOn = !_last.TryGetValue(prefix, out var last) || last.Number + 1 == number;
         var delimiter = last.Delimiter == ')' == goesOn ? ')' : '.';
@@ -28,7 +28,7 @@ internal sealed class ListNumbers
         return $"{number.ToString(CultureInfo.InvariantCulture)}{delimiter} ";
     }
 
-    private static int? Number(IElement element, string attribute)
+    private static int? NumberAttribute(IElement element, string attribute)
     {
         var text = element.GetAttribute(attribute)?.Trim();
         return int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
@@ -40,16 +40,16 @@ internal sealed class ListNumbers
     internal sealed class Numbering(ListNumbers all, IElement list, string prefix)
     {
         private readonly int _step = list.HasAttribute("reversed") ? -1 : 1;
-        private int _next = Number(list, "start")
+        private int _next = NumberAttribute(list, "start")
             ?? (list.HasAttribute("reversed") ? list.Children.Count(it => it.LocalName == "li") : 1);
 
         /// <summary>The number and delimiter of the next item.</summary>
-        public string Next(IElement item) => all.Mark(prefix, Count(item));
+        public string NextMarker(IElement item) => all.FormatMarker(prefix, Count(item));
 
         /// <summary>The number of the next item.</summary>
         public int Count(IElement item)
         {
-            var number = Number(item, "value") ?? _next;
+            var number = NumberAttribute(item, "value") ?? _next;
             _next = Math.Clamp(number + _step, 0, Largest);
             return number;
         }

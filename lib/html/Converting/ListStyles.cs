@@ -18,36 +18,36 @@ internal sealed partial class ListStyles
         {
             if (rule.Split('{') is [var selectors, var declarations])
             {
-                Read(selectors, declarations);
+                ReadCssRule(selectors, declarations);
             }
         }
     }
 
     /// <summary>The name of the counter style in CSS; null if the element has none of its own.</summary>
-    public string? Of(IElement element)
+    public string? CounterStyleOf(IElement element)
     {
         var name = element.LocalName;
         var selectors = element.ClassList.SelectMany(it => new[] { $"{name}.{it}", $".{it}" }).Append(name);
-        return Declared(element.GetAttribute("style") ?? "")
+        return DeclaredCounterStyle(element.GetAttribute("style") ?? "")
             ?? selectors.Select(it => _styleOfSelector.GetValueOrDefault(it)).FirstOrDefault(it => it is not null)
-            ?? OfType(element.GetAttribute("type"));
+            ?? CounterStyleOfType(element.GetAttribute("type"));
     }
 
     /// <summary>Word's pattern of a label, such as "%1.%2)", with the counters of the levels; null if there is none.</summary>
-    public string? PatternOf(IElement item) =>
+    public string? LabelPatternOf(IElement item) =>
         item.GetAttribute("data-leveltext")
         ?? _patternOfWordLevel.GetValueOrDefault(WordLevelIn(item.GetAttribute("style") ?? ""));
 
-    private void Read(string selectors, string declarations)
+    private void ReadCssRule(string selectors, string declarations)
     {
         var level = WordLevelIn(selectors);
-        var pattern = LevelText().Match(declarations);
+        var pattern = LevelTextPattern().Match(declarations);
         if (level.Length > 0 && pattern.Success)
         {
             _patternOfWordLevel[level] = pattern.Groups[1].Value.Replace("\\", "", StringComparison.Ordinal);
         }
 
-        if (Declared(declarations) is { } style)
+        if (DeclaredCounterStyle(declarations) is { } style)
         {
             foreach (var selector in selectors.Split(',', StringSplitOptions.TrimEntries))
             {
@@ -56,17 +56,17 @@ internal sealed partial class ListStyles
         }
     }
 
-    private static string WordLevelIn(string css) => WordLevel().Match(css).Value.Replace(':', ' ');
+    private static string WordLevelIn(string css) => WordLevelPattern().Match(css).Value.Replace(':', ' ');
 
-    private static string? Declared(string declarations)
+    private static string? DeclaredCounterStyle(string declarations)
     {
-        var declared = ListStyle().Matches(declarations).LastOrDefault()?.Groups[1].Value ?? "";
+        var declared = ListStylePattern().Matches(declarations).LastOrDefault()?.Groups[1].Value ?? "";
         var words = declared.ToLowerInvariant().Split([' ', '\t', '\n', '!']);
         return words.FirstOrDefault(it => CounterStyle.Format(1, it) is not null)
             ?? words.FirstOrDefault(it => it is "none" or "disc" or "circle" or "square");
     }
 
-    private static string? OfType(string? type) =>
+    private static string? CounterStyleOfType(string? type) =>
         type switch
         {
             "1" => "decimal",
@@ -78,11 +78,11 @@ internal sealed partial class ListStyles
         };
 
     [GeneratedRegex(@"list-style(?:-type)?\s*:([^;]*)", RegexOptions.IgnoreCase)]
-    private static partial Regex ListStyle();
+    private static partial Regex ListStylePattern();
 
     [GeneratedRegex(@"\bl[0-9]+[: ]level[1-9]")]
-    private static partial Regex WordLevel();
+    private static partial Regex WordLevelPattern();
 
     [GeneratedRegex("""mso-level-text:\s*"?([^";]{1,60})""")]
-    private static partial Regex LevelText();
+    private static partial Regex LevelTextPattern();
 }

@@ -7,12 +7,12 @@ namespace NetworkBackend.Html.Converting;
 internal static partial class MarkdownSyntax
 {
     /// <summary>Escapes all special characters.</summary>
-    public static string Of(string text) => Special().Replace(text, @"\$0");
+    public static string Escape(string text) => SpecialCharacterPattern().Replace(text, @"\$0");
 
     /// <summary>The URLs in a text, each with its place and its cleaned target.</summary>
-    public static IEnumerable<(Range Place, string Address)> Addresses(string text) =>
-        from match in AddressWithin().Matches(text)
-        let clean = Links.Clean(Links.Completed(match.Value))
+    public static IEnumerable<(Range Place, string Address)> FindUrls(string text) =>
+        from match in UrlInTextPattern().Matches(text)
+        let clean = Links.RemoveTracking(Links.AddMissingScheme(match.Value))
         where clean is not null
         select (match.Index..(match.Index + match.Length), clean);
 
@@ -20,19 +20,19 @@ internal static partial class MarkdownSyntax
     /// <param name="text">The link's text as Markdown.</param>
     /// <param name="shown">The link's text as plain text.</param>
     /// <param name="address">The target.</param>
-    public static string Link(string text, string shown, string address)
+    public static string FormatLink(string text, string shown, string address)
     {
         var marked = address
             .Replace("<", "%3C", StringComparison.Ordinal)
             .Replace(">", "%3E", StringComparison.Ordinal)
             .Replace("\\", "%5C", StringComparison.Ordinal);
-        return WholeAddress().IsMatch(shown)
+        return WholeUrlPattern().IsMatch(shown)
             ? $"<{marked}>"
             : $"[{text.Trim().Replace("\\\n", " ", StringComparison.Ordinal)}](<{marked}>)";
     }
 
     /// <summary>Appends a link. An exclamation mark before it is escaped, because it would make the link an image.</summary>
-    public static void Append(StringBuilder to, string link)
+    public static void AppendLink(StringBuilder to, string link)
     {
         if (to.Length > 0 && to[^1] == '!' && link.StartsWith('['))
         {
@@ -43,23 +43,23 @@ internal static partial class MarkdownSyntax
     }
 
     /// <summary>Escapes the beginning of a line that would make it a heading or a list item.</summary>
-    public static string Line(string line) => Numbered().Replace(LineStarts().Replace(line, @"$1\$2"), @"$1\$2");
+    public static string EscapeLineStart(string line) => NumberedLinePattern().Replace(LineStartPattern().Replace(line, @"$1\$2"), @"$1\$2");
 
     [GeneratedRegex(@"[\\`*_\[\]<>~^|]|&(?=#?\w{1,32};)|==|\+\+|""""|!(?=\[)|(?<=\w)@(?=\w)")]
-    private static partial Regex Special();
+    private static partial Regex SpecialCharacterPattern();
 
     [GeneratedRegex(@"^(\s*)((?:#{1,6}|[-+=:]+)(?=\s|$))", RegexOptions.Multiline)]
-    private static partial Regex LineStarts();
+    private static partial Regex LineStartPattern();
 
     [GeneratedRegex(@"^(\s*\d{1,9})([.)])(?=\s|$)", RegexOptions.Multiline)]
-    private static partial Regex Numbered();
+    private static partial Regex NumberedLinePattern();
 
     [GeneratedRegex(@"^https?://\S+$", RegexOptions.IgnoreCase)]
-    private static partial Regex WholeAddress();
+    private static partial Regex WholeUrlPattern();
 
     [GeneratedRegex(
         @"(?:https?://[^\s<>""'()\[\]]|(?<![\w@./-])www(?:\.[\w-]+){2,}(?=[/?#]))[^\s<>""'()\[\]]*[^\s<>""'()\[\].,;:!?…]|(?<![\w@./-])www(?:\.[\w-]+){2,}",
         RegexOptions.IgnoreCase
     )]
-    private static partial Regex AddressWithin();
+    private static partial Regex UrlInTextPattern();
 }

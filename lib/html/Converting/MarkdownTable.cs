@@ -12,7 +12,7 @@ internal static class MarkdownTable
     private const int LongestCell = 300;
 
     /// <summary>The table as Markdown, and as plain text with one line for each row; null for a layout.</summary>
-    public static TextBlock? Of(IElement table, Uri? at)
+    public static TextBlock? FromHtml(IElement table, Uri? at)
     {
         if (table.QuerySelector("table, ul, ol, blockquote, h1, h2, h3, h4, h5, h6, img, pre") is not null)
         {
@@ -38,15 +38,15 @@ internal static class MarkdownTable
             return null;
         }
 
-        TextBlock[][] cells = [.. rows.Select(row => row.Select(it => Cell(it, at)).ToArray())];
-        var heads = IsHead(rows[0]);
-        var caption = table.QuerySelector("caption") is { } named ? Cell(named, at) : null;
+        TextBlock[][] cells = [.. rows.Select(row => row.Select(it => ConvertCell(it, at)).ToArray())];
+        var heads = IsHeaderRow(rows[0]);
+        var caption = table.QuerySelector("caption") is { } named ? ConvertCell(named, at) : null;
         string[] lines =
         [
             .. caption is { Plain.Length: > 0 } ? new[] { caption.Markdown, "" } : [],
-            Row(heads ? cells[0] : [], columns),
+            FormatRow(heads ? cells[0] : [], columns),
             $"|{string.Concat(Enumerable.Repeat("---|", columns))}",
-            .. cells.Skip(heads ? 1 : 0).Select(it => Row(it, columns)),
+            .. cells.Skip(heads ? 1 : 0).Select(it => FormatRow(it, columns)),
         ];
         var plain = cells
             .Select(row => string.Join(' ', row.Select(it => it.Plain)).Trim())
@@ -55,7 +55,7 @@ internal static class MarkdownTable
         return plain.Any() ? new(string.Join('\n', lines), string.Join('\n', plain)) : null;
     }
 
-    private static bool IsHead(IElement[] row) =>
+    private static bool IsHeaderRow(IElement[] row) =>
         row.All(it =>
             it.LocalName == "th" || it.ParentElement?.ParentElement?.LocalName == "thead" || HasOnlyBoldText(it)
         );
@@ -69,16 +69,16 @@ internal static class MarkdownTable
             _ => node.ChildNodes.All(HasOnlyBoldText),
         };
 
-    private static TextBlock Cell(IElement cell, Uri? at)
+    private static TextBlock ConvertCell(IElement cell, Uri? at)
     {
         MarkdownText text = new(at);
-        text.Write(cell);
+        text.ConvertToBlocks(cell);
         return new(
             string.Join(' ', text.Blocks.Select(it => it.Markdown.Replace("\\\n", " ", StringComparison.Ordinal))),
             string.Join(' ', text.Blocks.Select(it => it.Plain.Replace('\n', ' ')))
         );
     }
 
-    private static string Row(TextBlock[] cells, int columns) =>
+    private static string FormatRow(TextBlock[] cells, int columns) =>
         $"|{string.Concat(Enumerable.Range(0, columns).Select(i => i < cells.Length && cells[i].Markdown.Length > 0 ? $" {cells[i].Markdown} |" : " |"))}";
 }

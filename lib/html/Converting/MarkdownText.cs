@@ -48,175 +48,175 @@ internal sealed partial class MarkdownText(Uri? at)
 
     private bool _isInLink;
 
-    /// <summary>The <see cref="HtmlStyle.Shift"/> of the current text.</summary>
+    /// <summary>The <see cref="HtmlStyle.SuperscriptOrSubscript"/> of the current text.</summary>
     private string? _shift;
 
     public IReadOnlyList<TextBlock> Blocks
     {
         get
         {
-            End();
+            EndBlock();
             return _blocks;
         }
     }
 
     /// <summary>The URLs of the pictures.</summary>
-    public ImmutableArray<string> Pictures => [.. _pictures.Addresses.Distinct()];
+    public ImmutableArray<string> PictureUrls => [.. _pictures.Urls.Distinct()];
 
     /// <summary>The alternative texts of the pictures, one block each.</summary>
-    public ImmutableArray<TextBlock> Descriptions =>
-        [.. _pictures.Descriptions.DistinctBy(it => it.Plain).Take(MostDescriptions)];
+    public ImmutableArray<TextBlock> PictureDescriptions =>
+        [.. _pictures.AltTextBlocks.DistinctBy(it => it.Plain).Take(MostDescriptions)];
 
-    public void Write(INode body) => Children(body, 0);
+    public void ConvertToBlocks(INode body) => WriteChildren(body, 0);
 
-    private void Node(INode node, int depth)
+    private void WriteNode(INode node, int depth)
     {
         switch (node)
         {
             case IText text:
-                Text(ShiftedDigits.Of(text.Data, _shift));
+                WriteText(ShiftedDigits.ToSuperscriptOrSubscript(text.Data, _shift));
                 break;
             case IElement element when depth >= Deepest:
-                Text(element.TextContent);
+                WriteText(element.TextContent);
                 break;
             case IElement element when !nothingToRead.Contains(element.LocalName) && !HtmlStyle.IsHidden(element):
                 var outer = _shift;
-                _shift = HtmlStyle.Shift(element) ?? outer;
-                Struck(element, depth);
+                _shift = HtmlStyle.SuperscriptOrSubscript(element) ?? outer;
+                WriteWithStrikethrough(element, depth);
                 _shift = outer;
                 break;
         }
     }
 
     /// <summary>Struck-out text is no longer valid, so its marks continue in the next block. Other emphasis does not.</summary>
-    private void Struck(IElement element, int depth)
+    private void WriteWithStrikethrough(IElement element, int depth)
     {
-        if (!HtmlStyle.IsStruck(element))
+        if (!HtmlStyle.IsStruckOut(element))
         {
-            Element(element, depth);
+            WriteElement(element, depth);
             return;
         }
 
         _struck++;
-        _text.Begin(InlineMark.Struck);
-        Element(element, depth);
-        _text.End(InlineMark.Struck);
+        _text.BeginMark(InlineMark.Struck);
+        WriteElement(element, depth);
+        _text.EndMark(InlineMark.Struck);
         _struck--;
     }
 
-    private void Element(IElement element, int depth)
+    private void WriteElement(IElement element, int depth)
     {
         switch (element.LocalName)
         {
             case "br":
-                Break();
+                WriteLineBreak();
                 break;
             case "hr":
-                End();
+                EndBlock();
                 break;
             case "img":
-                Text(_pictures.Add(element));
+                WriteText(_pictures.Add(element));
                 break;
             case "a":
-                Link(element, depth);
+                WriteLink(element, depth);
                 break;
             case "b" or "strong":
-                Marked(InlineMark.Bold, element, depth);
+                WriteEmphasis(InlineMark.Bold, element, depth);
                 break;
             case "i" or "em":
-                Marked(InlineMark.Italic, element, depth);
+                WriteEmphasis(InlineMark.Italic, element, depth);
                 break;
             case "h1" or "h2" or "h3" or "h4" or "h5" or "h6":
             case "p" or "div" when HtmlStyle.IsHeading(element):
-                End();
+                EndBlock();
                 _headingLevel = HtmlStyle.HeadingLevel(element);
-                Block(element, "### ", depth);
+                WriteBlock(element, "### ", depth);
                 break;
-            case "p" when ListLabels.IsInText(element) && _mark is null:
-                Block(element, _prefix + ListLabels.IndentOf(element), depth);
+            case "p" when ListLabels.HasLabelInText(element) && _mark is null:
+                WriteBlock(element, _prefix + ListLabels.IndentBeforeLabel(element), depth);
                 break;
             case "pre":
-                Preformatted(element, depth);
+                WritePreformatted(element, depth);
                 break;
             case "blockquote":
-                Within("> ", null, element, depth);
+                WriteWithLinePrefix("> ", null, element, depth);
                 _openItems.Clear();
                 break;
             case "ul" or "ol":
-                Items(element, level: 1, depth);
+                WriteListItems(element, level: 1, depth);
                 break;
             case "li":
-                Within("  ", "- ", element, depth);
+                WriteWithLinePrefix("  ", "- ", element, depth);
                 break;
-            case "table" when MarkdownTable.Of(element, at) is { } table:
-                End();
+            case "table" when MarkdownTable.FromHtml(element, at) is { } table:
+                EndBlock();
                 Add(table.Markdown.Split('\n'), table.Plain);
                 break;
             case "td" or "th":
-                Children(element, depth);
-                Text(" ");
+                WriteChildren(element, depth);
+                WriteText(" ");
                 break;
             case var name when blocks.Contains(name):
-                Block(element, null, depth);
+                WriteBlock(element, null, depth);
                 break;
             default:
-                Children(element, depth);
+                WriteChildren(element, depth);
                 break;
         }
     }
 
-    private void Children(INode node, int depth)
+    private void WriteChildren(INode node, int depth)
     {
         foreach (var child in node.ChildNodes)
         {
-            Node(child, depth + 1);
+            WriteNode(child, depth + 1);
         }
     }
 
-    private void Block(IElement element, string? mark, int depth)
+    private void WriteBlock(IElement element, string? mark, int depth)
     {
-        End();
+        EndBlock();
         _mark = mark ?? _mark;
-        Children(element, depth);
-        End();
+        WriteChildren(element, depth);
+        EndBlock();
         _mark = mark is null ? _mark : null;
     }
 
-    private void Preformatted(IElement element, int depth)
+    private void WritePreformatted(IElement element, int depth)
     {
         var outer = _hasLines;
         _hasLines = true;
-        Block(element, null, depth);
+        WriteBlock(element, null, depth);
         _hasLines = outer;
     }
 
-    private void Items(IElement list, int level, int depth)
+    private void WriteListItems(IElement list, int level, int depth)
     {
-        End();
+        EndBlock();
         foreach (var child in list.ChildNodes)
         {
             switch (child)
             {
                 case IElement { LocalName: "li" } item when !HtmlStyle.IsHidden(item):
-                    Item(list, item, HtmlStyle.ListLevel(item) ?? level, depth + 1);
+                    WriteListItem(list, item, HtmlStyle.ListLevel(item) ?? level, depth + 1);
                     break;
 
                 // Google Docs and mail programs put a list beside the item that it belongs to.
                 case IElement { LocalName: "ul" or "ol" } inner
-                    when depth < Deepest && !HtmlStyle.IsHidden(inner) && !HtmlStyle.IsStruck(inner):
-                    Items(inner, level + 1, depth + 1);
+                    when depth < Deepest && !HtmlStyle.IsHidden(inner) && !HtmlStyle.IsStruckOut(inner):
+                    WriteListItems(inner, level + 1, depth + 1);
                     break;
                 default:
-                    Node(child, depth + 1);
+                    WriteNode(child, depth + 1);
                     break;
             }
         }
     }
 
     /// <summary>Writes an item below the last one of a lower level.</summary>
-    private void Item(IElement list, IElement item, int level, int depth)
+    private void WriteListItem(IElement list, IElement item, int level, int depth)
     {
-        End();
+        EndBlock();
         while (_openItems.TryPeek(out var last) && last.Level >= level)
         {
             _openItems.Pop();
@@ -225,15 +225,15 @@ internal sealed partial class MarkdownText(Uri? at)
         var outer = _prefix;
         var blocksBefore = _blocks.Count;
         _prefix = _openItems.TryPeek(out var parent) ? parent.Prefix : outer;
-        var mark = list.LocalName == "ol" ? _numbers.Of(list, parent.Item, _prefix).Next(item) : "- ";
+        var mark = list.LocalName == "ol" ? _numbers.NumberingOf(list, parent.Item, _prefix).NextMarker(item) : "- ";
         string indent = new(' ', mark.Length);
-        if (ListLabels.IsInText(item))
+        if (ListLabels.HasLabelInText(item))
         {
-            mark = ListLabels.IndentOf(item);
+            mark = ListLabels.IndentBeforeLabel(item);
             indent = "";
         }
 
-        Within(indent, mark, item, depth);
+        WriteWithLinePrefix(indent, mark, item, depth);
         if (_blocks.Count > blocksBefore && _prefix.Length < Deepest)
         {
             _openItems.Push((item, level, _prefix + indent));
@@ -242,9 +242,9 @@ internal sealed partial class MarkdownText(Uri? at)
         _prefix = outer;
     }
 
-    private void Within(string prefix, string? mark, IElement element, int depth)
+    private void WriteWithLinePrefix(string prefix, string? mark, IElement element, int depth)
     {
-        End();
+        EndBlock();
         var outer = _prefix;
         if (outer.Length < 2 * Deepest)
         {
@@ -254,26 +254,26 @@ internal sealed partial class MarkdownText(Uri? at)
 
         var outerItems = _openItems;
         _openItems = new();
-        Children(element, depth);
-        End();
+        WriteChildren(element, depth);
+        EndBlock();
         _prefix = outer;
         _mark = null;
         _openItems = outerItems;
     }
 
     /// <summary>Marks emphasis, unless it continues in another block, which Markdown does not support.</summary>
-    private void Marked(InlineMark mark, IElement element, int depth)
+    private void WriteEmphasis(InlineMark mark, IElement element, int depth)
     {
         var text = _text;
-        text.Begin(mark);
-        Children(element, depth);
+        text.BeginMark(mark);
+        WriteChildren(element, depth);
         if (_text == text)
         {
-            text.End(mark);
+            text.EndMark(mark);
         }
     }
 
-    private void Link(IElement link, int depth)
+    private void WriteLink(IElement link, int depth)
     {
         var reference = link.GetAttribute("href");
         if (Links.IsShareButton(reference))
@@ -281,29 +281,29 @@ internal sealed partial class MarkdownText(Uri? at)
             return;
         }
 
-        var address = _isInLink ? null : Links.Target(reference, at);
+        var address = _isInLink ? null : Links.ResolveTarget(reference, at);
         var text = _text;
-        var place = _text.Begin(InlineMark.Link);
+        var place = _text.BeginMark(InlineMark.Link);
         var pictures = _pictures.Count;
         var isInLink = _isInLink;
         _isInLink |= address is not null;
-        Children(link, depth);
+        WriteChildren(link, depth);
         _isInLink = isInLink;
-        if (address is null || _text != text || text.Plain(place).Length == 0)
+        if (address is null || _text != text || text.ToPlainText(place).Length == 0)
         {
-            text.Forget(place);
-            _pictures.Link(pictures, address);
+            text.RemoveMarkAt(place);
+            _pictures.LinkDescriptionsFrom(pictures, address);
             return;
         }
 
         text.EndLink(address);
     }
 
-    private void Text(string data)
+    private void WriteText(string data)
     {
         if (!_hasLines)
         {
-            Words(data);
+            WriteCollapsedText(data);
             return;
         }
 
@@ -311,39 +311,39 @@ internal sealed partial class MarkdownText(Uri? at)
         {
             if (i > 0)
             {
-                Break();
+                WriteLineBreak();
             }
 
-            Words(line);
+            WriteCollapsedText(line);
         }
     }
 
-    private void Words(string data)
+    private void WriteCollapsedText(string data)
     {
-        var text = White()
+        var text = WhiteSpacePattern()
             .Replace(new string([.. data.Where(c => !char.IsControl(c) || c is '\n' or '\r' or '\t')]), " ");
-        text = char.IsWhiteSpace(_text.Last) ? text.TrimStart(' ') : text;
+        text = char.IsWhiteSpace(_text.LastCharacter) ? text.TrimStart(' ') : text;
         if (_isInLink)
         {
             _text.Add(text);
         }
         else
         {
-            _text.AddWithAddresses(text);
+            _text.AddAndLinkUrls(text);
         }
     }
 
     /// <summary>One break is a new line, two are a new paragraph.</summary>
-    private void Break()
+    private void WriteLineBreak()
     {
         if (_text.IsEmpty)
         {
             return;
         }
 
-        if (_text.Last == '\n')
+        if (_text.LastCharacter == '\n')
         {
-            End();
+            EndBlock();
         }
         else
         {
@@ -352,14 +352,14 @@ internal sealed partial class MarkdownText(Uri? at)
     }
 
     /// <summary>Ends the current block and begins the next one.</summary>
-    private void End()
+    private void EndBlock()
     {
         var text = _text;
         _text = new();
         for (var i = 0; i < _struck; i++)
         {
-            text.End(InlineMark.Struck);
-            _text.Begin(InlineMark.Struck);
+            text.EndMark(InlineMark.Struck);
+            _text.BeginMark(InlineMark.Struck);
         }
 
         if (text.IsEmpty)
@@ -367,7 +367,7 @@ internal sealed partial class MarkdownText(Uri? at)
             return;
         }
 
-        var markdown = text.Markdown().Trim();
+        var markdown = text.ToMarkdown().Trim();
         while (markdown.EndsWith('\\') && !markdown.EndsWith(@"\\", StringComparison.Ordinal))
         {
             markdown = markdown[..^1].TrimEnd();
@@ -375,7 +375,7 @@ internal sealed partial class MarkdownText(Uri? at)
 
         var isHeading = _mark == "### ";
         var lines = isHeading ? [markdown.Replace("\\\n", " ", StringComparison.Ordinal)] : markdown.Split('\n');
-        Add([.. lines.Select(it => MarkdownSyntax.Line(it.TrimStart()))], text.Plain());
+        Add([.. lines.Select(it => MarkdownSyntax.EscapeLineStart(it.TrimStart()))], text.ToPlainText());
     }
 
     private void Add(string[] lines, string plain)
@@ -397,5 +397,5 @@ internal sealed partial class MarkdownText(Uri? at)
     }
 
     [GeneratedRegex(@"[\s\u200B\u2028\u2029]+")]
-    private static partial Regex White();
+    private static partial Regex WhiteSpacePattern();
 }

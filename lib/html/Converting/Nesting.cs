@@ -41,7 +41,7 @@ internal static class Nesting
         "wbr"
     );
 
-    public static bool IsDeep(string html)
+    public static bool IsTooDeep(string html)
     {
         var open = 0;
         var unended = 0;
@@ -61,7 +61,7 @@ internal static class Nesting
             }
 
             var step = html[at + 1] == '/' ? -1 : 1;
-            var name = NameAt(html, step < 0 ? at + 2 : at + 1);
+            var name = TagNameAt(html, step < 0 ? at + 2 : at + 1);
             if (name.Length == 0 || voidElements.Contains(name))
             {
                 continue;
@@ -86,7 +86,7 @@ internal static class Nesting
     }
 
     /// <summary>The name of a tag; empty if there is none. No element has a longer name than the limit.</summary>
-    private static string NameAt(string html, int at)
+    private static string TagNameAt(string html, int at)
     {
         const int longest = 20;
         var end = at;

@@ -17,33 +17,33 @@ internal static partial class PictureAddress
     ];
 
     /// <summary>Its URL; null if it has none on the web.</summary>
-    public static Uri? Of(IElement picture, Uri? at) =>
-        Candidates(picture)
+    public static Uri? Find(IElement picture, Uri? at) =>
+        CandidateUrls(picture)
             .Where(it => !string.IsNullOrWhiteSpace(it))
-            .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && Links.IsOnTheWeb(whole) ? whole : null)
+            .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && Links.IsWebUrl(whole) ? whole : null)
             .FirstOrDefault(it => it is not null);
 
-    private static IEnumerable<string?> Candidates(IElement picture)
+    private static IEnumerable<string?> CandidateUrls(IElement picture)
     {
         foreach (var attribute in lazyAttributes)
         {
             yield return picture.GetAttribute(attribute);
         }
 
-        yield return Largest(LazySet(picture));
+        yield return LargestInSourceSet(LazySourceSet(picture));
         yield return picture.GetAttribute("src");
-        yield return Largest(picture.GetAttribute("srcset"));
+        yield return LargestInSourceSet(picture.GetAttribute("srcset"));
         if (picture.ParentElement is { LocalName: "picture", FirstElementChild: { LocalName: "source" } source })
         {
-            yield return Largest(LazySet(source) ?? source.GetAttribute("srcset"));
+            yield return LargestInSourceSet(LazySourceSet(source) ?? source.GetAttribute("srcset"));
         }
     }
 
-    private static string? LazySet(IElement element) =>
+    private static string? LazySourceSet(IElement element) =>
         element.GetAttribute("data-srcset") ?? element.GetAttribute("data-lazy-srcset");
 
-    private static string? Largest(string? set) =>
-        Candidate()
+    private static string? LargestInSourceSet(string? set) =>
+        SourceSetEntryPattern()
             .Matches(set ?? "")
             .MaxBy(it =>
                 double.TryParse(it.Groups["size"].ValueSpan, CultureInfo.InvariantCulture, out var size) ? size : 1
@@ -53,5 +53,5 @@ internal static partial class PictureAddress
 
     /// <summary>A URL, which can contain commas, with its width or density.</summary>
     [GeneratedRegex(@"(?<url>[^\s,]\S*)(?:\s+(?<size>[0-9.]+)[wx](?=[\s,]|$))?")]
-    private static partial Regex Candidate();
+    private static partial Regex SourceSetEntryPattern();
 }

@@ -6,11 +6,11 @@ namespace NetworkBackend.Html.Converting;
 internal static partial class PlainClipboardText
 {
     /// <summary>The text, with a paragraph for each item whose label Markdown lacks. All other lines stay as they are.</summary>
-    public static string Markdown(string text)
+    public static string ToMarkdown(string text)
     {
         var lines = text.ReplaceLineEndings("\n").Split('\n');
         var hasCode = text.Contains("```", StringComparison.Ordinal);
-        if (hasCode || lines.Count(it => Item().IsMatch(it)) < 2)
+        if (hasCode || lines.Count(it => LabelledItemPattern().IsMatch(it)) < 2)
         {
             return text;
         }
@@ -19,13 +19,13 @@ internal static partial class PlainClipboardText
         Stack<string> margins = new();
         foreach (var line in lines)
         {
-            var item = Item().Match(line);
+            var item = LabelledItemPattern().Match(line);
             if (item.Success && written is [.., { Length: > 0 }])
             {
                 written.Add("");
             }
 
-            written.Add(item.Success ? Paragraph(item, margins) : line);
+            written.Add(item.Success ? FormatItemAsParagraph(item, margins) : line);
         }
 
         return string.Join('\n', written);
@@ -33,7 +33,7 @@ internal static partial class PlainClipboardText
 
     /// <param name="item">A line with a label.</param>
     /// <param name="margins">The white space before the items above it.</param>
-    private static string Paragraph(Match item, Stack<string> margins)
+    private static string FormatItemAsParagraph(Match item, Stack<string> margins)
     {
         var margin = item.Groups["margin"].Value;
         while (margins.TryPeek(out var above) && above.Length >= margin.Length)
@@ -44,12 +44,12 @@ internal static partial class PlainClipboardText
         margins.Push(margin);
 
         // The outermost margin stays, because it can place the item within one of Markdown's own.
-        var indent = margins.Last() + ListLabels.Indent(margins.Count - 1);
-        return $"{indent}{MarkdownSyntax.Line(item.Groups["label"].Value)} {item.Groups["text"].Value}";
+        var indent = margins.Last() + ListLabels.IndentForDepth(margins.Count - 1);
+        return $"{indent}{MarkdownSyntax.EscapeLineStart(item.Groups["label"].Value)} {item.Groups["text"].Value}";
     }
 
     [GeneratedRegex(
         @"^(?<margin>\s{0,60})(?<label>\(?(?:[0-9]{1,4}|\p{L}|[ivxIVX]{2,6})\)|(?:\p{Ll}|[ivx]{2,6})\.)\s+(?<text>\S.*)"
     )]
-    private static partial Regex Item();
+    private static partial Regex LabelledItemPattern();
 }

@@ -15,13 +15,13 @@ internal static partial class ReviewMarks
     private const string Deletions = ".msoDel, del[cite^='mailto:'], .TrackChangeTextDeletion";
     private const string Insertions = ".msoIns, ins[cite^='mailto:'], .TrackChangeTextInsertion";
 
-    public static bool AreIn(IElement body) => Unwanted(body).Length > 0 || body.QuerySelector(Insertions) is not null;
+    public static bool ExistIn(IElement body) => FindCommentsAndDeletions(body).Length > 0 || body.QuerySelector(Insertions) is not null;
 
     /// <summary>Leaves the text as it is when all changes are accepted, and all comments deleted.</summary>
-    public static void Remove(IElement body)
+    public static void AcceptChangesAndRemoveComments(IElement body)
     {
         HashSet<IElement?> shortened = [];
-        foreach (var mark in Unwanted(body))
+        foreach (var mark in FindCommentsAndDeletions(body))
         {
             shortened.Add(mark.Closest("p, h1, h2, h3, h4, h5, h6"));
             mark.Remove();
@@ -33,16 +33,16 @@ internal static partial class ReviewMarks
         }
     }
 
-    private static IElement[] Unwanted(IElement body) =>
+    private static IElement[] FindCommentsAndDeletions(IElement body) =>
         [
             .. body.QuerySelectorAll($"{Comments}, {Deletions}"),
-            .. body.QuerySelectorAll("[style]").Where(it => CommentOrDeletedRow().IsMatch(it.GetAttribute("style")!)),
+            .. body.QuerySelectorAll("[style]").Where(it => CommentOrDeletedRowPattern().IsMatch(it.GetAttribute("style")!)),
         ];
 
     /// <summary>The number of a deleted item or heading can stand outside the deletion.</summary>
     private static bool HasOnlyItsLabel(IElement paragraph) =>
-        paragraph.TextContent.Trim() == ClipboardStyle.LabelOf(paragraph)?.TextContent.Trim();
+        paragraph.TextContent.Trim() == ClipboardStyle.FindListLabel(paragraph)?.TextContent.Trim();
 
     [GeneratedRegex(@"mso-(?:element|special-character):\s*comment|mso-table-deleted:", RegexOptions.IgnoreCase)]
-    private static partial Regex CommentOrDeletedRow();
+    private static partial Regex CommentOrDeletedRowPattern();
 }

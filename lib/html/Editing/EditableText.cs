@@ -25,7 +25,7 @@ public sealed partial class EditableText
     private EditableText(string written)
     {
         this.written = written;
-        parts = Parts(written);
+        parts = SplitIntoParts(written);
     }
 
     /// <summary>Each part as it looks, as sanitised HTML.</summary>
@@ -60,7 +60,7 @@ public sealed partial class EditableText
                 text.Append(written[parts[number].Place]);
                 last = number;
             }
-            else if (part.Html is { } html && Markdown(html) is { Length: > 0 } markdown)
+            else if (part.Html is { } html && ToMarkdown(html) is { Length: > 0 } markdown)
             {
                 text.Append(text.Length == 0 ? "" : "\n\n").Append(markdown);
                 last = newPart;
@@ -75,26 +75,26 @@ public sealed partial class EditableText
         return text.ToString();
     }
 
-    private static string Markdown(string html)
+    private static string ToMarkdown(string html)
     {
-        var markdown = ClipboardText.Markdown(html) ?? "";
+        var markdown = ClipboardText.ToMarkdown(html) ?? "";
 
         // The conversion gives a lone heading level 2. One that was only corrected keeps its own.
         return
-            Heading().Match(html) is { Success: true, Groups: var groups }
+            HeadingPattern().Match(html) is { Success: true, Groups: var groups }
             && markdown.StartsWith("## ", StringComparison.Ordinal)
             ? new string('#', groups["level"].Value[0] - '0') + markdown[2..]
             : markdown;
     }
 
-    private static ImmutableArray<(Range Place, string Html)> Parts(string written)
+    private static ImmutableArray<(Range Place, string Html)> SplitIntoParts(string written)
     {
         ImmutableArray<Range> paragraphs =
         [
-            .. Paragraph().Matches(written).Select(it => it.Index..(it.Index + it.Length)),
+            .. ParagraphPattern().Matches(written).Select(it => it.Index..(it.Index + it.Length)),
         ];
         var parts = ImmutableArray.CreateBuilder<(Range Place, string Html)>();
-        Divide(
+        DivideParagraphs(
             written,
             paragraphs.Length > MostParagraphs ? [paragraphs[0].Start..paragraphs[^1].End] : paragraphs,
             parts
@@ -105,7 +105,7 @@ public sealed partial class EditableText
     /// <summary>
     /// Divides paragraphs where the parts look alike on their own and together. Items of one list with empty lines between them, for example, stay together.
     /// </summary>
-    private static void Divide(
+    private static void DivideParagraphs(
         string written,
         ImmutableArray<Range> paragraphs,
         ImmutableArray<(Range Place, string Html)>.Builder parts
@@ -117,9 +117,9 @@ public sealed partial class EditableText
         }
 
         Range whole = paragraphs[0].Start..paragraphs[^1].End;
-        var html = HtmlSanitizer.OfMarkdown(written[whole]).Trim();
-        ImmutableArray<string> each = [.. paragraphs.Select(it => HtmlSanitizer.OfMarkdown(written[it]).Trim())];
-        if (paragraphs.Length == 1 || LooksLike(html, each))
+        var html = HtmlSanitizer.RenderMarkdown(written[whole]).Trim();
+        ImmutableArray<string> each = [.. paragraphs.Select(it => HtmlSanitizer.RenderMarkdown(written[it]).Trim())];
+        if (paragraphs.Length == 1 || RendersSameAsParts(html, each))
         {
             parts.AddRange(paragraphs.Zip(each));
             return;
@@ -131,10 +131,10 @@ public sealed partial class EditableText
             var at = 1 + ((((paragraphs.Length - 2) / 2) + i) % (paragraphs.Length - 1));
             var before = written[whole.Start..paragraphs[at - 1].End];
             var after = written[paragraphs[at].Start..whole.End];
-            if (LooksLike(html, [HtmlSanitizer.OfMarkdown(before), HtmlSanitizer.OfMarkdown(after)]))
+            if (RendersSameAsParts(html, [HtmlSanitizer.RenderMarkdown(before), HtmlSanitizer.RenderMarkdown(after)]))
             {
-                Divide(written, paragraphs[..at], parts);
-                Divide(written, paragraphs[at..], parts);
+                DivideParagraphs(written, paragraphs[..at], parts);
+                DivideParagraphs(written, paragraphs[at..], parts);
                 return;
             }
         }
@@ -142,18 +142,18 @@ public sealed partial class EditableText
         parts.Add((whole, html));
     }
 
-    private static bool LooksLike(string html, IEnumerable<string> parts) =>
-        White().Replace(html, "") == White().Replace(string.Concat(parts), "");
+    private static bool RendersSameAsParts(string html, IEnumerable<string> parts) =>
+        WhiteSpacePattern().Replace(html, "") == WhiteSpacePattern().Replace(string.Concat(parts), "");
 
     /// <summary>Lines up to the next empty one, without the line feed at their end.</summary>
     [GeneratedRegex(@"^[^\S\n]*\S.*(?:\n[^\S\n]*\S.*)*", RegexOptions.Multiline)]
-    private static partial Regex Paragraph();
+    private static partial Regex ParagraphPattern();
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex White();
+    private static partial Regex WhiteSpacePattern();
 
     [GeneratedRegex("^<h(?<level>[1-6])[ >]")]
-    private static partial Regex Heading();
+    private static partial Regex HeadingPattern();
 }
 
 /// <summary>A part of an edited text.</summary>

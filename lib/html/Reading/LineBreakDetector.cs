@@ -14,7 +14,7 @@ internal sealed class LineBreakDetector(string source)
 
     private readonly string[] _lines = source.Split('\n');
 
-    public void Read(MarkdownDocument document)
+    public void MarkTypedBreaks(MarkdownDocument document)
     {
         foreach (var paragraph in document.Descendants<ParagraphBlock>().Where(it => it.Inline is not null))
         {
@@ -24,7 +24,7 @@ internal sealed class LineBreakDetector(string source)
                     !it.IsHard && it.PreviousSibling is not HtmlInline { Tag: ['<', 'b' or 'B', 'r' or 'R', ..] }
                 )
                 .ToArray();
-            if (breaks.Length > 0 && !IsWrapped(breaks, paragraph.Parent is ListItemBlock))
+            if (breaks.Length > 0 && !IsAutomaticallyWrapped(breaks, paragraph.Parent is ListItemBlock))
             {
                 foreach (var typed in breaks)
                 {
@@ -34,7 +34,7 @@ internal sealed class LineBreakDetector(string source)
         }
     }
 
-    private bool IsWrapped(LineBreakInline[] breaks, bool isItem)
+    private bool IsAutomaticallyWrapped(LineBreakInline[] breaks, bool isItem)
     {
         var pairs = breaks
             .Where(it => it.Line + 1 < _lines.Length)
@@ -46,13 +46,13 @@ internal sealed class LineBreakDetector(string source)
             || (
                 width is >= NarrowestWrap and <= WidestWrap
                 && goOn * 2 >= pairs.Length
-                && pairs.All(it => it.Ended.Length + 1 + FirstWord(it.Next.Trim()) > width)
+                && pairs.All(it => it.Ended.Length + 1 + FirstWordLength(it.Next.Trim()) > width)
             );
     }
 
     /// <summary>True if a line starts in the middle of a sentence.</summary>
     private static bool ContinuesSentence(string line) => char.IsLower(line.FirstOrDefault(char.IsLetterOrDigit));
 
-    private static int FirstWord(string line) =>
+    private static int FirstWordLength(string line) =>
         line.IndexOf(' ', StringComparison.Ordinal) is >= 0 and var end ? end : line.Length;
 }

@@ -38,13 +38,13 @@ internal sealed partial class LineNormalizer
         LineNormalizer typed = new(text.ReplaceLineEndings("\n"));
         for (var i = 0; i < typed._lines.Length; i++)
         {
-            typed.Write(i);
+            typed.WriteLine(i);
         }
 
         return string.Join('\n', typed._written);
     }
 
-    private void Write(int at)
+    private void WriteLine(int at)
     {
         var line = _lines[at];
         if (_fence is not null)
@@ -57,7 +57,7 @@ internal sealed partial class LineNormalizer
 
             _written.Add(line);
         }
-        else if (Fence().Match(line) is { Success: true } opening)
+        else if (CodeFencePattern().Match(line) is { Success: true } opening)
         {
             _fence = opening.Groups["ticks"].Value;
             _written.Add(line);
@@ -66,16 +66,16 @@ internal sealed partial class LineNormalizer
         {
             _written.Add("");
         }
-        else if (!UnderlinesAHeading(at))
+        else if (!TryConvertUnderlinedHeading(at))
         {
-            _written.Add(Placed(line, at));
+            _written.Add(FixIndentation(line, at));
         }
     }
 
     /// <summary>
     /// Converts a single line that is fully underlined to a heading. Two hyphens, or a few below a long line, are a signature or a separator instead.
     /// </summary>
-    private bool UnderlinesAHeading(int at)
+    private bool TryConvertUnderlinedHeading(int at)
     {
         var line = _lines[at].AsSpan().Trim();
         var isUnderline = line.Length >= 3 && line[0] is '=' or '-' && !line.ContainsAnyExcept(line[0]);
@@ -90,7 +90,7 @@ internal sealed partial class LineNormalizer
             !isWhole
             || title.Length is 0 or > LongestHeading
             || !char.IsLetterOrDigit(title[0])
-            || ListMarker.Numbered().IsMatch(title)
+            || ListMarker.NumberedItemPattern().IsMatch(title)
             || title.Contains('|', StringComparison.Ordinal)
         )
         {
@@ -104,22 +104,22 @@ internal sealed partial class LineNormalizer
     /// <summary>
     /// Returns a line with the indentation that Markdown expects: list items by the level of their bullets, and indented lines outside of lists at the margin.
     /// </summary>
-    private string Placed(string line, int at)
+    private string FixIndentation(string line, int at)
     {
-        var indent = Indent(line);
-        if (Range().Match(line) is { Success: true } range)
+        var indent = IndentWidth(line);
+        if (DateRangePattern().Match(line) is { Success: true } range)
         {
             return line.Insert(range.Length, @"\");
         }
 
-        if (ListMarker.Of(line) is { } bullet)
+        if (ListMarker.Parse(line) is { } bullet)
         {
             _listIndent = _list is null ? indent : _listIndent;
             _list ??= bullet;
-            return bullet.IsWord ? bullet.Below(_list) : Indented(line, indent);
+            return bullet.IsNonMarkdownBullet ? bullet.ToMarkdownItem(_list) : RemoveListIndent(line, indent);
         }
 
-        if (_list is not null && indent == 0 && EndsItem(line, at))
+        if (_list is not null && indent == 0 && EndsListItem(line, at))
         {
             _written.Add("");
             _list = null;
@@ -129,46 +129,46 @@ internal sealed partial class LineNormalizer
             _list is not null && (indent >= 2 || (at > 0 && !string.IsNullOrWhiteSpace(_lines[at - 1])));
         if (continuesItem)
         {
-            return Plain(Indented(line, indent), at);
+            return EscapeLiteralMarks(RemoveListIndent(line, indent), at);
         }
 
         _list = null;
-        return Plain(indent < CodeIndent ? line : line.TrimStart(), at);
+        return EscapeLiteralMarks(indent < CodeIndent ? line : line.TrimStart(), at);
     }
 
     /// <summary>True if a line directly below a list item starts a new paragraph. Markdown would append it to the item.</summary>
-    private bool EndsItem(string line, int at) =>
+    private bool EndsListItem(string line, int at) =>
         at > 0
-        && ListMarker.Of(_lines[at - 1]) is not null
-        && !ListFilter.IsDate(_lines[at - 1])
+        && ListMarker.Parse(_lines[at - 1]) is not null
+        && !ListFilter.StartsWithDate(_lines[at - 1])
         && !char.IsLower(line.FirstOrDefault(char.IsLetterOrDigit));
 
-    private string Indented(string line, int indent) =>
+    private string RemoveListIndent(string line, int indent) =>
         _listIndent < CodeIndent ? line : new string(' ', Math.Max(0, indent - _listIndent)) + line.TrimStart();
 
     /// <summary>Escapes marks that are used as plain text.</summary>
-    private string Plain(string line, int at)
+    private string EscapeLiteralMarks(string line, int at)
     {
-        if (MoreThan().IsMatch(line) && !IsQuoted(at - 1) && !IsQuoted(at + 1))
+        if (MoreThanPattern().IsMatch(line) && !IsBlockQuoteLine(at - 1) && !IsBlockQuoteLine(at + 1))
         {
             return line.Replace(">", @"\>", StringComparison.Ordinal);
         }
 
-        if (Tildes().IsMatch(line))
+        if (TildesPattern().IsMatch(line))
         {
             return line.Replace("~", @"\~", StringComparison.Ordinal);
         }
 
-        return _definitions.IsText(line) ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\") : line;
+        return _definitions.IsFalseDefinition(line) ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\") : line;
     }
 
-    private bool IsQuoted(int at) =>
+    private bool IsBlockQuoteLine(int at) =>
         at >= 0
         && at < _lines.Length
         && _lines[at].AsSpan().TrimStart().StartsWith(">")
-        && !MoreThan().IsMatch(_lines[at]);
+        && !MoreThanPattern().IsMatch(_lines[at]);
 
-    private static int Indent(string line)
+    private static int IndentWidth(string line)
     {
         var column = 0;
         foreach (var letter in line)
@@ -188,19 +188,19 @@ internal sealed partial class LineNormalizer
         @"^\s*(?:>\s*|[-*+]\s+|[0-9]{1,9}[.)]\s+)*(?<ticks>`{3,})[^`]*$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
     )]
-    private static partial Regex Fence();
+    private static partial Regex CodeFencePattern();
 
     /// <summary>Matches a range of dates, which is not a nested list.</summary>
     [GeneratedRegex(@"^\s*[0-9]{1,2}(?=\.\s+[-+*]\s+[0-9])")]
-    private static partial Regex Range();
+    private static partial Regex DateRangePattern();
 
     /// <summary>Matches "more than" before a number, which is not a quotation.</summary>
     [GeneratedRegex(
         @"^\s*>(?:[0-9]|=|\s?[0-9]+\s*(?:år|kr|%|pers|stk|timer|min|dager|,-))",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex MoreThan();
+    private static partial Regex MoreThanPattern();
 
     [GeneratedRegex(@"^\s*~{3,}")]
-    private static partial Regex Tildes();
+    private static partial Regex TildesPattern();
 }

@@ -11,12 +11,12 @@ internal sealed partial class LinkDefinitions(string text)
     private Dictionary<string, int>? _names;
 
     /// <summary>True for a line that Markdown would parse as a definition, but that is text.</summary>
-    public bool IsText(string line) =>
-        Definition().Match(line) is { Success: true } match
-        && (!match.Groups["address"].Success || Names.GetValueOrDefault(match.Groups["name"].Value) < 2);
+    public bool IsFalseDefinition(string line) =>
+        DefinitionPattern().Match(line) is { Success: true } match
+        && (!match.Groups["address"].Success || CountsByName.GetValueOrDefault(match.Groups["name"].Value) < 2);
 
-    private Dictionary<string, int> Names =>
-        _names ??= Name()
+    private Dictionary<string, int> CountsByName =>
+        _names ??= BracketedNamePattern()
             .Matches(text)
             .GroupBy(it => it.Groups["name"].Value, StringComparer.OrdinalIgnoreCase)
             .ToDictionary(it => it.Key, it => it.Count(), StringComparer.OrdinalIgnoreCase);
@@ -25,8 +25,8 @@ internal sealed partial class LinkDefinitions(string text)
         @"^\s{0,3}\[(?<name>[^\[\]]{1,200})(?<!\\)\]:\s*(?<address><?(?:https?:|mailto:|tel:|sms:|www\.|/|\#))?",
         RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
     )]
-    private static partial Regex Definition();
+    private static partial Regex DefinitionPattern();
 
     [GeneratedRegex(@"\[(?<name>[^\[\]]{1,200})\]", RegexOptions.ExplicitCapture)]
-    private static partial Regex Name();
+    private static partial Regex BracketedNamePattern();
 }

@@ -15,21 +15,21 @@ internal sealed partial class ListFilter(string source)
     private int? _firstFootnote;
 
     /// <summary>True if a line begins with a date.</summary>
-    public static bool IsDate(string line) => Date().IsMatch(line, line.Length - line.AsSpan().TrimStart().Length);
+    public static bool StartsWithDate(string line) => DatePattern().IsMatch(line, line.Length - line.AsSpan().TrimStart().Length);
 
-    public void Read(ContainerBlock within)
+    public void ConvertFalseLists(ContainerBlock within)
     {
         List<Block> read = [];
         foreach (var block in within)
         {
             if (block is ContainerBlock inner)
             {
-                Read(inner);
+                ConvertFalseLists(inner);
             }
 
-            if (block is ListBlock list && !IsList(list))
+            if (block is ListBlock list && !IsUnambiguousList(list))
             {
-                WriteLines(list, read);
+                WriteItemsAsLines(list, read);
             }
             else
             {
@@ -44,36 +44,36 @@ internal sealed partial class ListFilter(string source)
         }
     }
 
-    private bool IsList(ListBlock list)
+    private bool IsUnambiguousList(ListBlock list)
     {
         var items = list.OfType<ListItemBlock>().ToArray();
         if (list.IsOrdered)
         {
-            return items.Length > 1 && !items.Any(it => Date().IsMatch(source, it.Span.Start)) && AreConsecutive(items);
+            return items.Length > 1 && !items.Any(it => DatePattern().IsMatch(source, it.Span.Start)) && AreNumberedConsecutively(items);
         }
 
-        var isSum = list.BulletType == '+' && items.Any(it => Sum().IsMatch(source, it.Span.Start));
-        var isFootnote = list.BulletType == '*' && items.Length == 1 && FootnoteBefore(list.Span.Start);
+        var isSum = list.BulletType == '+' && items.Any(it => PlusNumberPattern().IsMatch(source, it.Span.Start));
+        var isFootnote = list.BulletType == '*' && items.Length == 1 && HasFootnoteMarkBefore(list.Span.Start);
         return !isSum && !isFootnote;
     }
 
-    private bool AreConsecutive(ListItemBlock[] items)
+    private bool AreNumberedConsecutively(ListItemBlock[] items)
     {
         var expected = items.Select((_, index) => (items[0].Order + index).ToString(CultureInfo.InvariantCulture));
-        return items.Select(it => Marker(it)[..^1]).SequenceEqual(expected);
+        return items.Select(it => TypedMarkerOf(it)[..^1]).SequenceEqual(expected);
     }
 
-    private bool FootnoteBefore(int at)
+    private bool HasFootnoteMarkBefore(int at)
     {
-        _firstFootnote ??= FootnoteMark().Match(source) is { Success: true } match ? match.Index : int.MaxValue;
+        _firstFootnote ??= FootnoteMarkPattern().Match(source) is { Success: true } match ? match.Index : int.MaxValue;
         return _firstFootnote < at;
     }
 
     /// <summary>Returns the typed number or bullet of an item.</summary>
-    private string Marker(ListItemBlock item) => TypedMarker().Match(source, item.Span.Start).Value;
+    private string TypedMarkerOf(ListItemBlock item) => TypedMarkerPattern().Match(source, item.Span.Start).Value;
 
     /// <summary>Writes each item on its own line; items without text between them form one paragraph.</summary>
-    private void WriteLines(ListBlock list, List<Block> read)
+    private void WriteItemsAsLines(ListBlock list, List<Block> read)
     {
         var line = read is [.., ParagraphBlock before] && IsDirectlyBelow(list, before) ? before : null;
         foreach (var item in list.OfType<ListItemBlock>())
@@ -97,8 +97,8 @@ internal sealed partial class ListFilter(string source)
                 read.Add(line);
             }
 
-            words.AppendChild(new LiteralInline($"{Marker(item)}{(blocks.Length == 0 ? "" : " ")}"));
-            Move(first?.Inline, words);
+            words.AppendChild(new LiteralInline($"{TypedMarkerOf(item)}{(blocks.Length == 0 ? "" : " ")}"));
+            MoveInlines(first?.Inline, words);
             if (blocks.Length > (first is null ? 0 : 1))
             {
                 read.AddRange(blocks.Where(it => it != first));
@@ -111,7 +111,7 @@ internal sealed partial class ListFilter(string source)
         paragraph.Span.End < list.Span.Start
         && source.AsSpan(paragraph.Span.End + 1, list.Span.Start - paragraph.Span.End - 1).Count('\n') == 1;
 
-    private static void Move(ContainerInline? from, ContainerInline to)
+    private static void MoveInlines(ContainerInline? from, ContainerInline to)
     {
         while (from?.FirstChild is { } next)
         {
@@ -121,18 +121,18 @@ internal sealed partial class ListFilter(string source)
     }
 
     [GeneratedRegex(@"\G(?:[0-9]+[.)]|[-+*])")]
-    private static partial Regex TypedMarker();
+    private static partial Regex TypedMarkerPattern();
 
     /// <summary>Matches a date in the languages of the centres. Its number is not a list number.</summary>
     [GeneratedRegex(
         @"\G[0-9]{1,2}\.\s+(?:og|til|eller|and|[-–]|\S+\s+(?:og|til|eller)\s+[0-9]|)\s*(?:[0-9]{1,2}\.\s+)?(?:jan|feb|mar|apr|mai|maj|may|jun|jul|aug|sep|okt|oct|nov|des|dec|ođđajag|guovvam|njukčam|cuoŋom|miessem|geassem|suoidnem|borgem|čakčam|golggotm|skábmam|juovlam)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Date();
+    private static partial Regex DatePattern();
 
     [GeneratedRegex(@"\G\+\s+[0-9]")]
-    private static partial Regex Sum();
+    private static partial Regex PlusNumberPattern();
 
     [GeneratedRegex(@"[\w)]\*(?=[\s.,;:)]|$)")]
-    private static partial Regex FootnoteMark();
+    private static partial Regex FootnoteMarkPattern();
 }

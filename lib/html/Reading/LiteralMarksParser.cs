@@ -30,10 +30,10 @@ internal sealed class LiteralMarksParser : InlineParser
 
         if (mark is '~' or '^' && to == from + 1)
         {
-            return ReadIndex(processor, ref slice);
+            return TryReadSubscriptOrSuperscript(processor, ref slice);
         }
 
-        if (!IsSign(text, from, to, slice.End))
+        if (!IsLiteralMark(text, from, to, slice.End))
         {
             return false;
         }
@@ -44,7 +44,7 @@ internal sealed class LiteralMarksParser : InlineParser
     }
 
     /// <summary>True between two numbers, and inside a word without an earlier mark of the same kind.</summary>
-    private static bool IsSign(string text, int from, int to, int end)
+    private static bool IsLiteralMark(string text, int from, int to, int end)
     {
         if (from == 0 || to > end || !char.IsLetterOrDigit(text[from - 1]) || !char.IsLetterOrDigit(text[to]))
         {
@@ -65,7 +65,7 @@ internal sealed class LiteralMarksParser : InlineParser
         return text[before] != text[from] && (to == from + 1 || char.IsDigit(text[to]));
     }
 
-    private static bool ReadIndex(InlineProcessor processor, ref StringSlice slice)
+    private static bool TryReadSubscriptOrSuperscript(InlineProcessor processor, ref StringSlice slice)
     {
         var text = slice.Text;
         var from = slice.Start;
@@ -81,7 +81,7 @@ internal sealed class LiteralMarksParser : InlineParser
         }
 
         var isClosed = to > from + 1 && to <= slice.End && text[to] == mark;
-        if (isClosed && from > 0 && CanHaveIndex(text[from - 1], mark))
+        if (isClosed && from > 0 && CanTakeSubscriptOrSuperscript(text[from - 1], mark))
         {
             EmphasisInline index = new()
             {
@@ -101,6 +101,6 @@ internal sealed class LiteralMarksParser : InlineParser
         return true;
     }
 
-    private static bool CanHaveIndex(char before, char mark) =>
+    private static bool CanTakeSubscriptOrSuperscript(char before, char mark) =>
         mark == '^' ? char.IsLetterOrDigit(before) || before == ')' : char.IsLetter(before);
 }

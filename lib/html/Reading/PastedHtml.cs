@@ -24,21 +24,21 @@ internal static partial class PastedHtml
     ];
 
     /// <summary>Removes what browsers do not display: comments, scripts, styles and frames.</summary>
-    public static string WithoutUnread(string text)
+    public static string RemoveUndisplayed(string text)
     {
         foreach (var (opening, closing) in text.Contains('<', StringComparison.Ordinal) ? unread : [])
         {
-            text = Without(text, opening, closing);
+            text = RemoveBetween(text, opening, closing);
         }
 
         return text;
     }
 
     /// <summary>Returns the length of the tag at a position; 0 if there is none.</summary>
-    public static int TagAt(string text, int at, int end)
+    public static int TagLengthAt(string text, int at, int end)
     {
         var lengthAhead = Math.Min(end + 1 - at, Furthest);
-        var tag = Tag().Match(text, at, lengthAhead);
+        var tag = TagPattern().Match(text, at, lengthAhead);
         if (!tag.Success)
         {
             return 0;
@@ -55,7 +55,7 @@ internal static partial class PastedHtml
         return nearby.Contains(counterpart, StringComparison.OrdinalIgnoreCase) ? tag.Length : 0;
     }
 
-    private static string Without(string text, string opening, string closing)
+    private static string RemoveBetween(string text, string opening, string closing)
     {
         StringBuilder? rest = null;
         var from = 0;
@@ -93,17 +93,17 @@ internal static partial class PastedHtml
             | RegexOptions.ExplicitCapture
             | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Tag();
+    private static partial Regex TagPattern();
 }
 
 /// <summary>Parses a pasted tag within a line.</summary>
-internal sealed class PastedTag : InlineParser
+internal sealed class PastedTagParser : InlineParser
 {
-    public PastedTag() => OpeningCharacters = ['<'];
+    public PastedTagParser() => OpeningCharacters = ['<'];
 
     public override bool Match(InlineProcessor processor, ref StringSlice slice)
     {
-        var length = PastedHtml.TagAt(slice.Text, slice.Start, slice.End);
+        var length = PastedHtml.TagLengthAt(slice.Text, slice.Start, slice.End);
         if (length == 0)
         {
             return false;
@@ -116,11 +116,11 @@ internal sealed class PastedTag : InlineParser
 }
 
 /// <summary>Parses a block that starts with a pasted block-level tag and ends at the next empty line.</summary>
-internal sealed partial class PastedBlock : HtmlBlockParser
+internal sealed partial class PastedBlockParser : HtmlBlockParser
 {
     public override BlockState TryOpen(BlockProcessor processor) =>
-        Opening().IsMatch(processor.Line.Text, processor.Line.Start)
-        && PastedHtml.TagAt(processor.Line.Text, processor.Line.Start, processor.Line.End) > 0
+        BlockTagPattern().IsMatch(processor.Line.Text, processor.Line.Start)
+        && PastedHtml.TagLengthAt(processor.Line.Text, processor.Line.Start, processor.Line.End) > 0
             ? base.TryOpen(processor)
             : BlockState.None;
 
@@ -128,5 +128,5 @@ internal sealed partial class PastedBlock : HtmlBlockParser
         @"\G</?(?:address|article|aside|blockquote|center|dd|div|dl|dt|figcaption|figure|footer|h[1-6]|header|hr|li|main|nav|ol|p|section|table|tbody|td|tfoot|th|thead|tr|ul)[\s/>]",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Opening();
+    private static partial Regex BlockTagPattern();
 }

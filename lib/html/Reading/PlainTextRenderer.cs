@@ -25,7 +25,7 @@ internal sealed class PlainTextRenderer
 
     private PlainTextRenderer() { }
 
-    public static string Of(string safeHtml)
+    public static string Render(string safeHtml)
     {
         PlainTextRenderer renderer = new();
         for (var at = 0; at < safeHtml.Length; )
@@ -43,11 +43,11 @@ internal sealed class PlainTextRenderer
 
             if (isTag)
             {
-                renderer.Tag(safeHtml.AsSpan(at + 1, end - at - 2));
+                renderer.ApplyTag(safeHtml.AsSpan(at + 1, end - at - 2));
             }
             else
             {
-                renderer.Append(ShiftedDigits.Of(WebUtility.HtmlDecode(safeHtml[at..end]), renderer._shift));
+                renderer.AppendText(ShiftedDigits.ToSuperscriptOrSubscript(WebUtility.HtmlDecode(safeHtml[at..end]), renderer._shift));
             }
 
             at = end;
@@ -56,7 +56,7 @@ internal sealed class PlainTextRenderer
         return renderer._text.ToString();
     }
 
-    private void Tag(ReadOnlySpan<char> tag)
+    private void ApplyTag(ReadOnlySpan<char> tag)
     {
         var space = tag.IndexOf(' ');
         switch (space < 0 ? tag : tag[..space])
@@ -74,7 +74,7 @@ internal sealed class PlainTextRenderer
                 _shift = null;
                 break;
             case "ol":
-                Line();
+                EndLine();
                 _lists.Push(
                     tag.IndexOf("start=\"") is >= 0 and var start
                         ? int.Parse(tag[(start + 7)..^1], CultureInfo.InvariantCulture)
@@ -82,33 +82,33 @@ internal sealed class PlainTextRenderer
                 );
                 break;
             case "ul":
-                Line();
+                EndLine();
                 _lists.Push(null);
                 break;
             case "/ol" or "/ul":
                 _lists.TryPop(out _);
                 break;
             case "li":
-                Line();
+                EndLine();
                 if (_lists.TryPop(out var number))
                 {
-                    Append(number is { } ordinal ? string.Create(CultureInfo.InvariantCulture, $"{ordinal}. ") : "");
+                    AppendText(number is { } ordinal ? string.Create(CultureInfo.InvariantCulture, $"{ordinal}. ") : "");
                     _lists.Push(number + 1);
                     _item = _text.Length;
                 }
 
                 break;
             case "/td" or "/th":
-                Append(" ");
+                AppendText(" ");
                 break;
             case "br" or "hr" or "p" or "table" or "pre" or "blockquote":
             case "/p" or "/li" or "/tr" or "/pre" or "/dt" or "/dd" or "/blockquote" or ['/', 'h', _]:
-                Line();
+                EndLine();
                 break;
         }
     }
 
-    private void Append(string words)
+    private void AppendText(string words)
     {
         if (_struckOut == 0)
         {
@@ -116,7 +116,7 @@ internal sealed class PlainTextRenderer
         }
     }
 
-    private void Line()
+    private void EndLine()
     {
         if (_text.Length > 0 && _text.Length != _item && _text[^1] != '\n')
         {

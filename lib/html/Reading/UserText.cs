@@ -15,15 +15,15 @@ namespace NetworkBackend.Html.Reading;
 /// </summary>
 internal static partial class UserText
 {
-    private static readonly MarkdownPipeline pipeline = Pipeline().UsePipeTables().Use<AsTyped>().Build();
-    private static readonly MarkdownPipeline withoutTables = Pipeline().Use<AsTyped>().Build();
+    private static readonly MarkdownPipeline pipeline = CreatePipelineBuilder().UsePipeTables().Use<TypedTextExtension>().Build();
+    private static readonly MarkdownPipeline withoutTables = CreatePipelineBuilder().Use<TypedTextExtension>().Build();
 
     /// <summary>Converts a typed text to Markdown with the same meaning.</summary>
     public static string AsMarkdown(string text)
     {
-        var read = PastedHtml.WithoutUnread(OlderCharacters.Replaced(text));
+        var read = PastedHtml.RemoveUndisplayed(PastedControlCharacters.Replace(text));
         return LineNormalizer.AsMarkdown(
-            Telephone()
+            TelephoneLinkPattern()
                 .Replace(read, it =>
                     $"]({it.Groups["scheme"].Value}{string.Concat(it.Groups["number"].Value.Where(letter => letter == '+' || char.IsAsciiDigit(letter)))})"
                 )
@@ -32,12 +32,12 @@ internal static partial class UserText
 
     /// <summary>Renders that Markdown as unsanitised HTML.</summary>
     /// <exception cref="ArgumentException">The nesting is deeper than Markdig supports.</exception>
-    public static string Html(string markdown, bool mayHaveTables)
+    public static string RenderUnsanitisedHtml(string markdown, bool mayHaveTables)
     {
         var reading = mayHaveTables ? pipeline : withoutTables;
         var document = Markdown.Parse(markdown, reading);
-        new LineBreakDetector(markdown).Read(document);
-        new ListFilter(markdown).Read(document);
+        new LineBreakDetector(markdown).MarkTypedBreaks(document);
+        new ListFilter(markdown).ConvertFalseLists(document);
         return document.ToHtml(reading);
     }
 
@@ -46,9 +46,9 @@ internal static partial class UserText
         @"\]\(\s*(?<scheme>tel:|sms:|)(?<number>\+?[0-9][0-9 \u00A0-]{3,20})\)",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Telephone();
+    private static partial Regex TelephoneLinkPattern();
 
-    private static MarkdownPipelineBuilder Pipeline() =>
+    private static MarkdownPipelineBuilder CreatePipelineBuilder() =>
         new MarkdownPipelineBuilder()
             .UsePreciseSourceLocation()
             .UseAutoLinks(new AutoLinkOptions { UseHttpsForWWWLinks = true })
@@ -59,15 +59,15 @@ internal static partial class UserText
     /// <summary>
     /// Disables Markdown features that misread plain text: indented code blocks, and underlined headings, which <see cref="LineNormalizer"/> handles.
     /// </summary>
-    private sealed class AsTyped : IMarkdownExtension
+    private sealed class TypedTextExtension : IMarkdownExtension
     {
         public void Setup(MarkdownPipelineBuilder pipeline)
         {
             pipeline.BlockParsers.TryRemove<IndentedCodeBlockParser>();
             pipeline.BlockParsers.Find<ParagraphBlockParser>()!.ParseSetextHeadings = false;
-            pipeline.BlockParsers.ReplaceOrAdd<HtmlBlockParser>(new PastedBlock());
+            pipeline.BlockParsers.ReplaceOrAdd<HtmlBlockParser>(new PastedBlockParser());
             pipeline.InlineParsers.Find<AutolinkInlineParser>()!.Options.EnableHtmlParsing = false;
-            pipeline.InlineParsers.InsertBefore<AutolinkInlineParser>(new PastedTag());
+            pipeline.InlineParsers.InsertBefore<AutolinkInlineParser>(new PastedTagParser());
             pipeline.InlineParsers.InsertBefore<EmphasisInlineParser>(new LiteralMarksParser());
             pipeline.InlineParsers.InsertBefore<EscapeInlineParser>(new EscapedAddressParser());
         }

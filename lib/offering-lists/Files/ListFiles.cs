@@ -19,10 +19,10 @@ internal enum ListFileError
     TooManyTables,
     TooManyRows,
 
-    /// <summary>The list has text beyond <see cref="SeenTable.MostColumns"/> columns.</summary>
+    /// <summary>The list has text beyond <see cref="VisibleTable.MostColumns"/> columns.</summary>
     TooManyColumns,
 
-    /// <summary>The list has more than <see cref="SeenTable.MostCharacters"/> characters.</summary>
+    /// <summary>The list has more than <see cref="VisibleTable.MostCharacters"/> characters.</summary>
     TooMuchText,
 
     /// <summary>Excel or Word before 2007, or a file with a password: they look the same.</summary>
@@ -42,14 +42,14 @@ internal sealed class ListFileException(ListFileError error) : Exception(error.T
 }
 
 /// <summary>What a file contains, as text that people can also paste.</summary>
-/// <param name="Text">The table that is the list, with the <see cref="CellMarks"/> for what plain text cannot show.</param>
-/// <param name="Name">The name of its sheet, or the number of its table.</param>
-/// <param name="Others">The other sheets or tables with text. They are not read.</param>
-/// <param name="Unseen">What the table has that its author does not see. It is left out.</param>
-internal sealed record ListFile(string Text, string Name, ImmutableArray<string> Others, UnseenParts Unseen)
+/// <param name="TableText">The table that is the list, with the <see cref="CellMarks"/> for what plain text cannot show.</param>
+/// <param name="TableName">The name of its sheet, or the number of its table.</param>
+/// <param name="OtherTableNames">The other sheets or tables with text. They are not read.</param>
+/// <param name="HiddenParts">What the table has that its author does not see. It is left out.</param>
+internal sealed record ListFile(string TableText, string TableName, ImmutableArray<string> OtherTableNames, HiddenTableParts HiddenParts)
 {
     /// <summary>The paragraphs around a table in Word. They are not used.</summary>
-    public ImmutableArray<string> Around { get; init; } = [];
+    public ImmutableArray<string> SurroundingParagraphs { get; init; } = [];
 }
 
 /// <summary>Reads files from spreadsheets and Word.</summary>
@@ -83,25 +83,25 @@ internal static class ListFiles
         {
             { Length: > Largest } => (null, ListFileError.TooLarge),
             [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
-            [(byte)'P', (byte)'K', < 8, ..] => ReadPackage(file),
-            _ when TextFiles.Decode(file) is { } text && !IsMarkup(text) => (new(text, "", [], UnseenParts.None), null),
+            [(byte)'P', (byte)'K', < 8, ..] => ReadOfficePackage(file),
+            _ when TextFiles.Decode(file) is { } text && !IsHtmlOrXml(text) => (new(text, "", [], HiddenTableParts.None), null),
             _ => (null, ListFileError.OtherFormat),
         };
 
     /// <summary>Excel and Word also save web pages and plain XML.</summary>
-    private static bool IsMarkup(string text) =>
+    private static bool IsHtmlOrXml(string text) =>
         text.AsSpan().Trim() is ['<', .., '>'] || text.StartsWith("MIME-Version:", StringComparison.OrdinalIgnoreCase);
 
-    private static (ListFile? File, ListFileError? Error) ReadPackage(byte[] file)
+    private static (ListFile? File, ListFileError? Error) ReadOfficePackage(byte[] file)
     {
         try
         {
             using OfficePackage package = new(file);
-            var main = package.MainPart();
-            return (main is null ? null : package.RootOf(main)) switch
+            var main = package.MainPartPath();
+            return (main is null ? null : package.RootElementName(main)) switch
             {
-                "workbook" => Choose(ExcelWorkbook.Tables(package, main!)),
-                "document" => Choose(WordTables.In(package, main!)),
+                "workbook" => ChooseListTable(ExcelWorkbook.ReadTables(package, main!)),
+                "document" => ChooseListTable(WordTables.ReadAll(package, main!)),
                 _ => (null, ListFileError.OtherFormat),
             };
         }
@@ -116,25 +116,25 @@ internal static class ListFiles
     }
 
     /// <summary>The list among the tables: the sheet that was open when the file was saved, else the one with the most known headings.</summary>
-    private static (ListFile? File, ListFileError? Error) Choose(IEnumerable<SeenTable> tables)
+    private static (ListFile? File, ListFileError? Error) ChooseListTable(IEnumerable<VisibleTable> tables)
     {
         List<string> names = [];
-        (SeenTable Table, string Text, int Rank)? best = null;
+        (VisibleTable Table, string Text, int Rank)? best = null;
         foreach (var table in tables.Where(it => !it.IsEmpty))
         {
             names.Add(table.Name);
-            var text = table.AsText();
-            var known = ListedTable.In(text) is { Rows.IsEmpty: false } list ? list.Known : 0;
-            var rank = known > 0 && table.IsOpen ? int.MaxValue : known;
+            var text = table.ToTabSeparatedText();
+            var known = ListedTable.FindIn(text) is { Rows.IsEmpty: false } list ? list.KnownColumnCount : 0;
+            var rank = known > 0 && table.IsActiveSheet ? int.MaxValue : known;
             best = best is null || rank > best.Value.Rank ? (table, text, rank) : best;
         }
 
         return best switch
         {
             null => (null, ListFileError.NoTable),
-            { Table.Exceeded: { } limit } => (null, limit),
+            { Table.ExceededLimit: { } limit } => (null, limit),
             var (table, text, _) => (
-                new(text, table.Name, [.. names.Where(it => it != table.Name)], table.Unseen) { Around = table.Around },
+                new(text, table.Name, [.. names.Where(it => it != table.Name)], table.HiddenParts) { SurroundingParagraphs = table.SurroundingParagraphs },
                 null
             ),
         };

@@ -7,8 +7,8 @@ namespace NetworkBackend.Lists.Files;
 /// <summary>What a part of a package refers to.</summary>
 /// <param name="Id">What the part calls it.</param>
 /// <param name="Kind">The last word of its type, e.g. <c>styles</c>. The rest differs between the strict and the usual form of the format.</param>
-/// <param name="Path">The other part.</param>
-internal sealed record PartRelation(string Id, string Kind, string Path);
+/// <param name="TargetPath">The other part.</param>
+internal sealed record PartRelation(string Id, string Kind, string TargetPath);
 
 /// <summary>The parts of an Excel or Word file (ECMA-376, part 2), each as a stream.</summary>
 internal sealed class OfficePackage(byte[] file) : IDisposable
@@ -28,17 +28,17 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     private long unpacked;
 
     /// <summary>The path of the workbook or document; null for other archives.</summary>
-    public string? MainPart() =>
+    public string? MainPartPath() =>
         RelationsOf("")
             .FirstOrDefault(it =>
-                it.Kind == "officeDocument" && it.Path.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)
+                it.Kind == "officeDocument" && it.TargetPath.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)
             )
-            ?.Path;
+            ?.TargetPath;
 
     /// <summary>The name of a part's outermost element.</summary>
-    public string RootOf(string path)
+    public string RootElementName(string path)
     {
-        using var xml = Open(path);
+        using var xml = OpenPart(path);
         return xml.LocalName;
     }
 
@@ -46,29 +46,29 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     {
         var folder = part[..(part.LastIndexOf('/') + 1)];
         var path = $"{folder}_rels/{part[folder.Length..]}.rels";
-        if (!Has(path))
+        if (!HasPart(path))
         {
             return [];
         }
 
-        using var xml = Open(path);
+        using var xml = OpenPart(path);
         return
         [
-            .. xml.Children()
+            .. xml.VisitChildren()
                 .Select(_ => new PartRelation(
-                    xml.Attribute("Id") ?? "",
-                    (xml.Attribute("Type") ?? "").Split('/')[^1],
-                    Resolved(folder, xml.Attribute("Target") ?? "")
+                    xml.AttributeValue("Id") ?? "",
+                    (xml.AttributeValue("Type") ?? "").Split('/')[^1],
+                    ResolvePath(folder, xml.AttributeValue("Target") ?? "")
                 )),
         ];
     }
 
     /// <summary>Opens a part that the file need not have, such as its styles. Some programs refer to one without writing it.</summary>
-    public XmlReader? OpenRelated(IEnumerable<PartRelation> relations, string kind) =>
-        relations.FirstOrDefault(it => it.Kind == kind) is { } found && Has(found.Path) ? Open(found.Path) : null;
+    public XmlReader? OpenRelatedPart(IEnumerable<PartRelation> relations, string kind) =>
+        relations.FirstOrDefault(it => it.Kind == kind) is { } found && HasPart(found.TargetPath) ? OpenPart(found.TargetPath) : null;
 
     /// <summary>Opens a part at its outermost element.</summary>
-    public XmlReader Open(string path)
+    public XmlReader OpenPart(string path)
     {
         var entry = EntryAt(path) ?? throw new ListFileException(ListFileError.NoTable);
         unpacked += counted.Add(entry) ? entry.Length : 0;
@@ -84,14 +84,14 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
 
     public void Dispose() => zip.Dispose();
 
-    private bool Has(string path) => EntryAt(path) is not null;
+    private bool HasPart(string path) => EntryAt(path) is not null;
 
     private ZipArchiveEntry? EntryAt(string path) =>
         zip.Entries.FirstOrDefault(it =>
             it.FullName.Replace('\\', '/').TrimStart('/').Equals(path, StringComparison.OrdinalIgnoreCase)
         );
 
-    private static string Resolved(string folder, string target)
+    private static string ResolvePath(string folder, string target)
     {
         Stack<string> steps = [];
         foreach (var step in Uri.UnescapeDataString(target.StartsWith('/') ? target : folder + target).Split('/', '\\'))

@@ -19,7 +19,7 @@ internal static class TextFiles
         if (file is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] or [0xEF, 0xBB, 0xBF, ..])
         {
             using StreamReader reader = new(new MemoryStream(file), strict, detectEncodingFromByteOrderMarks: true);
-            return Checked(() => reader.ReadToEnd());
+            return TryDecode(() => reader.ReadToEnd());
         }
 
         var beginning = file.AsSpan(0, Math.Min(file.Length, 1000));
@@ -33,7 +33,7 @@ internal static class TextFiles
             // Latin letters have a zero in each unit: first or second.
             var isBigEndian = file.Length > 1 && file[0] == 0;
             return file.Length % 2 == 0
-                ? Checked(() =>
+                ? TryDecode(() =>
                     new UnicodeEncoding(isBigEndian, byteOrderMark: false, throwOnInvalidBytes: true).GetString(file)
                 )
                 : null;
@@ -44,21 +44,21 @@ internal static class TextFiles
             return null;
         }
 
-        return Checked(() => strict.GetString(file)) ?? Likeliest(file);
+        return TryDecode(() => strict.GetString(file)) ?? DecodeInLikeliestEncoding(file);
     }
 
     /// <summary>Decodes older encodings, and UTF-8 with a broken character, which the row then asks about.</summary>
-    private static string? Likeliest(byte[] file)
+    private static string? DecodeInLikeliestEncoding(byte[] file)
     {
         var texts = codePages
             .Select(it => CodePagesEncodingProvider.Instance.GetEncoding(it)!)
             .Append(Encoding.UTF8)
             .Select(it => it.GetString(file));
-        var best = texts.MaxBy(it => it.Sum(Score))!;
+        var best = texts.MaxBy(it => it.Sum(ScoreLetter))!;
         return best.Any(it => char.IsControl(it) && !char.IsWhiteSpace(it)) ? null : best;
     }
 
-    private static int Score(char letter)
+    private static int ScoreLetter(char letter)
     {
         if (char.IsAscii(letter))
         {
@@ -68,7 +68,7 @@ internal static class TextFiles
         return UsualLetters.Contains(letter, StringComparison.Ordinal) ? 1 : -1;
     }
 
-    private static string? Checked(Func<string> decode)
+    private static string? TryDecode(Func<string> decode)
     {
         try
         {

@@ -11,11 +11,11 @@ internal static class XmlWalking
     private const int Deepest = 200;
 
     /// <summary>The names of the children of the current element. At each, the reader stands on that child; the caller may read it or not.</summary>
-    public static IEnumerable<string> Children(this XmlReader xml)
+    public static IEnumerable<string> VisitChildren(this XmlReader xml)
     {
         var depth = xml.Depth;
         var isEmpty = xml.IsEmptyElement;
-        while (!isEmpty && StepsBelow(xml, depth))
+        while (!isEmpty && TryReadBelowDepth(xml, depth))
         {
             if (xml.NodeType == XmlNodeType.Element && xml.Depth == depth + 1)
             {
@@ -25,16 +25,16 @@ internal static class XmlWalking
     }
 
     /// <summary>Stops at each child of this name.</summary>
-    public static IEnumerable<string> Children(this XmlReader xml, string name) =>
-        xml.Children().Where(it => it == name);
+    public static IEnumerable<string> VisitChildren(this XmlReader xml, string name) =>
+        xml.VisitChildren().Where(it => it == name);
 
     /// <summary>Reads the text in the current element.</summary>
-    public static string Text(this XmlReader xml)
+    public static string ReadText(this XmlReader xml)
     {
         StringBuilder text = new();
         var depth = xml.Depth;
         var isEmpty = xml.IsEmptyElement;
-        while (!isEmpty && StepsBelow(xml, depth))
+        while (!isEmpty && TryReadBelowDepth(xml, depth))
         {
             text.Append(xml.Value);
         }
@@ -42,7 +42,7 @@ internal static class XmlWalking
         return text.ToString();
     }
 
-    public static string? Attribute(this XmlReader xml, string name)
+    public static string? AttributeValue(this XmlReader xml, string name)
     {
         string? value = null;
         for (var has = xml.MoveToFirstAttribute(); has && value is null; has = xml.MoveToNextAttribute())
@@ -54,17 +54,17 @@ internal static class XmlWalking
         return value;
     }
 
-    public static int? Number(this XmlReader xml, string name) =>
-        int.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var number) ? number : null;
+    public static int? NumberAttribute(this XmlReader xml, string name) =>
+        int.TryParse(xml.AttributeValue(name), CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    public static bool IsZero(this XmlReader xml, string name) =>
-        double.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var number) && number == 0;
+    public static bool IsAttributeZero(this XmlReader xml, string name) =>
+        double.TryParse(xml.AttributeValue(name), CultureInfo.InvariantCulture, out var number) && number == 0;
 
-    public static bool Flag(this XmlReader xml, string name) => xml.Attribute(name) is "1" or "true";
+    public static bool IsAttributeTrue(this XmlReader xml, string name) => xml.AttributeValue(name) is "1" or "true";
 
     /// <summary>An element such as <c>strike</c> switches something on, unless its value says the opposite.</summary>
-    public static bool IsOn(this XmlReader xml) => xml.Attribute("val") is not ("0" or "false" or "off");
+    public static bool IsSwitchedOn(this XmlReader xml) => xml.AttributeValue("val") is not ("0" or "false" or "off");
 
-    private static bool StepsBelow(XmlReader xml, int depth) =>
+    private static bool TryReadBelowDepth(XmlReader xml, int depth) =>
         xml.Read() && (xml.Depth <= Deepest ? xml.Depth > depth : throw new ListFileException(ListFileError.NoTable));
 }

@@ -4,14 +4,14 @@ using NetworkBackend.Offerings;
 
 namespace NetworkBackend.Lists.Rows;
 
-/// <summary>Says what people mean by the words in the shorter cells.</summary>
+/// <summary>Interprets the texts of the shorter cells.</summary>
 internal static partial class CellWords
 {
     /// <summary>Each has to be looked up.</summary>
     private const int MostNames = 6;
 
     /// <summary>Whom it is for, and whether that is all that the text says.</summary>
-    public static (ImmutableArray<ForWhom> Whom, bool IsAll) People(string text)
+    public static (ImmutableArray<ForWhom> Whom, bool IsAll) ParseAudience(string text)
     {
         var whom = ImmutableArray.CreateBuilder<ForWhom>();
         var isAll = true;
@@ -40,7 +40,7 @@ internal static partial class CellWords
     }
 
     /// <summary>How people come, and whether that is all that the text says.</summary>
-    public static (OfferingAccess Access, bool IsClear) AccessOf(string text, OfferingAccess usual) =>
+    public static (OfferingAccess Access, bool IsClear) ParseAccess(string text, OfferingAccess usual) =>
         text.ToLowerInvariant().Trim('.', ' ', '!') switch
         {
             "" or "-" or "–" => (usual, true),
@@ -71,7 +71,7 @@ internal static partial class CellWords
             _ => (OfferingAccess.ContactFirst, false), // people read the list's own words, and nobody comes in vain
         };
 
-    public static OfferingKind KindOf(string text)
+    public static OfferingKind GuessKind(string text)
     {
         bool Mentions(params string[] words) => words.Any(it => text.Contains(it, StringComparison.OrdinalIgnoreCase));
         if (Mentions("selvhjelp", "sjølvhjelp"))
@@ -98,15 +98,15 @@ internal static partial class CellWords
     }
 
     /// <summary>The price as people read it; null if it is free. A number gets "kr", and other words stay as they are.</summary>
-    public static string? PriceOf(string text)
+    public static string? NormalisePrice(string text)
     {
         if (text.ToLowerInvariant().Trim('.', ' ', '!') is "" or "-" or "–" or "gratis" or "free" or "ingen" or "nei")
         {
             return null;
         }
 
-        var found = Price().Match(text);
-        string[] amounts = [.. found.Groups["amount"].Captures.Select(it => Amount(it.Value))];
+        var found = PricePattern().Match(text);
+        string[] amounts = [.. found.Groups["amount"].Captures.Select(it => NormaliseAmount(it.Value))];
         return amounts switch
         {
             [] => text,
@@ -116,33 +116,33 @@ internal static partial class CellWords
     }
 
     /// <summary>The word by which a text says that something does not take place; null if it has none.</summary>
-    public static string? CalledOffIn(string text) =>
-        CalledOff().Match(text) is { Success: true } found ? found.Value : null;
+    public static string? FindCancellationWord(string text) =>
+        CancellationPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>The same for a description, which may say "utgår i skoleferien" and is published with it. It has to be short or begin with the word.</summary>
-    public static string? CalledOffInDescription(string text) =>
-        CalledOff().Match(text) is { Success: true } found
+    public static string? FindCancellationInDescription(string text) =>
+        CancellationPattern().Match(text) is { Success: true } found
         && (text.Count(' ') < 2 || !text[..found.Index].Any(char.IsLetter))
-        && !Sometimes().IsMatch(text, found.Index + found.Length)
+        && !ConditionPattern().IsMatch(text, found.Index + found.Length)
             ? found.Value
             : null;
 
     /// <summary>The same for a line above rows: "Avsluttede tilbud" is about them, but "Kor (avlyst)" and "Stengt i jula" are not.</summary>
-    public static string? CalledOffInHeading(string text) =>
-        CalledOffIn(text) is { } word && (SeveralOfferings().IsMatch(text) || text.Trim(':', '.', '!') == word)
+    public static string? FindCancellationInHeading(string text) =>
+        FindCancellationWord(text) is { } word && (SeveralOfferingsPattern().IsMatch(text) || text.Trim(':', '.', '!') == word)
             ? text
             : null;
 
     /// <summary>The amount of money that a text names; null if it has none.</summary>
-    public static string? PriceIn(string text) => Money().Match(text) is { Success: true } found ? found.Value : null;
+    public static string? FindPrice(string text) => MoneyPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>The words of a text that may be a town. Somebody's surname, and where a trip goes, are none.</summary>
     /// <param name="hasFirst">False to leave out the first word, which has a capital whatever it is: "Ski og kaffe".</param>
-    public static IEnumerable<string> NamesIn(string text, bool hasFirst) =>
-        Name().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MostNames).Select(it => it.Value);
+    public static IEnumerable<string> PossibleTownNames(string text, bool hasFirst) =>
+        PlaceNamePattern().Matches(text).Where(it => hasFirst || it.Index > 0).Take(MostNames).Select(it => it.Value);
 
     /// <summary>No price has three decimals, so "1.200" and "1,200" are thousands.</summary>
-    private static string Amount(string typed)
+    private static string NormaliseAmount(string typed)
     {
         var cut = typed.LastIndexOfAny(['.', ',']);
         var (whole, cents) =
@@ -158,36 +158,36 @@ internal static partial class CellWords
             """,
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Price();
+    private static partial Regex PricePattern();
 
     [GeneratedRegex(
         @"\b(?:avlyste?|utgår|utgåtte?|innstilte?|avslutt(?:et|a|ede)|nedlagte?|lagt ned|på pause|inaktive?|ikke aktive?|cancelled)\b"
             + @"|^(?:(?:midlertidig|mellombels) )?(?:stengt|(?:ingen|ikke noe|ikkje noko) (?:aktivitet\w*|tilb[uo]d|program))\b|^pause$|(?<=\()pause(?=\))",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex CalledOff();
+    private static partial Regex CancellationPattern();
 
     [GeneratedRegex(
         @"\G (?:i \w*ferie|på (?:hellig|heilag|røde|raude)|(?:ved|hvis|dersom|når)\b)",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex Sometimes();
+    private static partial Regex ConditionPattern();
 
     [GeneratedRegex(
         @"\b(?:tilb[uo]d(?:ene|a)?|aktivitet[ea]r|grupper|disse|desse)\b",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex SeveralOfferings();
+    private static partial Regex SeveralOfferingsPattern();
 
     [GeneratedRegex(
         @"\b[1-9][0-9 .,–-]{0,10}?(?:(?:kr|kroner|nok)\b|,[-–])|\b(?:kr|nok)\.? ?[1-9][0-9]*",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex Money();
+    private static partial Regex MoneyPattern();
 
     [GeneratedRegex(
         @"\b(?=\p{Lu})(?<!\b(?:til|med|hos) |v/ ?|\S \p{Lu}\p{Ll}+ (?<!Oppmøte |Avdeling |Nav ))\p{L}{2,50}(?:-\p{Lu}\p{L}{1,40})?",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Name();
+    private static partial Regex PlaceNamePattern();
 }

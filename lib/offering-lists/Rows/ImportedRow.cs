@@ -48,10 +48,10 @@ public sealed record ImportedRow(int Number, string Name, string Source, RowFiel
     public Refusal? Refusal { get; init; }
 
     /// <summary>True if it is clear and not left out, so that it is part of the list that is compared and imported.</summary>
-    internal bool IsListed => State is ImportedState.Ready or ImportedState.Stored;
+    internal bool IsIncludedInImport => State is ImportedState.Ready or ImportedState.Stored;
 
     /// <summary>The row after the comparison with the centre's offerings.</summary>
-    internal ImportedRow Compared(OfferingMatch match) =>
+    internal ImportedRow WithComparisonResult(OfferingMatch match) =>
         match switch
         {
             OfferingMatch.Duplicate => this with { State = ImportedState.Stored },
@@ -60,7 +60,7 @@ public sealed record ImportedRow(int Number, string Name, string Source, RowFiel
         };
 
     /// <summary>The row after the import.</summary>
-    internal ImportedRow Imported(Outcome<OfferingView> result) =>
+    internal ImportedRow WithImportResult(Outcome<OfferingView> result) =>
         result switch
         {
             { Refusal.Code: "offering.duplicate" } => this with { State = ImportedState.Stored },

@@ -6,8 +6,8 @@ namespace NetworkBackend.Lists.Rows;
 /// <summary>Picks the rows that are compared and imported, and puts their results back among the others.</summary>
 internal static class ListedRows
 {
-    public static ImmutableArray<OfferingFacts> ListedFacts(this IEnumerable<ImportedRow> rows) =>
-        [.. rows.Where(it => it.IsListed).Select(it => it.Facts!)];
+    public static ImmutableArray<OfferingFacts> FactsOfIncludedRows(this IEnumerable<ImportedRow> rows) =>
+        [.. rows.Where(it => it.IsIncludedInImport).Select(it => it.Facts!)];
 
     /// <summary>Applies one result to each listed row, in order.</summary>
     public static ImmutableArray<ImportedRow> WithResults<T>(
@@ -17,6 +17,6 @@ internal static class ListedRows
     )
     {
         Queue<T> remaining = new(results);
-        return [.. rows.Select(it => it.IsListed ? apply(it, remaining.Dequeue()) : it)];
+        return [.. rows.Select(it => it.IsIncludedInImport ? apply(it, remaining.Dequeue()) : it)];
     }
 }

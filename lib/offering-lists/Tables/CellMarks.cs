@@ -14,26 +14,26 @@ internal static partial class CellMarks
     /// <summary>A formula that was saved without its result.</summary>
     public const string Uncomputed = "#FORMEL?";
 
-    public static string Struck(string text) => string.IsNullOrWhiteSpace(text) ? text : $"~~{text}~~";
+    public static string MarkAsStruck(string text) => string.IsNullOrWhiteSpace(text) ? text : $"~~{text}~~";
 
-    public static string WithoutStruck(string cell) => StruckText().Replace(cell, "");
+    public static string WithoutStruckText(string cell) => StruckTextPattern().Replace(cell, "");
 
-    public static bool IsDitto(string cell) => DittoText().IsMatch(cell);
+    public static bool IsDittoMark(string cell) => DittoPattern().IsMatch(cell);
 
     public static bool IsTick(string cell) => cell.ToLowerInvariant() is "x" or "ja" or "✓" or "✔" or "☒" or "☑" or "•";
 
     /// <summary>What a spreadsheet shows instead of a value: an error, a column that is too narrow, or a long number cut short. Null for other texts.</summary>
-    public static string? DamageIn(string text) => Damage().Match(text) is { Success: true } found ? found.Value : null;
+    public static string? FindSpreadsheetError(string text) => SpreadsheetErrorPattern().Match(text) is { Success: true } found ? found.Value : null;
 
     [GeneratedRegex("~~.+?~~", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
-    private static partial Regex StruckText();
+    private static partial Regex StruckTextPattern();
 
     [GeneratedRegex(
         """^(?:[-–— ]*(?:["”“«»〃]|'')[-–— ]*|ditto|do\.|samme|same|samme som over|som over|se over)$""",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex DittoText();
+    private static partial Regex DittoPattern();
 
     [GeneratedRegex(@"#(?:[A-Z/0]{3,12}[!?]|N/A|I/T|###+)|\b[0-9][.,][0-9]+E\+[0-9]+\b", RegexOptions.CultureInvariant)]
-    private static partial Regex Damage();
+    private static partial Regex SpreadsheetErrorPattern();
 }

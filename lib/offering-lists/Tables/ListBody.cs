@@ -27,7 +27,7 @@ internal sealed class ListBody
     {
         firstHeadings = headings;
         this.topRow = topRow;
-        Arrange(headings);
+        MapHeadingsToColumns(headings);
     }
 
     public ListedTable AsTable() => new([.. headings], [.. columns], [.. rows]);
@@ -35,28 +35,28 @@ internal sealed class ListBody
     public void Add(ListedRow row)
     {
         // A long list can have its headings on each page.
-        if (row.Cells.SequenceEqual(topRow) || (headings.Count < MostColumns && AreHeadings(row)))
+        if (row.Cells.SequenceEqual(topRow) || (headings.Count < MostColumns && IsHeadingRow(row)))
         {
-            Arrange(row.Cells.SequenceEqual(topRow) ? firstHeadings : row.Cells);
+            MapHeadingsToColumns(row.Cells.SequenceEqual(topRow) ? firstHeadings : row.Cells);
         }
-        else if (!TakeDay(row) && row.Texts.Any(it => it.Any(char.IsLetterOrDigit)))
+        else if (!TryReadDayHeading(row) && row.NonEmptyCellTexts.Any(it => it.Any(char.IsLetterOrDigit)))
         {
-            if (row.Texts.Count() > 1)
+            if (row.NonEmptyCellTexts.Count() > 1)
             {
-                above.NoteRow();
+                above.MarkSectionHasRows();
             }
 
-            var placed = Placed(row);
-            var isStruck = placed.Struck.Any(it => columns[it] == ListColumn.Title && placed[it].Length == 0);
+            var placed = AlignToColumns(row);
+            var isStruck = placed.StruckColumns.Any(it => columns[it] == ListColumn.Title && placed[it].Length == 0);
             rows.AddRange(isStruck ? [] : [placed]);
         }
     }
 
     /// <summary>Notes what a row with a single text says about those below it. Returns true if it is only their day.</summary>
-    public bool TakeDay(ListedRow row)
+    public bool TryReadDayHeading(ListedRow row)
     {
-        string[] texts = [.. row.Texts];
-        if (texts is [var only] && row.Struck.IsEmpty && WhenInWords.IsOnlyDays(only))
+        string[] texts = [.. row.NonEmptyCellTexts];
+        if (texts is [var only] && row.StruckColumns.IsEmpty && ParsedSchedule.IsOnlyDays(only))
         {
             day = only;
             return true;
@@ -64,25 +64,25 @@ internal sealed class ListBody
 
         // After a struck-out day, or "Tirsdag 5. januar", the day before does not go on.
         day =
-            (texts.Length == 0 && row.Struck.Length == 1) || (texts is [var one] && ListHeadings.DayOf(one) is not null)
+            (texts.Length == 0 && row.StruckColumns.Length == 1) || (texts is [var one] && ListHeadings.WeekdayTextOf(one) is not null)
                 ? null
                 : day;
-        if (texts is [var text] && (WhenInWords.RhythmIn(text) is not null || WhenInWords.SaysEveryWeek(text)))
+        if (texts is [var text] && (ParsedSchedule.FindRhythmPhrase(text) is not null || ParsedSchedule.MentionsEveryWeek(text)))
         {
             section = text;
         }
 
         if (texts is [var line])
         {
-            above.Note(line);
+            above.AddHeading(line);
         }
 
         return false;
     }
 
-    private static bool AreHeadings(ListedRow row)
+    private static bool IsHeadingRow(ListedRow row)
     {
-        var meanings = ListHeadings.Meanings(row.Cells);
+        var meanings = ListHeadings.RecogniseColumns(row.Cells);
         if (!meanings.Contains(ListColumn.Title))
         {
             return false;
@@ -93,13 +93,13 @@ internal sealed class ListBody
             return false;
         }
 
-        var areMostKnown = meanings.Count(it => it is not null) * 2 > row.Texts.Count();
-        return areMostKnown && !row.Texts.Any(it => it.Any(char.IsDigit)) && row.Texts.All(it => it.Count(' ') < 3);
+        var areMostKnown = meanings.Count(it => it is not null) * 2 > row.NonEmptyCellTexts.Count();
+        return areMostKnown && !row.NonEmptyCellTexts.Any(it => it.Any(char.IsDigit)) && row.NonEmptyCellTexts.All(it => it.Count(' ') < 3);
     }
 
-    private void Arrange(ImmutableArray<string> cells)
+    private void MapHeadingsToColumns(ImmutableArray<string> cells)
     {
-        var meanings = ListHeadings.Meanings(cells);
+        var meanings = ListHeadings.RecogniseColumns(cells);
         List<int> taken = [];
         foreach (var (index, cell) in cells.Index())
         {
@@ -125,7 +125,7 @@ internal sealed class ListBody
         places = [.. taken];
     }
 
-    private ListedRow Placed(ListedRow row)
+    private ListedRow AlignToColumns(ListedRow row)
     {
         while (places.Length < row.Cells.Length)
         {
@@ -140,7 +140,7 @@ internal sealed class ListBody
         {
             if (cell != CellMarks.Merged)
             {
-                left = CellMarks.IsDitto(cell) && rows.Count > 0 ? rows[^1][place] : cell;
+                left = CellMarks.IsDittoMark(cell) && rows.Count > 0 ? rows[^1][place] : cell;
             }
 
             // A merged cell says its text once, except under several weekdays.
@@ -150,10 +150,10 @@ internal sealed class ListBody
         return row with
         {
             Cells = [.. cells],
-            Struck = [.. row.Struck.Select(it => places[it])],
-            Day = day,
-            Section = section,
-            Heading = above.Current,
+            StruckColumns = [.. row.StruckColumns.Select(it => places[it])],
+            DayAbove = day,
+            RhythmHeading = section,
+            SectionHeading = above.CurrentLines,
         };
     }
 }

@@ -38,7 +38,7 @@ internal enum ListColumn
     About,
 }
 
-/// <summary>Says what headings mean.</summary>
+/// <summary>Recognises the columns of a list by their headings.</summary>
 internal static partial class ListHeadings
 {
     /// <summary>Fewer weekdays in a row can be anything.</summary>
@@ -46,7 +46,7 @@ internal static partial class ListHeadings
 
     private const int MostWords = 5;
 
-    private static readonly Dictionary<string, ListColumn> names = Names(
+    private static readonly Dictionary<string, ListColumn> names = IndexColumnsByWord(
         (
             ListColumn.Title,
             "navn namn tittel tilbud tilbod tilbudet tilbodet aktivitet aktiviteter aktivitetar hva kva gruppe kurs "
@@ -97,16 +97,16 @@ internal static partial class ListHeadings
     };
 
     /// <summary>What each column is about; null for an unknown heading.</summary>
-    public static ImmutableArray<ListColumn?> Meanings(ImmutableArray<string> headings)
+    public static ImmutableArray<ListColumn?> RecogniseColumns(ImmutableArray<string> headings)
     {
-        var hasDays = HasDays(headings);
+        var hasDays = HasWeekdayColumns(headings);
         var columns = new ListColumn?[headings.Length];
         foreach (var (index, heading) in headings.Index())
         {
-            columns[index] = (heading, Meaning(heading)) switch
+            columns[index] = (heading, RecogniseColumn(heading)) switch
             {
                 (CellMarks.Merged, _) => index > 0 ? columns[index - 1] : null,
-                _ when hasDays && DayOf(heading) is not null => ListColumn.Weekday,
+                _ when hasDays && WeekdayTextOf(heading) is not null => ListColumn.Weekday,
                 (_, ListColumn.Title) when columns.Contains(ListColumn.Title) => ListColumn.About, // "Hva" beside "Navn" describes it.
                 var (_, meaning) => meaning,
             };
@@ -116,32 +116,32 @@ internal static partial class ListHeadings
     }
 
     /// <summary>True for a row with a column for each weekday.</summary>
-    public static bool HasDays(ImmutableArray<string> headings) =>
-        headings.Select(it => DayWords.DayOf(Word().Match(it).Value)).OfType<DayOfWeek>().Distinct().Count()
+    public static bool HasWeekdayColumns(ImmutableArray<string> headings) =>
+        headings.Select(it => DayWords.ParseWeekday(WordPattern().Match(it).Value)).OfType<DayOfWeek>().Distinct().Count()
         >= FewestDays;
 
     /// <summary>The day or days of a heading, without a date beside them; null if it begins with none.</summary>
-    public static string? DayOf(string heading)
+    public static string? WeekdayTextOf(string heading)
     {
-        if (WhenInWords.IsOnlyDays(heading))
+        if (ParsedSchedule.IsOnlyDays(heading))
         {
             return heading.ReplaceLineEndings(" ");
         }
 
-        var word = Word().Match(heading).Value;
-        return DayWords.DayOf(word) is not null ? word : null;
+        var word = WordPattern().Match(heading).Value;
+        return DayWords.ParseWeekday(word) is not null ? word : null;
     }
 
-    private static ListColumn? Meaning(string heading)
+    private static ListColumn? RecogniseColumn(string heading)
     {
-        string[] words = [.. Word().Matches(heading).Take(MostWords + 1).Select(it => it.Value.ToLowerInvariant())];
+        string[] words = [.. WordPattern().Matches(heading).Take(MostWords + 1).Select(it => it.Value.ToLowerInvariant())];
         return words switch
         {
             [] or { Length: > MostWords } => null,
             _ when words.Any(it =>
                     it is "intern" or "internt" or "interne" or "privat" or "internal" or "private" or "ikke" or "ikkje"
                 ) => null,
-            ["navn" or "namn" or "name", ..] when words.Any(IsPerson) => ListColumn.Contact,
+            ["navn" or "namn" or "name", ..] when words.Any(IsContactPersonWord) => ListColumn.Contact,
             ["e", "post" or "mail", ..] => ListColumn.Contact,
             [var one, var two, ..] when phrases.TryGetValue($"{one} {two}", out var phrase) => phrase,
             ["fra" or "frå", "til", ..] => ListColumn.When,
@@ -149,13 +149,13 @@ internal static partial class ListHeadings
         };
     }
 
-    private static bool IsPerson(string word) =>
+    private static bool IsContactPersonWord(string word) =>
         word is "kontakt" or "kontaktperson" or "leder" or "leiar" or "gruppeleder" or "ansvarlig" or "ansvarleg";
 
-    private static Dictionary<string, ListColumn> Names(params (ListColumn Column, string Words)[] all) =>
+    private static Dictionary<string, ListColumn> IndexColumnsByWord(params (ListColumn Column, string Words)[] all) =>
         all.SelectMany(it => it.Words.Split(' ').Select(word => (word, it.Column)))
             .ToDictionary(StringComparer.Ordinal);
 
     [GeneratedRegex(@"\p{L}+", RegexOptions.CultureInvariant)]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

@@ -12,25 +12,25 @@ namespace NetworkBackend.Lists.Tables;
 internal sealed record ListedRow(int Number, ImmutableArray<string> Cells)
 {
     /// <summary>What people call it: its number in the file, or more if one row of the file became several.</summary>
-    public string Name { get; init; } = Number.ToString(CultureInfo.InvariantCulture);
+    public string DisplayNumber { get; init; } = Number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The columns in which something is struck out.</summary>
-    public ImmutableArray<int> Struck { get; init; } = [];
+    public ImmutableArray<int> StruckColumns { get; init; } = [];
 
     /// <summary>The day that stands above the row instead of in it; null for none.</summary>
-    public string? Day { get; init; }
+    public string? DayAbove { get; init; }
 
     /// <summary>A heading above the row that says how often, such as "Partallsuker"; null for none.</summary>
-    public string? Section { get; init; }
+    public string? RhythmHeading { get; init; }
 
     /// <summary>The lines of <see cref="SectionHeadings"/> above the row.</summary>
-    public string Heading { get; init; } = "";
+    public string SectionHeading { get; init; } = "";
 
     /// <summary>True if the row of a plan has only a start, and ends when the next one starts.</summary>
     public bool IsEndAssumed { get; init; }
 
     /// <summary>What the row says, with each merged cell once.</summary>
-    public IEnumerable<string> Texts => Cells.Where(it => it.Length > 0 && it != CellMarks.Merged);
+    public IEnumerable<string> NonEmptyCellTexts => Cells.Where(it => it.Length > 0 && it != CellMarks.Merged);
 
     public string this[int column] => column < Cells.Length ? Cells[column] : "";
 }
@@ -44,9 +44,9 @@ internal static partial class ListText
     /// <summary>More cells in a row are none that anybody wrote.</summary>
     private const int MostCells = 200;
 
-    public static List<ListedRow> RowsOf(string text, char separator)
+    public static List<ListedRow> SplitIntoRows(string text, char separator)
     {
-        text = QuotedBeginning().Replace(text, it => $"\"{it.Value.Replace("\"", "\"\"", StringComparison.Ordinal)}\"");
+        text = QuotedBeginningPattern().Replace(text, it => $"\"{it.Value.Replace("\"", "\"\"", StringComparison.Ordinal)}\"");
         var cells = Parse(text, separator, hasLongCells: true);
 
         // A stray quotation mark makes a single cell of what follows. In a sentence, a comma has a blank after it.
@@ -61,7 +61,7 @@ internal static partial class ListText
             );
         if (isStray)
         {
-            cells = Parse(LoneQuote().Replace(text, CellMarks.Ditto), separator, hasLongCells: false);
+            cells = Parse(LoneQuotePattern().Replace(text, CellMarks.Ditto), separator, hasLongCells: false);
         }
 
         return
@@ -69,25 +69,25 @@ internal static partial class ListText
             .. cells
                 .Select(row => new ListedRow(
                     row.Number,
-                    [.. row.Cells.Select(it => Plain(CellMarks.WithoutStruck(it)))]
+                    [.. row.Cells.Select(it => UnwrapCellText(CellMarks.WithoutStruckText(it)))]
                 )
                 {
-                    Struck =
+                    StruckColumns =
                     [
                         .. row
                             .Cells.Index()
-                            .Where(it => CellMarks.WithoutStruck(it.Item) != it.Item)
+                            .Where(it => CellMarks.WithoutStruckText(it.Item) != it.Item)
                             .Select(it => it.Index),
                     ],
                 })
-                .Where(it => it.Texts.Any() || !it.Struck.IsEmpty),
+                .Where(it => it.NonEmptyCellTexts.Any() || !it.StruckColumns.IsEmpty),
         ];
     }
 
     /// <summary>A cell with single blanks and without empty lines. Macs write "å" as two characters, and web pages have characters that nobody sees.</summary>
-    public static string Tidy(string cell)
+    public static string NormaliseCell(string cell)
     {
-        var whole = string.Concat(cell.ReplaceLineEndings("\n").Replace('\v', '\n').EnumerateRunes().Where(IsSeen))
+        var whole = string.Concat(cell.ReplaceLineEndings("\n").Replace('\v', '\n').EnumerateRunes().Where(IsVisible))
             .Normalize();
         return string.Join(
             '\n',
@@ -98,7 +98,7 @@ internal static partial class ListText
         );
     }
 
-    private static bool IsSeen(Rune letter) =>
+    private static bool IsVisible(Rune letter) =>
         letter.Value
             is not (0xAD or 0x200B or 0x200E or 0x200F or (>= 0x202A and <= 0x202E) or 0x2060 or 0xFEFF or 0xFFFE)
         && (!Rune.IsControl(letter) || Rune.IsWhiteSpace(letter));
@@ -132,20 +132,20 @@ internal static partial class ListText
         return rows;
     }
 
-    private static string Plain(string cell) => cell.Length == 0 ? cell : KeptAsText().Replace(Tidy(cell), "$1");
+    private static string UnwrapCellText(string cell) => cell.Length == 0 ? cell : KeptAsTextPattern().Replace(NormaliseCell(cell), "$1");
 
     /// <summary>A pasted cell such as <c>"Åpen dør" for alle</c>, whose quotation marks are not those of CSV.</summary>
     [GeneratedRegex(
         """(?<=^|\t)"[^"\t\n]+" +[^"\s;,|][^"\t\r\n]*(?=\t)""",
         RegexOptions.CultureInvariant | RegexOptions.Multiline
     )]
-    private static partial Regex QuotedBeginning();
+    private static partial Regex QuotedBeginningPattern();
 
     /// <summary>A cell that is only a quotation mark, which means the same as above.</summary>
     [GeneratedRegex("""(?<=^|[\t;,|])"(?=[\t;,|]|\r?$)""", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
-    private static partial Regex LoneQuote();
+    private static partial Regex LoneQuotePattern();
 
     /// <summary>How people and programs keep Excel from making a date of "10-12": <c>'10-12</c> and <c>="10-12"</c>.</summary>
     [GeneratedRegex("""^(?:="(?<1>[^"]*)"|'(?<1>[0-9+=-][^']*))$""", RegexOptions.CultureInvariant)]
-    private static partial Regex KeptAsText();
+    private static partial Regex KeptAsTextPattern();
 }

@@ -4,11 +4,11 @@ namespace NetworkBackend.Lists.Tables;
 
 /// <summary>A list with its headings.</summary>
 /// <param name="Headings">The texts above the columns.</param>
-/// <param name="Columns">What each column is about; null for an unknown heading.</param>
+/// <param name="ColumnMeanings">What each column is about; null for an unknown heading.</param>
 /// <param name="Rows">The rows below, without empty and struck-out ones.</param>
 internal sealed record ListedTable(
     ImmutableArray<string> Headings,
-    ImmutableArray<ListColumn?> Columns,
+    ImmutableArray<ListColumn?> ColumnMeanings,
     ImmutableArray<ListedRow> Rows
 )
 {
@@ -20,49 +20,49 @@ internal sealed record ListedTable(
     private static readonly ImmutableArray<char> separators = ['\t', ';', ',', '|'];
 
     /// <summary>What the text says outside the list, such as its title. It is not used.</summary>
-    public ImmutableArray<string> Outside { get; init; } = [];
+    public ImmutableArray<string> TextsOutsideList { get; init; } = [];
 
     /// <summary>The numbers of the rows in which something is struck out.</summary>
-    public ImmutableArray<int> StruckRows { get; init; } = [];
+    public ImmutableArray<int> StruckRowNumbers { get; init; } = [];
 
     /// <summary>True if it has more than <see cref="MostRows"/> rows. Not all are read then.</summary>
     public bool IsTooLong { get; init; }
 
     /// <summary>The number of columns with known headings.</summary>
-    public int Known => Columns.Count(it => it is not null);
+    public int KnownColumnCount => ColumnMeanings.Count(it => it is not null);
 
     /// <summary>The headings of columns with text that are not known.</summary>
-    public IEnumerable<string> Unused =>
+    public IEnumerable<string> UnknownHeadings =>
         Headings
             .Where(
                 (heading, column) =>
-                    heading.Length > 0 && Columns[column] is null && Rows.Any(row => row[column].Length > 0)
+                    heading.Length > 0 && ColumnMeanings[column] is null && Rows.Any(row => row[column].Length > 0)
             )
             .Distinct();
 
     /// <summary>Finds the list in a text, with whatever separates its cells. Null if nothing looks like headings.</summary>
-    public static ListedTable? In(string text) =>
-        separators.Where(text.Contains).Select(it => In(ListText.RowsOf(text, it))).MaxBy(it => it?.Known ?? 0);
+    public static ListedTable? FindIn(string text) =>
+        separators.Where(text.Contains).Select(it => FindIn(ListText.SplitIntoRows(text, it))).MaxBy(it => it?.KnownColumnCount ?? 0);
 
     /// <summary>The texts of a row in columns about something, in their order.</summary>
-    public IEnumerable<string> Texts(ListedRow row, ListColumn? about) =>
-        Columns
+    public IEnumerable<string> TextsInColumns(ListedRow row, ListColumn? about) =>
+        ColumnMeanings
             .Zip(row.Cells)
             .Where(it => it.First == about && it.Second.Length > 0)
             .Select(it => it.Second)
             .Distinct();
 
     /// <summary>The texts of a row in columns without a heading.</summary>
-    public IEnumerable<string> Unheaded(ListedRow row) =>
+    public IEnumerable<string> TextsWithoutHeading(ListedRow row) =>
         row.Cells.Where((cell, column) => cell.Length > 0 && string.IsNullOrEmpty(Headings.ElementAtOrDefault(column)));
 
     /// <summary>True if the row has text about something only under a stroke.</summary>
-    public bool IsStruck(ListedRow row, ListColumn about) =>
-        row.Struck.Any(it => Columns.ElementAtOrDefault(it) == about) && !Texts(row, about).Any();
+    public bool HasOnlyStruckText(ListedRow row, ListColumn about) =>
+        row.StruckColumns.Any(it => ColumnMeanings.ElementAtOrDefault(it) == about) && !TextsInColumns(row, about).Any();
 
-    private static ListedTable? In(List<ListedRow> all)
+    private static ListedTable? FindIn(List<ListedRow> all)
     {
-        var table = WeekPlan.In(all) ?? AsList(all);
+        var table = WeekPlan.ReadAsList(all) ?? ReadAsList(all);
         if (table is null)
         {
             return null;
@@ -70,14 +70,14 @@ internal sealed record ListedTable(
 
         return table with
         {
-            StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
+            StruckRowNumbers = [.. all.Where(it => !it.StruckColumns.IsEmpty).Select(it => it.Number)],
             IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
         };
     }
 
-    private static ListedTable? AsList(List<ListedRow> all)
+    private static ListedTable? ReadAsList(List<ListedRow> all)
     {
-        var top = all.Take(MostRowsAbove).Where(it => Fitness(it) > 1).MaxBy(Fitness);
+        var top = all.Take(MostRowsAbove).Where(it => CountKnownHeadings(it) > 1).MaxBy(CountKnownHeadings);
         if (top is null)
         {
             return null;
@@ -86,7 +86,7 @@ internal sealed record ListedTable(
         var above = all.TakeWhile(it => it != top).ToArray();
         var below = all.SkipWhile(it => it != top).Skip(1).ToList();
         var headings = top.Cells;
-        if (below is [var second, ..] && IsSecondTier(second))
+        if (below is [var second, ..] && IsSecondHeadingRow(second))
         {
             headings =
             [
@@ -98,32 +98,32 @@ internal sealed record ListedTable(
         }
 
         ListBody body = new(headings, top.Cells);
-        var outside = above.Where(it => !body.TakeDay(it) && Fitness(it) < 2).ToArray();
+        var outside = above.Where(it => !body.TryReadDayHeading(it) && CountKnownHeadings(it) < 2).ToArray();
         below.ForEach(body.Add);
         return body.AsTable() with
         {
-            Outside =
+            TextsOutsideList =
             [
-                .. outside.SelectMany(it => it.Texts).Where(it => !it.StartsWith("sep=", StringComparison.Ordinal)),
+                .. outside.SelectMany(it => it.NonEmptyCellTexts).Where(it => !it.StartsWith("sep=", StringComparison.Ordinal)),
             ],
         };
     }
 
     /// <summary>The number of known headings in a row; 0 if none of them is for the name.</summary>
-    private static int Fitness(ListedRow row)
+    private static int CountKnownHeadings(ListedRow row)
     {
-        var columns = ListHeadings.Meanings(row.Cells);
+        var columns = ListHeadings.RecogniseColumns(row.Cells);
         return columns.Contains(ListColumn.Title)
             ? columns.Zip(row.Cells).Count(it => it.First is not null && it.Second != CellMarks.Merged)
             : 0;
     }
 
     /// <summary>"Fra" and "Til" under "Tid".</summary>
-    private static bool IsSecondTier(ListedRow row)
+    private static bool IsSecondHeadingRow(ListedRow row)
     {
-        var columns = ListHeadings.Meanings(row.Cells);
+        var columns = ListHeadings.RecogniseColumns(row.Cells);
         return columns.Contains(ListColumn.Starts)
             && columns.Contains(ListColumn.Ends)
-            && !row.Texts.Any(it => it.Any(char.IsDigit));
+            && !row.NonEmptyCellTexts.Any(it => it.Any(char.IsDigit));
     }
 }

@@ -13,25 +13,25 @@ internal static partial class PlanTimes
     private const int LongestRow = 3 * Hour;
 
     /// <summary>The time of day that is all of a cell, without "kl."; null for other cells.</summary>
-    public static string? StartIn(string cell) =>
-        Start().Match(cell) is { Success: true } found ? found.Groups["at"].Value : null;
+    public static string? ParseStartTime(string cell) =>
+        StartTimePattern().Match(cell) is { Success: true } found ? found.Groups["at"].Value : null;
 
     /// <summary>True if the start of the next row can be taken for the end of a row.</summary>
-    public static bool CanEnd(string start, string next) => Minutes(next) - Minutes(start) is > 0 and <= LongestRow;
+    public static bool CanServeAsEnd(string start, string next) => ParseMinutesOfDay(next) - ParseMinutesOfDay(start) is > 0 and <= LongestRow;
 
     /// <summary>True if the time in a cell agrees with that of its row, or the row has none.</summary>
     /// <param name="own">The cell's time.</param>
     /// <param name="row">The row's time, or only its start.</param>
     /// <param name="hasEnd">False if the plan does not say when the row ends. The cell may then last longer.</param>
-    public static bool Agree(string own, string row, bool hasEnd)
+    public static bool AgreesWithRowTime(string own, string row, bool hasEnd)
     {
-        var (from, to) = MinutesOf(Span().Match(own));
-        if (Span().Match(row) is not { Success: true } span)
+        var (from, to) = StartAndEndMinutes(TimeRangePattern().Match(own));
+        if (TimeRangePattern().Match(row) is not { Success: true } span)
         {
-            return StartIn(row) is not { } start || from >= Minutes(start);
+            return ParseStartTime(row) is not { } start || from >= ParseMinutesOfDay(start);
         }
 
-        var (first, last) = MinutesOf(span);
+        var (first, last) = StartAndEndMinutes(span);
         return from >= first && (hasEnd ? to <= last : from < last);
     }
 
@@ -44,16 +44,16 @@ internal static partial class PlanTimes
             """,
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
     )]
-    public static partial Regex Span();
+    public static partial Regex TimeRangePattern();
 
-    private static (int From, int To) MinutesOf(Match span)
+    private static (int From, int To) StartAndEndMinutes(Match span)
     {
-        var from = Minutes(span.Groups["from"].Value);
-        var to = Minutes(span.Groups["to"].Value);
+        var from = ParseMinutesOfDay(span.Groups["from"].Value);
+        var to = ParseMinutesOfDay(span.Groups["to"].Value);
         return (from, to > from ? to : to + Day);
     }
 
-    private static int Minutes(string time)
+    private static int ParseMinutesOfDay(string time)
     {
         var number = int.Parse(string.Concat(time.Where(char.IsAsciiDigit)), CultureInfo.InvariantCulture);
         return time.Length <= 2 ? number * Hour : (number / 100 * Hour) + (number % 100);
@@ -63,5 +63,5 @@ internal static partial class PlanTimes
         @"^(?:kl\.?\s*)?(?<at>[0-9]{1,2}(?:[.:]?[0-9]{2})?)(?::00)?$",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex Start();
+    private static partial Regex StartTimePattern();
 }

@@ -12,16 +12,16 @@ internal sealed class SectionHeadings
     private bool hasRows;
 
     /// <summary>The lines, the nearest first.</summary>
-    public string Current { get; private set; } = "";
+    public string CurrentLines { get; private set; } = "";
 
-    public void NoteRow() => hasRows = true;
+    public void MarkSectionHasRows() => hasRows = true;
 
-    public void Note(string text)
+    public void AddHeading(string text)
     {
         // "Partallsuker" divides a section, and does not end it.
-        var isNew = hasRows && WhenInWords.RhythmIn(text) is null && !WhenInWords.SaysEveryWeek(text);
+        var isNew = hasRows && ParsedSchedule.FindRhythmPhrase(text) is null && !ParsedSchedule.MentionsEveryWeek(text);
         lines = [text[..Math.Min(text.Length, LongestLine)], .. lines.Take(isNew ? 0 : MostLines - 1)];
-        Current = string.Join('\n', lines);
+        CurrentLines = string.Join('\n', lines);
         hasRows = false;
     }
 }

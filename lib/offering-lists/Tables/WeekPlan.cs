@@ -31,7 +31,7 @@ internal sealed class WeekPlan
     ];
 
     private readonly SectionHeadings above = new();
-    private readonly List<Entry> entries = [];
+    private readonly List<WeekPlanEntry> entries = [];
     private readonly List<string> outside = [];
 
     /// <summary>The columns that say something about all cells of a row, such as the room.</summary>
@@ -46,21 +46,21 @@ internal sealed class WeekPlan
     private WeekPlan(ListedRow headings)
     {
         top = headings;
-        days = DaysOf(headings);
+        days = WeekdaysByColumn(headings);
         shared =
         [
             .. ListHeadings
-                .Meanings(top.Cells)
+                .RecogniseColumns(top.Cells)
                 .Select((about, column) => (Column: column, Heading: top[column], About: about))
                 .Where(it => aboutWholeRow.Contains(it.About)),
         ];
     }
 
     /// <summary>The plan as a list; null if it is none. With a column for names, it is a list already.</summary>
-    public static ListedTable? In(IReadOnlyList<ListedRow> rows)
+    public static ListedTable? ReadAsList(IReadOnlyList<ListedRow> rows)
     {
-        var top = rows.Take(ListedTable.MostRowsAbove).FirstOrDefault(it => ListHeadings.HasDays(it.Cells));
-        if (top is null || ListHeadings.Meanings(top.Cells).Contains(ListColumn.Title))
+        var top = rows.Take(ListedTable.MostRowsAbove).FirstOrDefault(it => ListHeadings.HasWeekdayColumns(it.Cells));
+        if (top is null || ListHeadings.RecogniseColumns(top.Cells).Contains(ListColumn.Title))
         {
             return null;
         }
@@ -76,19 +76,19 @@ internal sealed class WeekPlan
 
     private void Add(ListedRow row, ListedRow? next, bool isAbove)
     {
-        if (!isAbove && ListHeadings.HasDays(row.Cells))
+        if (!isAbove && ListHeadings.HasWeekdayColumns(row.Cells))
         {
             // A second plan below the first, e.g. for the other weeks.
             top = row;
-            days = DaysOf(row);
-            NoteSection(row.Texts.Where(it => ListHeadings.DayOf(it) is null));
+            days = WeekdaysByColumn(row);
+            RememberRhythmHeading(row.NonEmptyCellTexts.Where(it => ListHeadings.WeekdayTextOf(it) is null));
             return;
         }
 
         var cells = row.Cells.ToArray();
         for (var column = 1; column < cells.Length; column++)
         {
-            if (cells[column] == CellMarks.Merged && DayOf(column) is not null && DayOf(column - 1) is not null)
+            if (cells[column] == CellMarks.Merged && WeekdayOfColumn(column) is not null && WeekdayOfColumn(column - 1) is not null)
             {
                 cells[column] = cells[column - 1];
             }
@@ -104,77 +104,77 @@ internal sealed class WeekPlan
         {
             string[] notes =
             [
-                .. row.Texts.Where(it => PlanTimes.StartIn(it) is null && !IsClosed(PlanTimes.Span().Replace(it, ""))),
+                .. row.NonEmptyCellTexts.Where(it => PlanTimes.ParseStartTime(it) is null && !IsBlankOrSaysClosed(PlanTimes.TimeRangePattern().Replace(it, ""))),
             ];
             outside.AddRange(notes);
-            NoteSection(notes);
-            Array.ForEach(notes, above.Note);
+            RememberRhythmHeading(notes);
+            Array.ForEach(notes, above.AddHeading);
         }
         else
         {
-            above.NoteRow();
+            above.MarkSectionHasRows();
         }
     }
 
-    private void NoteSection(IEnumerable<string> texts) =>
-        section = texts.FirstOrDefault(it => WhenInWords.RhythmIn(it) is not null || WhenInWords.SaysEveryWeek(it))
+    private void RememberRhythmHeading(IEnumerable<string> texts) =>
+        section = texts.FirstOrDefault(it => ParsedSchedule.FindRhythmPhrase(it) is not null || ParsedSchedule.MentionsEveryWeek(it))
             ?? section;
 
     private void AddEntries(ListedRow row, ListedRow? next)
     {
-        var (time, rest) = Beside(row);
-        var end = AssumedEnd(time, next);
+        var (time, rest) = TextsBesideDays(row);
+        var end = EndTimeFromNextRow(time, next);
         time = end is null ? time : $"{time}–{end}";
         ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
-        foreach (var (column, cell) in row.Cells.Index().Where(it => DayOf(it.Index) is not null))
+        foreach (var (column, cell) in row.Cells.Index().Where(it => WeekdayOfColumn(it.Index) is not null))
         {
-            Entry entry = new(row.Name, DayOf(column)!, rest, time, more.Add(""), section, above.Current)
+            WeekPlanEntry entry = new(row.DisplayNumber, WeekdayOfColumn(column)!, rest, time, more.Add(""), section, above.CurrentLines)
             {
                 IsEndAssumed = end is not null,
             };
 
             // With only a tick or a time under the day, the name stands at the beginning of the row.
             var isTick = CellMarks.IsTick(cell);
-            if (isTick || (cell.Length > 0 && PlanTimes.Span().Match(cell).Value == cell))
+            if (isTick || (cell.Length > 0 && PlanTimes.TimeRangePattern().Match(cell).Value == cell))
             {
-                Join(isTick ? entry : entry with { Time = cell, IsEndAssumed = false });
+                AddOrExtendEntry(isTick ? entry : entry with { Time = cell, IsEndAssumed = false });
                 continue;
             }
 
-            var entriesInCell = IsClosed(cell)
+            var entriesInCell = IsBlankOrSaysClosed(cell)
                 ? []
-                : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title));
+                : TitlesAndTimesIn(cell).Where(it => it.Title.Length == 0 || !IsBlankOrSaysClosed(it.Title));
             foreach (var (title, own) in entriesInCell)
             {
-                var named = entry with { Title = title, More = more.Add(rest) };
-                if (own is not null && PlanTimes.Agree(own, time, hasEnd: end is null))
+                var named = entry with { Title = title, OtherCells = more.Add(rest) };
+                if (own is not null && PlanTimes.AgreesWithRowTime(own, time, hasEnd: end is null))
                 {
-                    Join(named with { Time = own, IsEndAssumed = false });
+                    AddOrExtendEntry(named with { Time = own, IsEndAssumed = false });
                 }
                 else
                 {
-                    Join(named with { OtherTime = own });
+                    AddOrExtendEntry(named with { ConflictingTimeText = own });
                 }
             }
         }
     }
 
     /// <summary>A row with only a start ends when the next row starts; null if that cannot be its end.</summary>
-    private string? AssumedEnd(string time, ListedRow? next)
+    private string? EndTimeFromNextRow(string time, ListedRow? next)
     {
-        if (PlanTimes.StartIn(time) is not { } start || next is null)
+        if (PlanTimes.ParseStartTime(time) is not { } start || next is null)
         {
             return null;
         }
 
-        return PlanTimes.StartIn(Beside(next).Time) is { } end && PlanTimes.CanEnd(start, end) ? end : null;
+        return PlanTimes.ParseStartTime(TextsBesideDays(next).Time) is { } end && PlanTimes.CanServeAsEnd(start, end) ? end : null;
     }
 
     /// <summary>What a row says beside the days: its time or only its start, and anything else.</summary>
-    private (string Time, string Other) Beside(ListedRow row)
+    private (string Time, string Other) TextsBesideDays(ListedRow row)
     {
         bool IsBeside(int column) =>
-            DayOf(column) is null && !top.Struck.Contains(column) && shared.All(it => it.Column != column);
+            WeekdayOfColumn(column) is null && !top.StruckColumns.Contains(column) && shared.All(it => it.Column != column);
         int[] columns =
         [
             .. Enumerable
@@ -183,12 +183,12 @@ internal sealed class WeekPlan
         ];
         string[] cells = [.. columns.Select(it => row[it])];
         var text =
-            cells is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
+            cells is [var from, var to, .. var rest] && ClockWords.IsSingleTime(from) && ClockWords.IsSingleTime(to)
                 ? string.Join(' ', [$"{from}–{to}", .. rest])
                 : string.Join(' ', cells);
-        var time = PlanTimes.Span().Match(text);
+        var time = PlanTimes.TimeRangePattern().Match(text);
 
-        if (!time.Success && cells.Length > 0 && PlanTimes.StartIn(cells[0]) is { } start)
+        if (!time.Success && cells.Length > 0 && PlanTimes.ParseStartTime(cells[0]) is { } start)
         {
             // Without a heading that says so, "1" and "2" may as well count the rows.
             if (cells[0].Length > 2 || HasTimeHeading(columns[0]))
@@ -201,10 +201,10 @@ internal sealed class WeekPlan
     }
 
     private bool HasTimeHeading(int column) =>
-        ListHeadings.Meanings(top.Cells).ElementAtOrDefault(column) is ListColumn.When or ListColumn.Starts;
+        ListHeadings.RecogniseColumns(top.Cells).ElementAtOrDefault(column) is ListColumn.When or ListColumn.Starts;
 
     /// <summary>A cell that stands beside 10–11 and 11–12 is on from 10 to 12. If the last of its rows has no end, it has none.</summary>
-    private void Join(Entry entry)
+    private void AddOrExtendEntry(WeekPlanEntry entry)
     {
         added++;
         if (entries.Count > MostEntries)
@@ -212,12 +212,12 @@ internal sealed class WeekPlan
             return;
         }
 
-        var timeRange = PlanTimes.Span().Match(entry.Time);
-        var start = timeRange.Success ? timeRange.Groups["from"].Value : PlanTimes.StartIn(entry.Time);
+        var timeRange = PlanTimes.TimeRangePattern().Match(entry.Time);
+        var start = timeRange.Success ? timeRange.Groups["from"].Value : PlanTimes.ParseStartTime(entry.Time);
         var index = start is null
             ? -1
             : entries.FindLastIndex(it =>
-                it.IsSameThing(entry) && PlanTimes.Span().Match(it.Time).Groups["to"].Value == start
+                it.IsSameOffering(entry) && PlanTimes.TimeRangePattern().Match(it.Time).Groups["to"].Value == start
             );
         if (index < 0)
         {
@@ -225,7 +225,7 @@ internal sealed class WeekPlan
             return;
         }
 
-        var from = PlanTimes.Span().Match(entries[index].Time).Groups["from"].Value;
+        var from = PlanTimes.TimeRangePattern().Match(entries[index].Time).Groups["from"].Value;
         entries[index] = entries[index] with
         {
             Time = timeRange.Success ? $"{from}–{entry.Time[timeRange.Groups["to"].Index..]}" : from,
@@ -239,45 +239,45 @@ internal sealed class WeekPlan
             [ListColumn.Title, ListColumn.When, .. shared.Select(it => it.About), null],
             [
                 .. entries
-                    .GroupBy(it => it.Key)
+                    .GroupBy(it => it.GroupingKey)
                     .Select(
                         (same, index) =>
                         {
                             var first = same.First();
                             var all = string.Join(", ", same.Select(it => it.Day).Distinct());
-                            return new ListedRow(index + 1, [first.Title, $"{all} {first.When}".Trim(), .. first.More])
+                            return new ListedRow(index + 1, [first.Title, $"{all} {first.TimeText}".Trim(), .. first.OtherCells])
                             {
-                                Name = $"{first.Row}, {first.Day.ToLowerInvariant()}",
-                                Section = first.Section,
-                                Heading = first.Heading,
-                                IsEndAssumed = first is { IsEndAssumed: true, OtherTime: null },
+                                DisplayNumber = $"{first.RowName}, {first.Day.ToLowerInvariant()}",
+                                RhythmHeading = first.RhythmHeading,
+                                SectionHeading = first.SectionHeading,
+                                IsEndAssumed = first is { IsEndAssumed: true, ConflictingTimeText: null },
                             };
                         }
                     ),
             ]
         )
         {
-            Outside = [.. outside],
+            TextsOutsideList = [.. outside],
             IsTooLong = entries.Count > MostEntries,
         };
 
-    private string? DayOf(int column) => days.ElementAtOrDefault(column);
+    private string? WeekdayOfColumn(int column) => days.ElementAtOrDefault(column);
 
-    private static string?[] DaysOf(ListedRow headings)
+    private static string?[] WeekdaysByColumn(ListedRow headings)
     {
         var days = new string?[headings.Cells.Length];
         foreach (var (column, heading) in headings.Cells.Index())
         {
-            days[column] = heading == CellMarks.Merged && column > 0 ? days[column - 1] : ListHeadings.DayOf(heading);
+            days[column] = heading == CellMarks.Merged && column > 0 ? days[column - 1] : ListHeadings.WeekdayTextOf(heading);
         }
 
         return days;
     }
 
     /// <summary>What a cell says: one thing, or several with their times, e.g. "10–12 Kafé 12–14 Tur". What follows the last time belongs to it.</summary>
-    private static IEnumerable<(string Title, string? Time)> EntriesIn(string cell)
+    private static IEnumerable<(string Title, string? Time)> TitlesAndTimesIn(string cell)
     {
-        var times = PlanTimes.Span().Matches(cell);
+        var times = PlanTimes.TimeRangePattern().Matches(cell);
         if (times.Count == 0)
         {
             return [(cell, null)];
@@ -305,41 +305,41 @@ internal sealed class WeekPlan
         }
     }
 
-    private static bool IsClosed(string cell) =>
+    private static bool IsBlankOrSaysClosed(string cell) =>
         !cell.Any(char.IsLetter)
         || cell.Trim('.', '!', ' ').ToLowerInvariant() is "stengt" or "lukket" or "lukka" or "fri" or "closed";
 
-    private sealed record Entry(
-        string Row,
+    private sealed record WeekPlanEntry(
+        string RowName,
         string Day,
         string Title,
         string Time,
-        ImmutableArray<string> More,
-        string? Section,
-        string Heading
+        ImmutableArray<string> OtherCells,
+        string? RhythmHeading,
+        string SectionHeading
     )
     {
         /// <summary>Numbers in the cell that look like a time, but lie outside that of its row. They may be ages.</summary>
-        public string? OtherTime { get; init; }
+        public string? ConflictingTimeText { get; init; }
 
         public bool IsEndAssumed { get; init; }
 
         /// <summary>With both times if they disagree, so that somebody has to choose. A cell over several rows can agree with all of them together.</summary>
-        public string When =>
-            OtherTime switch
+        public string TimeText =>
+            ConflictingTimeText switch
             {
                 null => Time,
-                _ when PlanTimes.Agree(OtherTime, Time, hasEnd: !IsEndAssumed) => OtherTime,
-                _ => $"{Time} eller {OtherTime}",
+                _ when PlanTimes.AgreesWithRowTime(ConflictingTimeText, Time, hasEnd: !IsEndAssumed) => ConflictingTimeText,
+                _ => $"{Time} eller {ConflictingTimeText}",
             };
 
         /// <summary>Entries with the same key differ only in their days.</summary>
-        public (string, string, string, string?, string) Key =>
-            (Title.ToLowerInvariant(), When, string.Join('\t', More), Section, Heading);
+        public (string, string, string, string?, string) GroupingKey =>
+            (Title.ToLowerInvariant(), TimeText, string.Join('\t', OtherCells), RhythmHeading, SectionHeading);
 
-        public bool IsSameThing(Entry other) =>
-            (Day, Title, Section, Heading, OtherTime)
-                == (other.Day, other.Title, other.Section, other.Heading, other.OtherTime)
-            && More.SequenceEqual(other.More);
+        public bool IsSameOffering(WeekPlanEntry other) =>
+            (Day, Title, RhythmHeading, SectionHeading, ConflictingTimeText)
+                == (other.Day, other.Title, other.RhythmHeading, other.SectionHeading, other.ConflictingTimeText)
+            && OtherCells.SequenceEqual(other.OtherCells);
     }
 }

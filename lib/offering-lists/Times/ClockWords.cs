@@ -19,22 +19,22 @@ internal static partial class ClockWords
     /// <summary>Reads the times at a position of a text in lower case. The length is 0 if there are none.</summary>
     /// <param name="at">The position.</param>
     /// <param name="isLate">True if the text says afternoon or evening.</param>
-    public static (int Length, TimeOfDay? Time, RowQuestion? Question) At(string text, int at, bool isLate)
+    public static (int Length, TimeOfDay? Time, RowQuestion? Question) ReadTimesAt(string text, int at, bool isLate)
     {
-        if (CutMinutes().Match(text, at) is { Success: true } cut)
+        if (TruncatedMinutesPattern().Match(text, at) is { Success: true } cut)
         {
             return (cut.Length, null, new(Unclear.UnknownWord, cut.Value));
         }
 
-        var found = Span().Match(text, at);
+        var found = TimeRangePattern().Match(text, at);
         if (!found.Success)
         {
-            return OneTime().Match(text, at) is { Success: true } one
+            return SingleTimePattern().Match(text, at) is { Success: true } one
                 ? (one.Length, null, new(Unclear.NoEnd, one.Value.Trim()))
                 : default;
         }
 
-        if ((Clock(found, 1), Clock(found, 2)) is not (({ } from, var isSure), ({ } to, var isEndSure)))
+        if ((ParseClockTime(found, 1), ParseClockTime(found, 2)) is not (({ } from, var isSure), ({ } to, var isEndSure)))
         {
             return (found.Length, null, new(Unclear.UnknownWord, found.Value.Trim()));
         }
@@ -45,28 +45,28 @@ internal static partial class ClockWords
             from = from.AddHours(Noon); // "6-8 pm"
         }
 
-        var question = found.Groups["next"].Success && to <= from ? null : Doubt(from, to, isSure, isEndSure, isLate);
+        var question = found.Groups["next"].Success && to <= from ? null : QuestionAboutTimes(from, to, isSure, isEndSure, isLate);
         return (found.Length, new(from, to), question);
     }
 
     /// <summary>True for one time of day, as it stands in a column for the start or the end.</summary>
-    public static bool IsOneTime(string cell) => OnlyTime().IsMatch(cell);
+    public static bool IsSingleTime(string cell) => WholeCellTimePattern().IsMatch(cell);
 
-    private static RowQuestion? Doubt(TimeOnly from, TimeOnly to, bool isSure, bool isEndSure, bool isLate)
+    private static RowQuestion? QuestionAboutTimes(TimeOnly from, TimeOnly to, bool isSure, bool isEndSure, bool isLate)
     {
         var written = Format(from, to);
         if (from < to)
         {
             var isEarly = !isSure && !isEndSure && to.Hour < Noon && (from.Hour < FirstClearHour || isLate);
-            return isEarly ? new(Unclear.MorningOrEvening, written, Format(Later(from), Later(to))) : null;
+            return isEarly ? new(Unclear.MorningOrEvening, written, Format(ToAfternoon(from), ToAfternoon(to))) : null;
         }
 
         // "18–8" may be until eight in the evening.
-        var mayBeEvening = !isEndSure && Later(to) > from;
+        var mayBeEvening = !isEndSure && ToAfternoon(to) > from;
         if (to == TimeOnly.MinValue)
         {
             return !isSure && from.Hour is > 0 and < FirstClearHour
-                ? new(Unclear.MorningOrEvening, written, Format(Later(from), to))
+                ? new(Unclear.MorningOrEvening, written, Format(ToAfternoon(from), to))
                 : null;
         }
 
@@ -81,16 +81,16 @@ internal static partial class ClockWords
             return new(Unclear.EndsBeforeItStarts, written, Format(from, from.AddHours(2)));
         }
 
-        if (from.Hour <= Noon && Later(to) > from)
+        if (from.Hour <= Noon && ToAfternoon(to) > from)
         {
-            return new(Unclear.MorningOrEvening, written, Format(from, Later(to)));
+            return new(Unclear.MorningOrEvening, written, Format(from, ToAfternoon(to)));
         }
 
-        var suggestion = mayBeEvening ? Format(from, Later(to)) : Format(to, from);
+        var suggestion = mayBeEvening ? Format(from, ToAfternoon(to)) : Format(to, from);
         return new(Unclear.EndsBeforeItStarts, written, suggestion);
     }
 
-    private static TimeOnly Later(TimeOnly time) => time.Hour < Noon ? time.AddHours(Noon) : time;
+    private static TimeOnly ToAfternoon(TimeOnly time) => time.Hour < Noon ? time.AddHours(Noon) : time;
 
     private static string Format(TimeOnly from, TimeOnly to) =>
         $"{Format(from)}–{(to == TimeOnly.MinValue ? "24" : Format(to))}";
@@ -99,7 +99,7 @@ internal static partial class ClockWords
         time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 
     /// <summary>A time of day, and whether it says itself that it is in the morning: "06", "6.30 am".</summary>
-    private static (TimeOnly? Time, bool IsSure) Clock(Match found, int number)
+    private static (TimeOnly? Time, bool IsSure) ParseClockTime(Match found, int number)
     {
         var hours = found.Groups[$"h{number}"].Value;
         var half = found.Groups[$"a{number}"].Value;
@@ -128,25 +128,25 @@ internal static partial class ClockWords
             """,
         RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Span();
+    private static partial Regex TimeRangePattern();
 
     /// <summary>Excel makes the number 18,3 of "18,30", and others mean half an hour by ",5".</summary>
     [GeneratedRegex(
         @"\G(?:[0-9]{1,2}[.,][0-9] ?- ?[0-9.,]+|[0-9]{1,2} ?- ?[0-9]{1,2}[.,][0-9](?![0-9.-]))",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex CutMinutes();
+    private static partial Regex TruncatedMinutesPattern();
 
     /// <summary>A number that is not "1. mandag".</summary>
     [GeneratedRegex(
         @"\G(?:kl\.?\s*)?[0-9]{1,2}(?:[.:]?[0-9]{2})?(?![0-9])(?!\.\s*(?:og|,|&|/|\+)?\s*(?:[0-9]\.\s*)*\p{L})",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex OneTime();
+    private static partial Regex SingleTimePattern();
 
     [GeneratedRegex(
         @"^(?:kl\.?\s*)?[0-9]{1,2}(?:[.:,]?[0-9]{2}(?::00)?)?(?:\s*[ap]\.?m\.?)?$",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex OnlyTime();
+    private static partial Regex WholeCellTimePattern();
 }

@@ -14,18 +14,18 @@ internal sealed record TypedDate(string Text, int Day, int Month, int? Year)
     public bool MayBeTime => Year is null && Text is [.., '.', >= '0' and <= '9', >= '0' and <= '9'] && Day < 24;
 
     /// <summary>The date in a year; null if that year does not have it.</summary>
-    public DateOnly? In(int year) =>
+    public DateOnly? InYear(int year) =>
         Month is >= 1 and <= 12 && year is >= 1900 and <= 2200 && Day >= 1 && Day <= DateTime.DaysInMonth(year, Month)
             ? new(year, Month, Day)
             : null;
 
     /// <summary>The date as English programs mean "1/12/2027"; null for other forms.</summary>
     public DateOnly? WithMonthFirst =>
-        Year is { } year && Text.IndexOf('/') is 1 or 2 ? (this with { Day = Month, Month = Day }).In(year) : null;
+        Year is { } year && Text.IndexOf('/') is 1 or 2 ? (this with { Day = Month, Month = Day }).InYear(year) : null;
 
     /// <summary>The dates that it can be: its own, or those in the years around one.</summary>
-    public DateOnly[] Around(int year) =>
-        [.. (Year is { } own ? [own] : new[] { year - 1, year, year + 1 }).Select(In).OfType<DateOnly>()];
+    public DateOnly[] PossibleDatesAround(int year) =>
+        [.. (Year is { } own ? [own] : new[] { year - 1, year, year + 1 }).Select(InYear).OfType<DateOnly>()];
 }
 
 /// <summary>Dates as people write them.</summary>
@@ -56,36 +56,36 @@ internal static partial class DateWords
 
     public static string NameOfMonth(int month) => months[month - 1];
 
-    public static string Written(DateOnly date) => date.ToString("d.M.yyyy", CultureInfo.InvariantCulture);
+    public static string Format(DateOnly date) => date.ToString("d.M.yyyy", CultureInfo.InvariantCulture);
 
     /// <summary>The date at a position of a text in lower case; null if there is none. With a year, it may be one that does not exist.</summary>
-    public static TypedDate? At(string text, int at)
+    public static TypedDate? ReadDateAt(string text, int at)
     {
-        var found = Date().Match(text, at);
+        var found = DatePattern().Match(text, at);
         if (!found.Success)
         {
             return null;
         }
 
-        int? year = found.Groups["year"].Success ? Number(found, "year") : null;
-        TypedDate date = new(found.Value, Number(found, "day"), MonthOf(found), year < 100 ? year + 2000 : year);
-        return year is not null || date.In(LeapYear) is not null ? date : null;
+        int? year = found.Groups["year"].Success ? ParseGroupNumber(found, "year") : null;
+        TypedDate date = new(found.Value, ParseGroupNumber(found, "day"), MonthNumberOf(found), year < 100 ? year + 2000 : year);
+        return year is not null || date.InYear(LeapYear) is not null ? date : null;
     }
 
     /// <summary>The hours that Excel has made a month of: "10-14" becomes "okt.14". Null if the text has no such month at this position.</summary>
-    public static (string Text, int From, int To)? MonthAt(string text, int at) =>
-        MonthAndYear().Match(text, at) is { Success: true } found
-            ? (found.Value, MonthOf(found), Number(found, "year") % 100)
+    public static (string Text, int From, int To)? ReadHoursShownAsMonth(string text, int at) =>
+        MonthAndYearPattern().Match(text, at) is { Success: true } found
+            ? (found.Value, MonthNumberOf(found), ParseGroupNumber(found, "year") % 100)
             : null;
 
-    private static int Number(Match found, string group) =>
+    private static int ParseGroupNumber(Match found, string group) =>
         int.Parse(found.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static int MonthOf(Match found)
+    private static int MonthNumberOf(Match found)
     {
         if (found.Groups["name"] is not { Success: true } name)
         {
-            return Number(found, "month");
+            return ParseGroupNumber(found, "month");
         }
 
         var abbreviation = name.Value[..3] switch
@@ -108,8 +108,8 @@ internal static partial class DateWords
             """,
         RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Date();
+    private static partial Regex DatePattern();
 
     [GeneratedRegex($@"\G(?<name>{Months})[.-]\s?(?<year>(?:20)?[0-9][0-9])(?![0-9])", RegexOptions.CultureInvariant)]
-    private static partial Regex MonthAndYear();
+    private static partial Regex MonthAndYearPattern();
 }

@@ -29,16 +29,16 @@ internal static partial class DayWords
     public static string NameOf(DayOfWeek day) => names[(int)day][0];
 
     /// <summary>The weekday of a word; null if it is none.</summary>
-    public static DayOfWeek? DayOf(string word)
+    public static DayOfWeek? ParseWeekday(string word)
     {
         var plain = word.ToLowerInvariant();
-        return days.TryGetValue(plain, out var day) || days.TryGetValue(Ending().Replace(plain, ""), out day)
+        return days.TryGetValue(plain, out var day) || days.TryGetValue(DayNameEndingPattern().Replace(plain, ""), out day)
             ? day
             : null;
     }
 
     /// <summary>The weekdays of a word in lower case, e.g. "hverdager"; empty if it names none.</summary>
-    public static DayOfWeek[] DaysOf(string word) =>
+    public static DayOfWeek[] ParseWeekdays(string word) =>
         word switch
         {
             "hverdag"
@@ -64,12 +64,12 @@ internal static partial class DayWords
                 DayOfWeek.Sunday,
             ],
             "daglig" or "dagleg" or "daily" => Enum.GetValues<DayOfWeek>(),
-            _ => DayOf(word) is { } day ? [day] : [],
+            _ => ParseWeekday(word) is { } day ? [day] : [],
         };
 
     /// <summary>The days since Monday.</summary>
-    public static int PlaceInWeek(this DayOfWeek day) => ((int)day + Week - 1) % Week;
+    public static int DaysSinceMonday(this DayOfWeek day) => ((int)day + Week - 1) % Week;
 
     [GeneratedRegex("(?<=dag|day)(?:er|ar|ene|ane|en|s)$", RegexOptions.CultureInvariant)]
-    private static partial Regex Ending();
+    private static partial Regex DayNameEndingPattern();
 }

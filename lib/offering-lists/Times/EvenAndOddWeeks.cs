@@ -12,7 +12,7 @@ internal static class EvenAndOddWeeks
     /// <summary>An offering that would end within so many days is hardly what anybody wants, so the reader asks.</summary>
     private const int Shortest = 56;
 
-    public static WhenInWords Of(WeeklyTimes times, bool isEven, DateOnly today)
+    public static ParsedSchedule ToEverySecondWeek(WeeklyTimes times, bool isEven, DateOnly today)
     {
         bool IsRight(DateOnly day) => ISOWeek.GetWeekOfYear(day) % 2 == (isEven ? 0 : 1);
         var days = times.Times.Where(it => it.Every == 2).SelectMany(it => it.Days).ToHashSet();
@@ -26,7 +26,7 @@ internal static class EvenAndOddWeeks
         if (times.From is { } first && days.Contains(first.DayOfWeek) && !IsRight(first))
         {
             var week = ISOWeek.GetWeekOfYear(first).ToString(CultureInfo.InvariantCulture);
-            return WhenInWords.Ask(Unclear.OtherWeek, DateWords.Written(first), week, DateWords.Written(Next(start)));
+            return ParsedSchedule.FromQuestion(Unclear.OtherWeek, DateWords.Format(first), week, DateWords.Format(Next(start)));
         }
 
         // Other times in the row must not wait for that week. What has begun can as well have begun a week earlier.
@@ -42,16 +42,16 @@ internal static class EvenAndOddWeeks
 
         if (!IsRight(from))
         {
-            return WhenInWords.Ask(Unclear.OwnRows);
+            return ParsedSchedule.FromQuestion(Unclear.OwnRows);
         }
 
         var year = Enumerable.Range(ISOWeek.GetYear(from), 10).First(it => ISOWeek.GetWeeksInYear(it) == 53);
         var end = ISOWeek.ToDateOnly(year, 53, DayOfWeek.Sunday);
         var number = year.ToString(CultureInfo.InvariantCulture);
-        var last = DateWords.Written(end);
+        var last = DateWords.Format(end);
         if (from > times.Until)
         {
-            return WhenInWords.Ask(Unclear.IsOver, DateWords.Written(times.Until.Value));
+            return ParsedSchedule.FromQuestion(Unclear.IsOver, DateWords.Format(times.Until.Value));
         }
 
         if (times.Until <= end)
@@ -61,7 +61,7 @@ internal static class EvenAndOddWeeks
 
         if (end.DayNumber - from.DayNumber < Shortest)
         {
-            return WhenInWords.Ask(Unclear.Week53, number, last, DateWords.Written(Next(end.AddDays(1))));
+            return ParsedSchedule.FromQuestion(Unclear.Week53, number, last, DateWords.Format(Next(end.AddDays(1))));
         }
 
         return new(times with { From = from, Until = end })

@@ -27,7 +27,7 @@ internal sealed partial class JournalVerifier(
     Anchors anchors,
     TextVerifier texts,
     TimeProvider clock
-) : IVerification
+) : IEventLogVerifier
 {
     private const int PositionsAtOnce = 10_000;
 

@@ -129,16 +129,16 @@ internal sealed partial class RestoreErasures(
     private static ImmutableArray<Statement> Erase(Erasure erasure) =>
         erasure.Kind switch
         {
-            Erasure.Registration => Registrants.Forget([new RegistrationId(erasure.Id)]),
+            Erasure.Registration => Registrants.Erase([new RegistrationId(erasure.Id)]),
             Erasure.Person =>
             [
                 Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.Id}"),
                 Statement.Of($"DELETE FROM identity WHERE person = {erasure.Id}"),
                 Statement.Of($"DELETE FROM attention WHERE person = {erasure.Id}"),
-                SignInAddressRows.Forget(new(erasure.Id)),
-                UnsavedTextGrain.Forget(new(erasure.Id)),
-                .. Registrants.Forget(new PersonId(erasure.Id)),
-                .. KeyLabels.Forget(new(erasure.Id)),
+                SignInAddressRows.EraseForPerson(new(erasure.Id)),
+                UnsavedTextGrain.EraseForPerson(new(erasure.Id)),
+                .. Registrants.Erase(new PersonId(erasure.Id)),
+                .. KeyLabels.EraseForPerson(new(erasure.Id)),
             ],
             Erasure.Text =>
             [
@@ -157,14 +157,14 @@ internal sealed partial class RestoreErasures(
                 Statement.Of(
                     $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {erasure.Owner} AND hash = {erasure.Id}"
                 ),
-                UnsavedCopies.Delete(erasure.Owner),
+                UnsavedCopies.DeleteFormsStatement(erasure.Owner),
             ],
             Erasure.Replaced =>
             [
-                .. ErasedTexts.Delete(erasure.Owner, [erasure.Id]),
-                UnsavedCopies.Delete(erasure.Owner),
+                .. ErasedTexts.DeleteReplacedStatements(erasure.Owner, [erasure.Id]),
+                UnsavedCopies.DeleteFormsStatement(erasure.Owner),
             ],
-            Erasure.Picture => StoredPictures.Erase(new PictureId(erasure.Id)),
+            Erasure.Picture => StoredPictures.EraseStatements(new PictureId(erasure.Id)),
             Erasure.File =>
             [
                 // The search has its words.
@@ -175,7 +175,7 @@ internal sealed partial class RestoreErasures(
                     """,
                     [ReadModelRebuild.Due, erasure.Id]
                 ),
-                .. FileTables.Erase(new FileId(erasure.Id)),
+                .. FileTables.EraseStatements(new FileId(erasure.Id)),
             ],
             _ when Erasure.Notes.Contains(erasure.Kind) =>
             [

@@ -45,14 +45,14 @@ internal sealed class RestoreRecord(
         var now = clock.Now();
         if (!await ContinuesEarlier(now, cancellation))
         {
-            var known = await ClockWatch.LastKnown(readModel, cancellation);
+            var known = await ClockWatch.ReadLastTrustedTime(readModel, cancellation);
             await Write([
-                InstallationTimes.Set(LostFrom, known < now ? known.Value : now),
+                InstallationTimes.SetStatement(LostFrom, known < now ? known.Value : now),
                 Statement.Of($"UPDATE removal SET repeated = FALSE WHERE repeated"),
             ]);
         }
 
-        await Write([InstallationTimes.Set(LostUntil, now), InstallationTimes.Set(Unfinished, now)]);
+        await Write([InstallationTimes.SetStatement(LostUntil, now), InstallationTimes.SetStatement(Unfinished, now)]);
     }
 
     /// <summary>Tells the grains of the last restore.</summary>
@@ -60,7 +60,7 @@ internal sealed class RestoreRecord(
     {
         if (await InstallationTimes.Read(readModel, LostUntil, cancellation) is { } until)
         {
-            last.Lost = new(await InstallationTimes.Read(readModel, LostFrom, cancellation) ?? until, until);
+            last.PeriodLost = new(await InstallationTimes.Read(readModel, LostFrom, cancellation) ?? until, until);
             last.IsUnfinished = await InstallationTimes.Read(readModel, Unfinished, cancellation) is not null;
         }
     }
@@ -85,7 +85,7 @@ internal sealed class RestoreRecord(
             row => row.Text("type"),
             cancellation
         );
-        return !open.IsEmpty && now - last.Lost?.Until < LastRestore.LongestDoubt;
+        return !open.IsEmpty && now - last.PeriodLost?.Until < LastRestore.LongestDoubt;
     }
 
     private Task<bool> Write(Statement[] statements) =>

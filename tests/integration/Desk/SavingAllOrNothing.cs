@@ -59,7 +59,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         var (store, stream) = (gateway.Services.GetRequiredService<IEventStore>(), $"picture/b:{picture}");
         var now = gateway.Services.GetRequiredService<TimeProvider>().Now();
         var version = (await Grains.Picture(new(picture)).Get(default)).Value!.Version;
-        var change = await AltTextChange.Find(Grains, Caller.System, new PictureId(picture), "Et fjell", default);
+        var change = await AltTextChange.Prepare(Grains, Caller.System, new PictureId(picture), "Et fjell", default);
 
         await store.Write(change.AddTo<PictureEvent>(Decision.AlreadySo, now).ExtraStatements!.Value, now, default);
 

@@ -14,8 +14,8 @@ public sealed class KeepingDeadlines
 {
     private static readonly DateTimeOffset noon = new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly DateTimeOffset deadline = new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero);
-    private static readonly ConsultationPlan plan = Planning.Of(deadline, PlanRule.Usual);
-    private static readonly DateTimeOffset[] reminders = [.. Planning.Reminders(deadline, PlanRule.Usual)];
+    private static readonly ConsultationPlan plan = Planning.CalculatePlan(deadline, PlanRule.Usual);
+    private static readonly DateTimeOffset[] reminders = [.. Planning.ReminderTimes(deadline, PlanRule.Usual)];
     private static readonly ConsultationId id = new("con-aaaaaaaaaaaa");
     private static readonly ConsultationId other = new("con-bbbbbbbbbbbb");
     private static readonly CancellationToken none = CancellationToken.None;

@@ -120,7 +120,7 @@ public sealed class WhatListsRead
         )
         {
             AuditListQuery query = new(filter, 0, long.MaxValue, long.MaxValue, Limit);
-            foreach (var statement in (Statement[])[query.Rows, query.Seen])
+            foreach (var statement in (Statement[])[query.EventPageQuery, query.ScanExtentQuery])
             {
                 var found =
                     kind == DatabaseKind.Sqlite
@@ -143,9 +143,9 @@ public sealed class WhatListsRead
         var queries = await notes.Of(() =>
             Task.WhenAll(
                 entries.ChangedSince(FeedId.All, 1000, Limit, none),
-                entries.Version(FeedId.All, none),
-                entries.Known(FeedId.All, new("upd-00000001"), none),
-                entries.NewestPlaces(FeedId.All, Limit, none)
+                entries.ReadVersionAndCount(FeedId.All, none),
+                entries.FindKnownEntry(FeedId.All, new("upd-00000001"), none),
+                entries.NewestEntryPlaces(FeedId.All, Limit, none)
             )
         );
 
@@ -168,7 +168,7 @@ public sealed class WhatListsRead
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database, ListRows.FeedsOf(Centres, 120));
         AskedOfReadModel notes = new();
-        var query = Assert.Single(await notes.Of(() => new FeedEntries(notes).NewestOfCentres(none)));
+        var query = Assert.Single(await notes.Of(() => new FeedEntries(notes).CentresWithNewestEntry(none)));
 
         var found =
             kind == DatabaseKind.Sqlite
@@ -178,7 +178,7 @@ public sealed class WhatListsRead
                 : await PostgresPlan.TooMuch(storage.Database, query, 8 * Centres); // the top one and the last, each in two languages and with its place
 
         Assert.Empty(found);
-        var shown = await new FeedEntries(storage.Rows).NewestOfCentres(none);
+        var shown = await new FeedEntries(storage.Rows).CentresWithNewestEntry(none);
         Assert.Equal(Centres, shown.Length);
         Assert.All(shown, it => Assert.Equal((118, 2), (it.Newest!.Place, it.Newest.Texts.Length)));
     }
@@ -195,8 +195,8 @@ public sealed class WhatListsRead
         FeedId feed = new("centres/c0000");
         var ofFeed = await notes.Of(() =>
             Task.WhenAll(
-                entries.Below(feed, long.MaxValue, Limit, none),
-                entries.Of(feed, [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))], true, none)
+                entries.ListOlderEntries(feed, long.MaxValue, Limit, none),
+                entries.ListByUpdates(feed, [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))], true, none)
             )
         );
         UpdateListQuery list = new(Caller.Public, Anything with { Centre = new("c0000") }, before: null, Limit);
@@ -211,7 +211,7 @@ public sealed class WhatListsRead
         });
         if (kind == DatabaseKind.Postgres)
         {
-            var window = Assert.Single(await notes.Of(() => entries.Window(feed, Limit, none)));
+            var window = Assert.Single(await notes.Of(() => entries.ReadWindow(feed, Limit, none)));
             Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, window, PostgresPlan.Enough));
         }
     }

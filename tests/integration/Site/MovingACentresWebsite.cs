@@ -288,7 +288,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(captions[..expected], ShowingAGallery.Captions(update));
         Assert.Equal(
             expected == 1 ? "Vi gikk. Bål & kaffe Toppen Uten fil" : "Vi gikk. Uten fil",
-            WrittenText.Summary(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!)
+            WrittenText.Summarise(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!)
         );
         await Import(site, centre);
         Assert.Equal(update.Tag, (await gateway.Public.Get(path)).Tag);

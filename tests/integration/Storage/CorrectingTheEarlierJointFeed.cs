@@ -41,7 +41,7 @@ public class CorrectingTheEarlierJointFeed
 
     private static async Task Left(OpenStorage storage, string update, ConsentState consent)
     {
-        var joined = FeedChanges.Shared(
+        var joined = FeedChanges.ToSharedEvent(
             FeedId.Joint,
             new EntryJoined(new UpdateId(update), 2, 1, TestClock.Now),
             Caller.System,

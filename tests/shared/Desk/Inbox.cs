@@ -15,12 +15,12 @@ internal sealed class Inbox(RunningGateway gateway, string address)
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
-    private IEnumerable<MailMessage> Unread => gateway.Post.Sent.Where(it => it.Address == address).Skip(read);
+    private IEnumerable<MailMessage> Unread => gateway.Post.Sent.Where(it => it.RecipientAddress == address).Skip(read);
 
     /// <summary>The paths of the links that begin with the installation's public address.</summary>
     public string[] LinksIn(MailMessage mail)
     {
-        var site = gateway.Post.Site;
+        var site = gateway.Post.SiteUrl;
         return
         [
             .. mail

@@ -19,9 +19,9 @@ internal sealed class RecordingPost : IMailSender
 
     public int Probes { get; private set; }
 
-    public bool IsOpen { get; init; } = true;
+    public bool IsConfigured { get; init; } = true;
 
-    public string Site => "https://network.example";
+    public string SiteUrl => "https://network.example";
 
     public IMailConnection Connect() => new Connection(this);
 
@@ -37,8 +37,8 @@ internal sealed class RecordingPost : IMailSender
         public Task Send(MailMessage message, CancellationToken cancellation)
         {
             ThrowIfDown();
-            post.Tried.Enqueue(message.Address);
-            if (post.Refused.TryGetValue(message.Address, out var fault))
+            post.Tried.Enqueue(message.RecipientAddress);
+            if (post.Refused.TryGetValue(message.RecipientAddress, out var fault))
             {
                 throw new MailException(fault, "no");
             }
@@ -53,7 +53,7 @@ internal sealed class RecordingPost : IMailSender
         {
             if (post.IsDown)
             {
-                throw new MailException(MailFault.Server, "down") { IsOfConnection = true };
+                throw new MailException(MailFault.Server, "down") { IsConnectionFailure = true };
             }
         }
     }

@@ -349,7 +349,7 @@ internal sealed partial class GoldenStory(HttpClient by)
     private async Task Reminders(Soon soon)
     {
         // A day in Oslo, which has 23 or 25 hours twice a year.
-        var deadline = Oslo.DaysBefore(soon.At, -1);
+        var deadline = Oslo.SameLocalTimeDaysBefore(soon.At, -1);
         var reminds = await Found(
             "Minner om",
             In(deadline),

@@ -38,11 +38,11 @@ public class DatingExamples
             WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
             WeeklyTimes week = new([always], DemoDates.SeasonsAsUsual(Oslo.DayOf(loaded)), OnHolidays: true);
             CentreHours hours = new(week, Visits.WalkIn, Checked: Oslo.DayOf(loaded));
-            Assert.Null(week.Error());
+            Assert.Null(week.Check());
             foreach (var now in new[] { loaded, loaded.AddDays(58) })
             {
-                Assert.Equal(DoorState.Open, DoorDays.At(hours, now).State);
-                Assert.Null(Seasons.Question(hours, Oslo.DayOf(now)));
+                Assert.Equal(DoorState.Open, OpeningDays.StateAt(hours, now).State);
+                Assert.Null(Seasons.UnansweredQuestion(hours, Oslo.DayOf(now)));
             }
         });
 }

@@ -19,5 +19,5 @@ public class DiallingANumber
     [InlineData("0046 8 123 456 78", "+46812345678")]
     [InlineData("ring meg", "")]
     public void calls_the_first_one_and_nobody_else(string written, string dialled) =>
-        Assert.Equal(dialled, DialledNumber.Of(written));
+        Assert.Equal(dialled, DialledNumber.Extract(written));
 }

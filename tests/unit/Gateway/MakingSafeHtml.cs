@@ -67,7 +67,7 @@ public class MakingSafeHtml
     )]
     [InlineData("", "")]
     public void renders_markdown(string markdown, string html) =>
-        Assert.Equal(html, Compact(HtmlSanitizer.OfMarkdown(markdown)));
+        Assert.Equal(html, Compact(HtmlSanitizer.RenderMarkdown(markdown)));
 
     [Theory]
     [InlineData("<b>fet</b>", "<p><b>fet</b></p>")]
@@ -78,7 +78,7 @@ public class MakingSafeHtml
     )]
     [InlineData("Før<script>alert(1)</script> etter <style>p{}</style>nå", "<p>Før etter nå</p>")]
     public void reads_html_that_was_pasted(string written, string html) =>
-        Assert.Equal(html, Compact(HtmlSanitizer.OfMarkdown(written)));
+        Assert.Equal(html, Compact(HtmlSanitizer.RenderMarkdown(written)));
 
     [Theory]
     [InlineData("[Ring oss](tel:+4722334455)", "<a href=\"tel:+4722334455\" rel=\"nofollow noopener\">Ring oss</a>")]
@@ -101,13 +101,13 @@ public class MakingSafeHtml
     [InlineData("[Skjema](skjema.docx)", "Skjema (skjema.docx)")]
     [InlineData("[Trykk](javascript:alert(1))", "Trykk")]
     public void leads_where_a_link_was_meant_to_or_says_where(string written, string html) =>
-        Assert.Equal($"<p>{html}</p>", Compact(HtmlSanitizer.OfMarkdown(written)));
+        Assert.Equal($"<p>{html}</p>", Compact(HtmlSanitizer.RenderMarkdown(written)));
 
     [Theory, MemberData(nameof(Hostile))]
     public void lets_nothing_run(string text)
     {
-        AssertSafe(HtmlSanitizer.OfMarkdown(text));
-        AssertSafe(HtmlSanitizer.OfHtml(text));
+        AssertSafe(HtmlSanitizer.RenderMarkdown(text));
+        AssertSafe(HtmlSanitizer.SanitizeHtml(text));
     }
 
     [Fact]
@@ -119,8 +119,8 @@ public class MakingSafeHtml
             var text = string.Concat(
                 Enumerable.Range(0, random.Next(1, 5)).Select(_ => Cut(hostile[random.Next(hostile.Length)], random))
             );
-            AssertSafe(HtmlSanitizer.OfMarkdown(text));
-            AssertSafe(HtmlSanitizer.OfHtml(text));
+            AssertSafe(HtmlSanitizer.RenderMarkdown(text));
+            AssertSafe(HtmlSanitizer.SanitizeHtml(text));
         }
     }
 
@@ -133,8 +133,8 @@ public class MakingSafeHtml
     public void bears_any_depth(string nesting)
     {
         var text = string.Concat(Enumerable.Repeat(nesting, 3000)) + "x";
-        AssertSafe(HtmlSanitizer.OfMarkdown(text));
-        AssertSafe(HtmlSanitizer.OfHtml(text));
+        AssertSafe(HtmlSanitizer.RenderMarkdown(text));
+        AssertSafe(HtmlSanitizer.SanitizeHtml(text));
     }
 
     /// <summary>Only known elements and attributes, only addresses that run nothing; and what is safe stays as it is.</summary>
@@ -166,7 +166,7 @@ public class MakingSafeHtml
         }
 
         Assert.DoesNotContain(body.Descendants(), it => it is IComment);
-        Assert.Equal(html, HtmlSanitizer.OfHtml(html));
+        Assert.Equal(html, HtmlSanitizer.SanitizeHtml(html));
     }
 
     private static string Cut(string text, Random random) =>
@@ -180,16 +180,16 @@ public class MakingSafeHtml
     {
         var header =
             string.Concat(Enumerable.Repeat("|a", 150)) + "\n" + string.Concat(Enumerable.Repeat("|-", 150)) + "\n";
-        var html = HtmlSanitizer.OfMarkdown(header + string.Concat(Enumerable.Repeat("|b\n", 20_000)));
+        var html = HtmlSanitizer.RenderMarkdown(header + string.Concat(Enumerable.Repeat("|b\n", 20_000)));
         Assert.DoesNotContain("<td>", html, StringComparison.Ordinal);
         Assert.InRange(html.Length, 1, 200_000);
-        Assert.Contains("<td>", HtmlSanitizer.OfMarkdown(header + "|b\n"), StringComparison.Ordinal);
+        Assert.Contains("<td>", HtmlSanitizer.RenderMarkdown(header + "|b\n"), StringComparison.Ordinal);
     }
 
     [Theory, InlineData("[a]("), InlineData("~a~~b"), InlineData("==a "), InlineData("**a _b")]
     public void of_more_marks_than_people_write_is_shown_as_it_was_written(string marks)
     {
-        var html = HtmlSanitizer.OfMarkdown(string.Concat(Enumerable.Repeat(marks, 12_000)));
+        var html = HtmlSanitizer.RenderMarkdown(string.Concat(Enumerable.Repeat(marks, 12_000)));
         Assert.StartsWith($"<p>{marks}", html, StringComparison.Ordinal);
         Assert.InRange(html.Length, 12_000, 200_000);
     }
@@ -204,7 +204,7 @@ public class MakingSafeHtml
                 2_000
             )
         );
-        var html = HtmlSanitizer.OfMarkdown(text);
+        var html = HtmlSanitizer.RenderMarkdown(text);
 
         Assert.InRange(text.Length, 150_000, 200_000);
         Assert.Equal(2_000, html.Split("<table>").Length - 1);
@@ -215,7 +215,7 @@ public class MakingSafeHtml
     public void of_many_wide_tables_is_without_them() =>
         Assert.DoesNotContain(
             "<td>",
-            HtmlSanitizer.OfMarkdown(string.Concat(Enumerable.Repeat("|a|b|c|d\n|-|-|-|-\n|e\n\n", 1_000))),
+            HtmlSanitizer.RenderMarkdown(string.Concat(Enumerable.Repeat("|a|b|c|d\n|-|-|-|-\n|e\n\n", 1_000))),
             StringComparison.Ordinal
         );
 }

@@ -109,7 +109,7 @@ internal sealed class UpdateActivation(
 
         Decision<UpdateEvent> Decide(Update before)
         {
-            var decision = FeedChanges.With(id, before, op.Decide(before, clock.Now()));
+            var decision = FeedChanges.AddToDecision(id, before, op.Decide(before, clock.Now()));
             first ??= decision.SharedEvents;
             return bug switch
             {
@@ -125,7 +125,7 @@ internal sealed class UpdateActivation(
 
     /// <summary>As if everybody who was asked had said yes.</summary>
     private Decision<UpdateEvent> Believing(Update before, Decision<UpdateEvent> decision) =>
-        FeedChanges.With(
+        FeedChanges.AddToDecision(
             id,
             AllAccepted(before),
             decision with

@@ -60,7 +60,7 @@ public class FindingSomewhereToGoNow
         ];
         var directory = new AgendaSources([host], items, []).Directory;
 
-        var doors = Enumerable.Range(17, 4).Select(hour => directory.StreetAt(At(Tuesday, hour)).Doors[0]);
+        var doors = Enumerable.Range(17, 4).Select(hour => directory.OpenCentresAt(At(Tuesday, hour)).InDisplayOrder[0]);
 
         Assert.Equal(
             [("Gruppe", false), ("Kafé", true), ("Kafé", true), ("Gruppe", false)],
@@ -77,14 +77,14 @@ public class FindingSomewhereToGoNow
     public async Task an_item_lights_the_house_but_answers_no_telephone(Visits visits, DoorState state)
     {
         var house = host with { Hours = host.Hours! with { Visits = visits } };
-        var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.StreetAt(
+        var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.OpenCentresAt(
             At(Tuesday, 19)
         );
 
         var page = await List(street, "Oslo", At(Tuesday, 19));
 
-        Assert.Equal(state, Assert.Single(street.ToVisit([Centre.Id])).State);
-        Assert.Null(street.AnsweringNear(Centre));
+        Assert.Equal(state, Assert.Single(street.CentresToVisit([Centre.Id])).State);
+        Assert.Null(street.NearestAnsweredTelephone(Centre));
         Assert.Equal("open for-item", page.QuerySelector(".doors li")!.ClassName);
         Assert.NotNull(page.QuerySelector("a[href='tel:116123']"));
     }
@@ -104,7 +104,7 @@ public class FindingSomewhereToGoNow
     )
     {
         var now = At(Tuesday, 0).AddHours(hour);
-        var street = new AgendaSources([host], [Offering("Kafé", starts, ends)], []).Directory.StreetAt(now);
+        var street = new AgendaSources([host], [Offering("Kafé", starts, ends)], []).Directory.OpenCentresAt(now);
 
         var row = (await List(street, "Oslo", now)).RowOf("vert")!;
 
@@ -116,7 +116,7 @@ public class FindingSomewhereToGoNow
     {
         var exhibition = Activity() with { Ends = At(Tuesday.AddDays(3), 15) };
 
-        var door = new AgendaSources([host], [], [exhibition]).Directory.StreetAt(At(Tuesday.AddDays(1), 3)).Doors[0];
+        var door = new AgendaSources([host], [], [exhibition]).Directory.OpenCentresAt(At(Tuesday.AddDays(1), 3)).InDisplayOrder[0];
 
         Assert.NotNull(door.WalkIn);
         Assert.False(door.CanWalkIn);
@@ -179,7 +179,7 @@ public class FindingSomewhereToGoNow
             foreach (var (hour, isLit, lines) in moments)
             {
                 var now = At(Tuesday, hour);
-                var street = directory.StreetAt(now);
+                var street = directory.OpenCentresAt(now);
                 var list = await List(street, home, now);
                 var search = await Render<SearchPage>(
                     new ShownResults(home, Found: [], More: null, Suggestions: []) { Near = From(street, home) },
@@ -191,16 +191,16 @@ public class FindingSomewhereToGoNow
                 Assert.Equal(isLit, list.RowOf("vert")!.ClassList.Contains("open"));
                 Assert.Equal($"/sentre/{nearest}", list.QuerySelector("section > p > b + a")!.GetAttribute("href"));
                 Assert.NotNull(search.RowOf(nearest));
-                Assert.Equal(isLit, TownOnMap.All(street.Doors).Any(it => it.Name == near && it.IsOpen));
-                Assert.Equal(isLit, street.ToVisit([]).Any(it => it.Centre == host.Id));
+                Assert.Equal(isLit, TownOnMap.All(street.InDisplayOrder).Any(it => it.Name == near && it.IsOpen));
+                Assert.Equal(isLit, street.CentresToVisit([]).Any(it => it.Centre == host.Id));
             }
         }
     }
 
     private static DoorsFromPlace From(OpenCentres street, string town)
     {
-        var sought = Whereabouts.Sought(town)!;
-        return sought.With(street.From(sought.Place));
+        var sought = PlaceLocator.FindSoughtPlace(town)!;
+        return sought.WithCentres(street.ByDistanceFrom(sought.Place));
     }
 
     private static Task<IElement> List(OpenCentres street, string town, DateTimeOffset now)

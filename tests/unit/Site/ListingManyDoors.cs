@@ -60,9 +60,9 @@ public class ListingManyDoors
             Telephone: null,
             Distance: 1
         );
-        var near = Whereabouts
-            .Sought("Hamar")!
-            .With([
+        var near = PlaceLocator
+            .FindSoughtPlace("Hamar")!
+            .WithCentres([
                 closed with
                 {
                     WalkIn = cafe,

@@ -82,7 +82,7 @@ public class SayingWhatIsOpen
     {
         var house = DoorPages.HouseIn("Hamar", "huset");
 
-        var found = HouseDoor.At(house with { Hours = house.Hours! with { Visits = visits } }, [], At(now));
+        var found = CentreOpeningStatus.ComputeAt(house with { Hours = house.Hours! with { Visits = visits } }, [], At(now));
 
         Assert.Equal($"Ring før du kommer{opening}", SiteWords.Bokmal.StateOf(found, At(now)).Replace('\u00a0', ' '));
         Assert.Equal((DoorState.RingFirst, false, At(changesAt)), (found.State, found.CanWalkIn, found.ChangesAt));

@@ -31,11 +31,11 @@ public class WritingADeadline
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
         var mail = MailAt(deadline).Compose([new(WaitingTypes.Hearing, "Ny lov", deadline)]);
-        var letter = ResponseDocumentModel.Of(AResponse.Rich with { Day = new(Submitted: false, deadline) });
+        var letter = ResponseDocumentModel.Of(AResponse.Rich with { DocumentDate = new(IsSubmitted: false, deadline) });
 
         Assert.Equal(onPages, NorwegianDates.Deadline(deadline, SiteWords.In("nb"), now: deadline));
         Assert.Contains($"Frist: {inMail}\n", mail.Text, StringComparison.Ordinal);
-        Assert.Contains(("Høringsfrist", inLetter), letter.Facts);
+        Assert.Contains(("Høringsfrist", inLetter), letter.HeaderFacts);
     }
 
     [Fact]

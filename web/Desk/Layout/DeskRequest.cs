@@ -129,7 +129,7 @@ public sealed record DeskRequest(
     /// <summary>Returns a field as a single line without surrounding white space.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
     public string Line(string name, int longest = 300) =>
-        string.Concat(OlderCharacters.Replaced(Text(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
+        string.Concat(PastedControlCharacters.Replace(Text(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
 
     /// <summary>Returns a field as a single line, by default up to 200 characters; null if it is empty.</summary>
     public string? LineOrNull(string name, int longest = 200) =>

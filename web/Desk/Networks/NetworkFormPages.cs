@@ -88,7 +88,7 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             Version = saved?.Version ?? 0,
             Stream = ("network", $"{saved?.Id}"),
             IsPublic = true,
-            Known = EmailAddressFinder.In(contact).Select(it => contact.Substring(it.Start, it.Length)),
+            Known = EmailAddressFinder.FindIn(contact).Select(it => contact.Substring(it.Start, it.Length)),
         };
         return form.Text(NetworkProfileFields.Name, words.TheirName, "navn")
             .Text(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")

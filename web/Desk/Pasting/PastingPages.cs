@@ -35,7 +35,7 @@ internal sealed class PastingPages : IDeskSection
     private static string NamePictures(DeskRequest request)
     {
         var words = request.At.Words;
-        var names = HtmlPictures.NamesIn(request.Text("html", Longest));
+        var names = HtmlPictures.DisplayNamesIn(request.Text("html", Longest));
         var list = string.Join(
             ", ",
             names.Select((name, index) => name.Length > 0 ? words.Quote(name) : $"{words.Picture} {index + 1}")
@@ -62,10 +62,10 @@ internal sealed class PastingPages : IDeskSection
     {
         if (!request.Form.ContainsKey("tekst"))
         {
-            return ClipboardText.Markdown(request.Text("html", Longest));
+            return ClipboardText.ToMarkdown(request.Text("html", Longest));
         }
 
         var text = request.Text("tekst", Longest);
-        return request.Has("limt") ? PlainClipboardText.Markdown(text) : text;
+        return request.Has("limt") ? PlainClipboardText.ToMarkdown(text) : text;
     }
 }

@@ -50,7 +50,7 @@ public sealed partial record ListedOrganisation(
         DeskWords words
     )
     {
-        var cells = Cells(ListMarker.AfterBullet(line) ?? ListMarker.Numbered().Replace(line, "").TrimStart(), words);
+        var cells = Cells(ListMarker.TextAfterBullet(line) ?? ListMarker.NumberedItemPattern().Replace(line, "").TrimStart(), words);
         var name = cells[0];
         MemberProfile profile = new(usualKind, name, OrganisationNumber: null, Municipality: null);
         if (known.FirstOrDefault(it => IsSame(Tidy(it.Value), name)) is { Value: not null } existing)

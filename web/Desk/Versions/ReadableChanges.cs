@@ -31,7 +31,7 @@ internal static partial class ReadableChanges
 
     /// <summary>The plain text. A row of a table is one line, because a changed figure means nothing without its row.</summary>
     public static string Lines(string markdown) =>
-        PlainTextRenderer.Of(CellBorder().Replace(HtmlSanitizer.OfMarkdown(markdown), " | "));
+        PlainTextRenderer.Render(CellBorder().Replace(HtmlSanitizer.RenderMarkdown(markdown), " | "));
 
     private static string Without(RunKind kind, ImmutableArray<DifferenceRun> changes) =>
         string.Concat(changes.Where(it => it.Kind != kind).Select(it => it.Text));

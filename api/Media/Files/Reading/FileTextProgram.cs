@@ -40,13 +40,13 @@ internal static class FileTextProgram
         FileTextOutput output = new(text);
         if (mediaType == Pdf)
         {
-            PdfTexts.Write(file, output);
+            PdfTextExtractor.WriteText(file, output);
         }
         else
         {
-            OfficeTexts.Write(new MemoryStream(file, writable: false), output);
+            OfficeTextExtractor.WriteText(new MemoryStream(file, writable: false), output);
         }
 
-        return output.IsWhole;
+        return output.IsComplete;
     }
 }

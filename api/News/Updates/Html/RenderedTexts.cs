@@ -22,7 +22,7 @@ internal static class RenderedTexts
         var key = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(markdown)));
         return kept.GetOrCreate(key, entry =>
         {
-            var html = HtmlSanitizer.OfMarkdown(markdown);
+            var html = HtmlSanitizer.RenderMarkdown(markdown);
             entry.SetSize(html.Length + 1).SetSlidingExpiration(idle);
             return html;
         })!;

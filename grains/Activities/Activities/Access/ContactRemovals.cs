@@ -12,49 +12,49 @@ internal static class ContactRemovals
     private const string LinksEnded = "links-ended";
     private const string SeatLinkEnded = "seat-link-ended";
 
-    public static Removal OfLinks(RegistrationId id, bool isSeatOnly) =>
+    public static Removal ForEndedLinks(RegistrationId id, bool isSeatOnly) =>
         new(isSeatOnly ? SeatLinkEnded : LinksEnded, id.Value);
 
     /// <summary>The steps of a correction that has ended the links.</summary>
-    public static IEnumerable<Removal> OfCorrection(
+    public static IEnumerable<Removal> ForCorrection(
         RegistrationId id,
         RegistrantDetails was,
         RegistrantDetails corrected
     )
     {
-        if (was.Email is not null && Contact.HasOtherAddress(was, corrected))
+        if (was.Email is not null && ContactComparison.HasOtherEmail(was, corrected))
         {
             yield return new(EmailCorrected, id.Value);
         }
 
-        if (Contact.HasOtherNumber(was, corrected))
+        if (ContactComparison.HasOtherPhone(was, corrected))
         {
             yield return new(PhoneCorrected, id.Value);
         }
 
-        yield return OfLinks(id, isSeatOnly: false);
+        yield return ForEndedLinks(id, isSeatOnly: false);
     }
 
-    public static Decision<ActivityEvent> Repeat(Activity activity, Removal removal, RemovalContext context)
+    public static Decision<ActivityEvent> RepeatAfterRestore(Activity activity, Removal removal, RemovalContext context)
     {
         if (
-            StatementOf(removal, context.Now) is not { } statement
-            || activity.Seats.Find(new(removal.Subject)) is not { } seat
+            ErasureStatement(removal, context.Now) is not { } statement
+            || activity.Seats.FindRegistration(new(removal.Subject)) is not { } seat
         )
         {
             return Decision.AlreadySo;
         }
 
-        var told = seat.IsActive ? activity.Organisers : [];
+        var told = seat.IsNeitherCancelledNorAttended ? activity.OwnerAndAcceptedCentres : [];
         var tasks = told.Select(it =>
-            RemovalRows.AddTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject)
+            RemovalRows.AddStaffTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject)
         );
         Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);
         return replaced with { ExtraStatements = [statement with { IsErasure = true }, .. tasks] };
     }
 
     /// <summary>A link with a new salt begins to work when it is next given to somebody.</summary>
-    private static Statement? StatementOf(Removal removal, DateTimeOffset now)
+    private static Statement? ErasureStatement(Removal removal, DateTimeOffset now)
     {
         var id = removal.Subject;
         var salt = $"restored {now:O}";

@@ -10,7 +10,7 @@ namespace NetworkBackend.Activities.Access;
 internal static class EnteredByKey
 {
     /// <summary>Those of the registrations that the caller's key made, or one that it replaced by rotation.</summary>
-    public static async Task<ImmutableArray<RegistrationId>> Among(
+    public static async Task<ImmutableArray<RegistrationId>> FilterRegistrations(
         Registration[] registrations,
         IReadModel readModel,
         Caller by,

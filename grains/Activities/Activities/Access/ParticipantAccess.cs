@@ -8,7 +8,7 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Activities.Access;
 
 /// <summary>How much a caller sees of the person behind a registration.</summary>
-internal enum VisibleDetails
+internal enum ParticipantDetailVisibility
 {
     None,
 
@@ -21,111 +21,108 @@ internal enum VisibleDetails
 /// <summary>What a caller has to do with one registration, as looked up outside the event log.</summary>
 /// <param name="IsWithinScopes">The caller's key may read registrations, or has made this one.</param>
 /// <param name="IsSentByCaller">The caller's organisation registered the person with an external id.</param>
-/// <param name="IsFromBefore">The person registered before the caller's centre became an organiser.</param>
-internal readonly record struct CallerRelation(bool IsWithinScopes, bool IsSentByCaller, bool IsFromBefore);
+/// <param name="RegisteredBeforeCallerJoined">The person registered before the caller's centre became an organiser.</param>
+internal readonly record struct CallerRelationToRegistration(bool IsWithinScopes, bool IsSentByCaller, bool RegisteredBeforeCallerJoined);
 
-/// <summary>
-/// Who sees what of an activity's participants (docs/privacy/access.md). Pure. A member named <c>For…</c> returns why
-/// the caller is refused, or null.
-/// </summary>
+/// <summary>Who sees what of an activity's participants (docs/privacy/access.md). Pure. A property named …Refusal or a method named Check… returns why the caller is refused, or null.</summary>
 internal readonly struct ParticipantAccess(Activity activity, Caller by)
 {
-    public bool IsOrganiser => activity.ForOrganisers(by) is null;
+    public bool IsOrganiser => activity.CheckIsOrganiser(by) is null;
 
-    public bool ReadsParticipants => Reads(by, activity.Organisers);
+    public bool CanReadParticipants => CanReadParticipantsOf(by, activity.OwnerAndAcceptedCentres);
 
     /// <summary>True for a partner that co-organises, such as a municipality. It knows only whom it sent.</summary>
-    public bool ListsOnlySent => !IsOrganiser && activity.IsCoOrganiser(by) && ForNames is null;
+    public bool ListsOnlyOwnEntries => !IsOrganiser && activity.IsCoOrganiser(by) && NamesRefusal is null;
 
     /// <summary>The caller's centre, if people can have registered before it became an organiser.</summary>
-    public OrganisationId? JoinedCentre => by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
+    public OrganisationId? CallerCentreIfJoinedLater => by.IsOperator || by.Organisation == activity.Owner ? null : by.Organisation;
 
     /// <summary>Whatever shows who comes needs a recent sign-in, because telephones get lost.</summary>
-    public Refusal? ForNames => activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
+    public Refusal? NamesRefusal => activity.CheckVisible(by) ?? (by.IsOldSession ? ActivityRefusals.SignInAgain : null);
 
-    public Refusal? ForList => ForNames ?? UnlessOrganiser(ActivityRefusals.ListOfOthers);
+    public Refusal? ListRefusal => NamesRefusal ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
 
-    public Refusal? ForWaitlistHistory => activity.CheckVisible(by) ?? UnlessOrganiser(ActivityRefusals.ListOfOthers);
+    public Refusal? WaitlistHistoryRefusal => activity.CheckVisible(by) ?? CheckIsOrganiser(ActivityRefusals.ListOfOthers);
 
     /// <summary>For what organisers do without seeing a name, such as counting where people come from.</summary>
-    public Refusal? ForOthers => activity.CheckVisible(by) ?? UnlessOrganiser(ActivityRefusals.ForOthers);
+    public Refusal? OrganiserActionRefusal => activity.CheckVisible(by) ?? CheckIsOrganiser(ActivityRefusals.ForOthers);
 
-    public Refusal? ForOwn => activity.CheckVisible(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
+    public Refusal? OwnRegistrationRefusal => activity.CheckVisible(by) ?? (by.Person is null ? ActivityRefusals.NeedsAPerson : null);
 
     /// <summary>For registering people by name. Partners that co-organise register their own.</summary>
-    public Refusal? ForEntering => ForNames ?? (activity.IsCoOrganiser(by) ? null : ForOthers);
+    public Refusal? EnteringRefusal => NamesRefusal ?? (activity.IsCoOrganiser(by) ? null : OrganiserActionRefusal);
 
     /// <summary>True for editors of the organisers, unless their key's scopes hide participants.</summary>
-    public static bool Reads(Caller by, IEnumerable<OrganisationId> organisers) =>
+    public static bool CanReadParticipantsOf(Caller by, IEnumerable<OrganisationId> organisers) =>
         by.MayReadRegistrations() && organisers.Any(by.MayEditFor);
 
     /// <summary>True if the caller may read and cancel somebody else's registration.</summary>
-    public bool ManagesSeat(CallerRelation relation) => relation.IsWithinScopes && (IsOrganiser || IsSender(relation));
+    public bool CanManageSeat(CallerRelationToRegistration relation) => relation.IsWithinScopes && (IsOrganiser || IsCoOrganiserThatSentParticipant(relation));
 
     /// <summary>For correcting and erasing somebody else's details.</summary>
-    public Refusal? ForDetails(RegistrationId id, CallerRelation relation)
+    public Refusal? CheckCanEditDetails(RegistrationId id, CallerRelationToRegistration relation)
     {
-        if (relation.IsWithinScopes && IsSender(relation))
+        if (relation.IsWithinScopes && IsCoOrganiserThatSentParticipant(relation))
         {
             return null;
         }
 
         if (!IsOrganiser)
         {
-            return ForOthers;
+            return OrganiserActionRefusal;
         }
 
-        if (!relation.IsWithinScopes || activity.Seats.Find(id) is null)
+        if (!relation.IsWithinScopes || activity.Seats.FindRegistration(id) is null)
         {
             return ActivityRefusals.NoRegistration;
         }
 
-        return relation.IsFromBefore ? ActivityRefusals.FromBefore : null;
+        return relation.RegisteredBeforeCallerJoined ? ActivityRefusals.FromBefore : null;
     }
 
     /// <summary>What a caller sees who may read the registration.</summary>
-    public VisibleDetails Sees(CallerRelation relation, DateTimeOffset now)
+    public ParticipantDetailVisibility VisibleDetailsFor(CallerRelationToRegistration relation, DateTimeOffset now)
     {
-        if (ReadsParticipants)
+        if (CanReadParticipants)
         {
-            return SeesInList(relation.IsFromBefore, now);
+            return VisibleDetailsInList(relation.RegisteredBeforeCallerJoined, now);
         }
 
-        return IsSender(relation) ? VisibleDetails.AsSent : VisibleDetails.None;
+        return IsCoOrganiserThatSentParticipant(relation) ? ParticipantDetailVisibility.AsSent : ParticipantDetailVisibility.None;
     }
 
     /// <summary>
     /// What an organiser sees. People read on the form who sees their details. A centre that joined later sees their
     /// names from the day of the activity on, to receive them, and never the rest.
     /// </summary>
-    public VisibleDetails SeesInList(bool isFromBefore, DateTimeOffset now)
+    public ParticipantDetailVisibility VisibleDetailsInList(bool isFromBefore, DateTimeOffset now)
     {
         if (!isFromBefore)
         {
-            return VisibleDetails.All;
+            return ParticipantDetailVisibility.All;
         }
 
-        var hasDayCome = Oslo.DayOf(now) >= Oslo.DayOf(ActivityRows.Dated(activity.Times));
-        return hasDayCome && activity.Halt == ActivityHalt.None ? VisibleDetails.Name : VisibleDetails.None;
+        var hasDayCome = Oslo.DayOf(now) >= Oslo.DayOf(ActivityRows.SortDate(activity.Times));
+        return hasDayCome && activity.Halt == ActivityHaltState.None ? ParticipantDetailVisibility.Name : ParticipantDetailVisibility.None;
     }
 
     /// <summary>False for partners, keys that only write and seat links. They know only what was sent.</summary>
-    public bool SeesCorrections(Registrant who) => ReadsParticipants || who.LinkOf(by) == LinkKind.Own;
+    public bool SeesCorrectedDetails(Registrant who) => CanReadParticipants || who.LinkKindHeldBy(by) == PrivateLinkKind.Own;
 
     /// <summary>A registration with nothing about the person but <paramref name="sent"/>.</summary>
-    public RegistrationView WithOnly(RegistrantDetails? sent, RegistrationView view) =>
+    public RegistrationView WithOnlySentDetails(RegistrantDetails? sent, RegistrationView view) =>
         view with
         {
             Details = sent,
             Organisation = by.MayReadRegistrations() ? view.Organisation : null,
         };
 
-    private bool IsSender(CallerRelation relation) => relation.IsSentByCaller && activity.IsCoOrganiser(by);
+    private bool IsCoOrganiserThatSentParticipant(CallerRelationToRegistration relation) => relation.IsSentByCaller && activity.IsCoOrganiser(by);
 
-    /// <summary>Staff of an organiser hear instead that their key only reads.</summary>
-    private Refusal? UnlessOrganiser(Refusal forOutsiders)
+    /// <summary>Refuses callers who are not editors of an organiser. Staff of an organiser are told instead that their key only reads.</summary>
+    private Refusal? CheckIsOrganiser(Refusal forOutsiders)
     {
-        var refusal = activity.ForOrganisers(by);
+        var refusal = activity.CheckIsOrganiser(by);
         return refusal is null || refusal == CommonRefusals.NotAnEditor ? refusal : forOutsiders;
     }
 }

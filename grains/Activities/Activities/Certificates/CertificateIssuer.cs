@@ -37,33 +37,33 @@ internal sealed class CertificateIssuer(
         CancellationToken cancellation
     )
     {
-        var (who, hidden) = await lookup.ForSeat(by, id, cancellation);
+        var (who, hidden) = await lookup.FindForSeatAccess(by, id, cancellation);
         var state = activity.State;
-        var refusal = hidden ?? state.CannotCertify(id);
+        var refusal = hidden ?? state.CheckCanCertify(id);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        if (who is null || (await lookup.WithName(by, who, cancellation)).Details?.Name is not { } name)
+        if (who is null || (await lookup.WithAccountName(by, who, cancellation)).Details?.Name is not { } name)
         {
             return ActivityRefusals.HolderErased;
         }
 
-        var registration = state.Seats.Find(id)!;
-        var isRenamed = who.Sent is { } sent && sent.Name != registrants.NameOf(name);
+        var registration = state.Seats.FindRegistration(id)!;
+        var isRenamed = who.LastSent is { } sent && sent.Name != registrants.NameDigest(name);
         if (companion is not null && registration.Party > 1)
         {
             registration = registration with { Party = 1 };
             name = companion;
         }
-        else if (isRenamed && !activity.AccessOf(by).SeesCorrections(who))
+        else if (isRenamed && !activity.ParticipantAccessFor(by).SeesCorrectedDetails(who))
         {
             return ActivityRefusals.SeatOnly;
         }
 
-        var organisers = await grains.NamesOf(state.NamedOrganisers, cancellation);
-        Certificate certificate = new(state.Facts!, registration, name, organisers) { Language = who.Language };
-        return await ActivityFiles.Of(certificate.Document, format, cancellation);
+        var organisers = await grains.NamesOf(state.PubliclyShownOrganisers, cancellation);
+        AttendanceCertificate certificate = new(state.Facts!, registration, name, organisers) { Language = who.SignUpLanguage };
+        return await ActivityFiles.Render(certificate.Document, format, cancellation);
     }
 }

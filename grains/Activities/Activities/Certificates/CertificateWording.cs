@@ -8,24 +8,24 @@ internal sealed class CertificateWording(string language)
     private readonly Phrases _say = new(language);
 
     public string Title => _say["Deltakerbevis", "Deltakarbevis", "Certificate of attendance"];
-    public string Participant => _say["Deltaker", "Deltakar", "Participant"];
-    public string Activity => _say["Aktivitet", "Activity"];
-    public string Date => _say["Dato", "Date"];
-    public string Attendance => _say["Til stede", "Til stades", "Present"];
-    public string Place => _say["Sted", "Stad", "Place"];
-    public string Digital => _say["Digitalt", "Online"];
-    public string Duration => _say["Varighet", "Lengd", "Duration"];
-    public string Organiser => _say["Arrangør", "Organiser"];
-    public string Organisers => _say["Arrangører", "Arrangørar", "Organisers"];
+    public string ParticipantLabel => _say["Deltaker", "Deltakar", "Participant"];
+    public string ActivityLabel => _say["Aktivitet", "Activity"];
+    public string DateLabel => _say["Dato", "Date"];
+    public string AttendanceLabel => _say["Til stede", "Til stades", "Present"];
+    public string PlaceLabel => _say["Sted", "Stad", "Place"];
+    public string OnlinePlaceText => _say["Digitalt", "Online"];
+    public string DurationLabel => _say["Varighet", "Lengd", "Duration"];
+    public string OrganiserLabel => _say["Arrangør", "Organiser"];
+    public string OrganisersLabel => _say["Arrangører", "Arrangørar", "Organisers"];
 
     /// <summary>The number of guests, placed after the name.</summary>
-    public string Others(int number) =>
+    public string AndGuests(int number) =>
         number == 1
             ? _say["og 1 annen", "og 1 annan", "and 1 other"]
             : _say[$"og {number} andre", $"and {number} others"];
 
     /// <summary>A number of days, out of all if their number is known.</summary>
-    public string DaysOf(int attended, int? all) =>
+    public string DaysAttended(int attended, int? all) =>
         all switch
         {
             { } days => _say[
@@ -55,6 +55,6 @@ internal sealed class CertificateWording(string language)
     }
 
     /// <summary>The sentence that confirms attendance, from the person and the activity's title.</summary>
-    public string TookPart(string who, string title) =>
+    public string AttendanceSentence(string who, string title) =>
         _say[$"{who} deltok på «{title}».", $"{who} took part in “{title}”."];
 }

@@ -11,19 +11,19 @@ internal sealed class ParticipantEntries(
     ActivityRecorder activity,
     Registrants registrants,
     Registrar registrar,
-    FirstEntries first,
-    ResentEntries resent,
+    FirstTimeParticipantEntries first,
+    ResentParticipantEntries resent,
     ParticipantViews views
 )
 {
-    public async Task<Outcome<RegistrationView>> Enter(
+    public async Task<Outcome<RegistrationView>> RegisterByName(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
     )
     {
-        var access = activity.AccessOf(command.By);
-        if (access.ForEntering is { } refusal)
+        var access = activity.ParticipantAccessFor(command.By);
+        if (access.EnteringRefusal is { } refusal)
         {
             return refusal;
         }
@@ -40,18 +40,18 @@ internal sealed class ParticipantEntries(
         }
 
         var sent = registration with { Person = null, Details = details };
-        var withoutEmpty = sent with { Details = DetailsEdits.WithoutEmpty(details) };
-        var person = registrants.Entered(command, details.ExternalId);
-        var outcome = await registrar.OneAtATime(person, async () =>
-            await resent.Replay(command, cancellation)
-            ?? await resent.Match(command, person, sent, cancellation)
-            ?? await first.Enter(command, person, withoutEmpty, cancellation)
+        var withoutEmpty = sent with { Details = RegistrantDetailsEdits.WithoutEmptyFields(details) };
+        var person = registrants.EnteredByName(command, details.ExternalId);
+        var outcome = await registrar.RunOneAtATime(person, async () =>
+            await resent.ReplayEarlierResult(command, cancellation)
+            ?? await resent.MatchByExternalId(command, person, sent, cancellation)
+            ?? await first.RegisterOrKeepExistingSeat(command, person, withoutEmpty, cancellation)
         );
-        return await views.OfEntry(command.By, sent, outcome, cancellation);
+        return await views.ViewOfEntry(command.By, sent, outcome, cancellation);
     }
 
     /// <inheritdoc cref="IActivityGrain.Admit"/>
-    public async Task<Outcome<RegistrationView>> Admit(
+    public async Task<Outcome<RegistrationView>> RegisterAndRecordAttendance(
         Command command,
         OrganisationId centre,
         RegistrantDetails details,
@@ -60,7 +60,7 @@ internal sealed class ParticipantEntries(
         CancellationToken cancellation
     )
     {
-        var entered = await Enter(command, activity.State.AdmissionFor(centre, details, party), cancellation);
+        var entered = await RegisterByName(command, activity.State.NewRegistrationByCentre(centre, details, party), cancellation);
         if (!entered.Succeeded || activity.State.Schedule.IsBetweenDays(activity.Now))
         {
             return entered;
@@ -68,10 +68,10 @@ internal sealed class ParticipantEntries(
 
         // They are registered also if their day has not come. After a refusal, staff would add them a second time.
         var id = entered.Value.Id;
-        var step = registrants.WithoutNames(command).Step("attend");
-        var attended = await activity.Record(
+        var step = registrants.WithDigestedFingerprint(command).Step("attend");
+        var attended = await activity.RecordDecision(
             step,
-            it => it.Attend(command.By, id, activity.Now, day),
+            it => it.RecordAttendance(command.By, id, activity.Now, day),
             AppendExtras.None,
             CancellationToken.None
         );
@@ -79,16 +79,16 @@ internal sealed class ParticipantEntries(
     }
 
     /// <inheritdoc cref="IActivityGrain.BeginList"/>
-    public async Task<Outcome<bool>> BeginList(Command command, CancellationToken cancellation)
+    public async Task<Outcome<bool>> BeginParticipantList(Command command, CancellationToken cancellation)
     {
-        if (activity.AccessOf(command.By).ForEntering is { } refusal)
+        if (activity.ParticipantAccessFor(command.By).EnteringRefusal is { } refusal)
         {
             return refusal;
         }
 
         var extras = AppendExtras.None with { NeedsNoHistory = true };
-        var outcome = await activity.Record(
-            registrants.WithoutNames(command),
+        var outcome = await activity.RecordDecision(
+            registrants.WithDigestedFingerprint(command),
             _ => Decision.AlreadySo,
             extras,
             cancellation

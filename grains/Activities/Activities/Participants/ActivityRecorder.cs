@@ -6,7 +6,7 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Activities.Participants;
 
 /// <summary>The grain's own way to record a decision, which also logs removals and sets its timer.</summary>
-internal delegate Task<Outcome<Versioned<Activity>>> RecordActivity(
+internal delegate Task<Outcome<Versioned<Activity>>> RecordActivityDecision(
     Command command,
     Func<Activity, Decision<ActivityEvent>> decide,
     AppendExtras extras,
@@ -20,21 +20,21 @@ internal delegate Task<Outcome<Versioned<Activity>>> RecordActivity(
 internal sealed class ActivityRecorder(
     ActivityId id,
     IJournal<Activity, ActivityEvent> journal,
-    RecordActivity record,
+    RecordActivityDecision record,
     TimeProvider clock
 )
 {
     public ActivityId Id => id;
 
-    public string Stream => journal.Stream;
+    public string StreamName => journal.Stream;
 
-    public Versioned<Activity> Durable => journal.DurableState;
+    public Versioned<Activity> DurableVersionedState => journal.DurableState;
 
     public Activity State => journal.DurableState.State;
 
     public DateTimeOffset Now => clock.Now();
 
-    public RecordActivity Record => record;
+    public RecordActivityDecision RecordDecision => record;
 
-    public ParticipantAccess AccessOf(Caller by) => new(State, by);
+    public ParticipantAccess ParticipantAccessFor(Caller by) => new(State, by);
 }

@@ -14,7 +14,7 @@ internal sealed class ParticipantCorrections(
     IEventStore store
 )
 {
-    public async Task<Outcome<RegistrationView>> Correct(
+    public async Task<Outcome<RegistrationView>> CorrectDetailsAndPartySize(
         Command command,
         RegistrationId id,
         RegistrantDetails sent,
@@ -22,54 +22,54 @@ internal sealed class ParticipantCorrections(
         CancellationToken cancellation
     )
     {
-        var (who, isOwn, refusal) = await lookup.ForDetails(command.By, id, cancellation);
-        if (who is not { IsEntered: true })
+        var (who, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (who is not { IsEnteredByName: true })
         {
             return refusal ?? ActivityRefusals.NotEntered;
         }
 
-        if (who.LinkOf(command.By) == LinkKind.Seat)
+        if (who.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat)
         {
             return ActivityRefusals.SeatOnly;
         }
 
         if (isOwn)
         {
-            sent = DetailsEdits.KeepingUnseen(sent, registrants.ForOwnLink(who).Details!);
+            sent = RegistrantDetailsEdits.KeepUnseenFields(sent, registrants.VisibleThroughOwnLink(who).Details!);
         }
 
-        var corrected = who with { Details = DetailsEdits.Apply(who.Details!, sent) };
-        if (DetailsEdits.Check(who.Details!, corrected.Details, isOwn) is { } invalid)
+        var corrected = who with { Details = RegistrantDetailsEdits.MergeSentIntoStored(who.Details!, sent) };
+        if (RegistrantDetailsEdits.CheckCorrection(who.Details!, corrected.Details, isOwn) is { } invalid)
         {
             return invalid;
         }
 
-        var outcome = await links.Store(command, new(who, corrected, Statements: [], party), cancellation);
-        var access = activity.AccessOf(command.By);
-        return access.ReadsParticipants ? outcome : outcome.Select(it => access.WithOnly(sent, it));
+        var outcome = await links.StoreCorrection(command, new(who, corrected, ExtraStatements: [], party), cancellation);
+        var access = activity.ParticipantAccessFor(command.By);
+        return access.CanReadParticipants ? outcome : outcome.Select(it => access.WithOnlySentDetails(sent, it));
     }
 
-    public async Task<Outcome<RegistrationView>> Erase(
+    public async Task<Outcome<RegistrationView>> EraseDetails(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
     )
     {
-        var (who, isOwn, refusal) = await lookup.ForDetails(command.By, id, cancellation);
-        if (refusal is not null || (!isOwn && who is { IsEntered: false }))
+        var (who, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (refusal is not null || (!isOwn && who is { IsEnteredByName: false }))
         {
             return refusal ?? ActivityRefusals.NotEntered;
         }
 
         // Somebody else can have made the first sign-up, or a concealed repeat of an earlier release. Only organisers
         // can tell that all are one person's.
-        var isWholePerson = !isOwn && activity.AccessOf(command.By).ReadsParticipants;
-        var repeats = activity.State.Seats.RepeatsOf(id).Where(it => isWholePerson || !it.IsConcealed);
-        var forget = Registrants.Forget([id, .. repeats.Select(it => it.Id)]);
-        var recorded = isOwn ? registrants.Anonymised(command) : command;
-        var cancelled = await activity.Record(
+        var isWholePerson = !isOwn && activity.ParticipantAccessFor(command.By).CanReadParticipants;
+        var repeats = activity.State.Seats.RepeatedSignUpsOf(id).Where(it => isWholePerson || !it.IsConcealed);
+        var forget = Registrants.Erase([id, .. repeats.Select(it => it.Id)]);
+        var recorded = isOwn ? registrants.AnonymiseCommand(command) : command;
+        var cancelled = await activity.RecordDecision(
             recorded,
-            it => it.Cancel(id, isOwn, activity.Now),
+            it => it.CancelRegistration(id, isOwn, activity.Now),
             new([], forget),
             cancellation
         );
@@ -83,6 +83,6 @@ internal sealed class ParticipantCorrections(
             return cancelled.Refusal;
         }
 
-        return activity.Durable.View(id);
+        return activity.DurableVersionedState.View(id);
     }
 }

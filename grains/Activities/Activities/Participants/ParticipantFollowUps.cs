@@ -10,30 +10,30 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
 {
     public async Task<ImmutableArray<ParticipantFollowUp>> List(Caller by, bool hasMail, CancellationToken cancellation)
     {
-        if (!activity.AccessOf(by).ReadsParticipants)
+        if (!activity.ParticipantAccessFor(by).CanReadParticipants)
         {
             return [];
         }
 
         var stored = await rows.Of(activity.Id, hasMail, cancellation);
-        var hidden = await lookup.BeforeJoining(by, cancellation);
-        return activity.State.OpenAmong(stored.Where(it => !hidden.Contains(it.Id)), activity.Now);
+        var hidden = await lookup.RegistrationsBeforeJoining(by, cancellation);
+        return activity.State.OpenFollowUps(stored.Where(it => !hidden.Contains(it.Id)), activity.Now);
     }
 
-    public async Task<Refusal?> Complete(
+    public async Task<Refusal?> MarkAsDone(
         Command command,
         ParticipantFollowUp followUp,
         int changesSeen,
         CancellationToken cancellation
     )
     {
-        var (_, _, refusal) = await lookup.ForDetails(command.By, followUp.Id, cancellation);
+        var (_, _, refusal) = await lookup.FindForEditingDetails(command.By, followUp.Id, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var outcome = await activity.Record(
+        var outcome = await activity.RecordDecision(
             command,
             it => it.CompleteFollowUp(command.By, followUp, changesSeen),
             AppendExtras.None,

@@ -10,13 +10,13 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>Corrected details of a participant.</summary>
 /// <param name="Stored">The registrant as stored.</param>
 /// <param name="Corrected">The registrant with the corrected details.</param>
-/// <param name="Statements">Further statements for the same transaction.</param>
-/// <param name="Party">The number of people, for the same transaction; null to keep it.</param>
+/// <param name="ExtraStatements">Further statements for the same transaction.</param>
+/// <param name="NewPartySize">The number of people, for the same transaction; null to keep it.</param>
 internal sealed record RegistrantCorrection(
     Registrant Stored,
     Registrant Corrected,
-    ImmutableArray<Statement> Statements,
-    int? Party = null
+    ImmutableArray<Statement> ExtraStatements,
+    int? NewPartySize = null
 );
 
 /// <summary>Who gets which private link, and what ends it (docs/design/privacy.md#private-links).</summary>
@@ -27,84 +27,84 @@ internal sealed class ParticipantLinks(
     IEventStore store
 )
 {
-    private PrivateLinks Codes => registrants.Links;
+    private PrivateLinkCodes LinkCodes => registrants.LinkCodes;
 
-    public async Task<Outcome<string>> Show(Command command, RegistrationId id, CancellationToken cancellation)
+    public async Task<Outcome<string>> RevealSeatLinkCode(Command command, RegistrationId id, CancellationToken cancellation)
     {
-        var (who, _, refusal) = await lookup.ForDetails(command.By, id, cancellation);
-        if (who is not { IsEntered: true })
+        var (who, _, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
+        if (who is not { IsEnteredByName: true })
         {
             return refusal ?? ActivityRefusals.NotEntered;
         }
 
-        AppendExtras extras = new([], [.. Codes.Activate(who, LinkKind.Seat)]);
-        var shown = await activity.Record(command, it => it.ShowPrivateLink(command.By, id), extras, cancellation);
-        return shown.Select(_ => Codes.CurrentCode(who, LinkKind.Seat));
+        AppendExtras extras = new([], [.. LinkCodes.StatementsToActivateCode(who, PrivateLinkKind.Seat)]);
+        var shown = await activity.RecordDecision(command, it => it.ShowPrivateLink(command.By, id), extras, cancellation);
+        return shown.Select(_ => LinkCodes.CurrentCode(who, PrivateLinkKind.Seat));
     }
 
-    public async Task<Outcome<RegistrationView>> Replace(
+    public async Task<Outcome<RegistrationView>> ReplaceLinks(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
     )
     {
-        var (who, isOwn, refusal) = await lookup.ForDetails(command.By, id, cancellation);
+        var (who, isOwn, refusal) = await lookup.FindForEditingDetails(command.By, id, cancellation);
         if (who is null)
         {
             return refusal ?? ActivityRefusals.NoRegistration;
         }
 
         // Whoever has only the seat link must neither get the participant's own link, nor end it.
-        var isSeatOnly = who.LinkOf(command.By) == LinkKind.Seat;
-        var links = NewLinks(command, who);
+        var isSeatOnly = who.LinkKindHeldBy(command.By) == PrivateLinkKind.Seat;
+        var links = CreateReplacementLinks(command, who);
         if (isSeatOnly)
         {
-            links = links with { Own = who.Links.Own };
+            links = links with { OwnLink = who.Links.OwnLink };
         }
 
-        var mail = links[links.Mailed] == who.Links[links.Mailed] ? [] : Mail(id, who.Details, ParticipantMail.NewLink);
+        var mail = links[links.MailedKind] == who.Links[links.MailedKind] ? [] : QueueMail(id, who.Details, ParticipantMail.NewLink);
         ImmutableArray<Statement> statements =
         [
-            PrivateLinks.Replace(who, links),
-            Logged(ContactRemovals.OfLinks(id, isSeatOnly)),
+            PrivateLinkCodes.ReplaceLinksStatement(who, links),
+            RemovalLogStatement(ContactRemovals.ForEndedLinks(id, isSeatOnly)),
             .. mail,
         ];
-        var replaced = await RecordStep(command, isOwn, _ => new PrivateLinkReplaced(id), statements, cancellation);
-        var code = Codes.NewCode(id, isOwn && !isSeatOnly ? LinkKind.Own : LinkKind.Seat, command);
+        var replaced = await RecordAnonymously(command, isOwn, _ => new PrivateLinkReplaced(id), statements, cancellation);
+        var code = LinkCodes.CodeCreatedByCommand(id, isOwn && !isSeatOnly ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
         return replaced.Select(it => it.View(id) with { PrivateCode = code });
     }
 
     /// <inheritdoc cref="IActivityGrain.PrivateLinkMadeBy"/>
-    public async Task<string?> MadeBy(Command command, CancellationToken cancellation)
+    public async Task<string?> FindCodeMadeBy(Command command, CancellationToken cancellation)
     {
-        if (command.By.Key is not null || await registrants.LinkedBy(activity.Id, command, cancellation) is not { } who)
+        if (command.By.Key is not null || await registrants.FindByLinkCommand(activity.Id, command, cancellation) is not { } who)
         {
             return null;
         }
 
-        return Codes.CurrentCode(who, who.Links.Own.Salt == who.Links.Seat.Salt ? LinkKind.Own : LinkKind.Seat);
+        return LinkCodes.CurrentCode(who, who.Links.OwnLink.Salt == who.Links.SeatLink.Salt ? PrivateLinkKind.Own : PrivateLinkKind.Seat);
     }
 
     /// <summary>Queues one e-mail with the links of a mailbox, if it has any.</summary>
-    public async Task Resend(string email, CancellationToken cancellation)
+    public async Task QueueMailWithLinks(string email, CancellationToken cancellation)
     {
-        var found = await registrants.ReachedBy(activity.Id, DetailsEdits.Empty with { Email = email }, cancellation);
+        var found = await registrants.FindByContact(activity.Id, RegistrantDetailsEdits.Empty with { Email = email }, cancellation);
         RegistrationId[] signUps =
         [
             .. from who in found
-            let registration = activity.State.Seats.Find(who.Registration)
-            where registration is { GetsNotices: true }
-            orderby registration.TakesPart descending, registration.Order
+            let registration = activity.State.Seats.FindRegistration(who.Registration)
+            where registration is { GetsChangeNotices: true }
+            orderby registration.IsSeatedOrWaiting descending, registration.Order
             select registration.Id,
         ];
         if (signUps.Length > 0)
         {
-            await store.TryWrite(ParticipantMail.Resend(signUps, activity.Now), activity.Now, cancellation);
+            await store.TryWrite(ParticipantMail.QueueLinkResend(signUps, activity.Now), activity.Now, cancellation);
         }
     }
 
     /// <summary>Stores a correction. Another address or number ends the links, which a stranger may have.</summary>
-    public async Task<Outcome<RegistrationView>> Store(
+    public async Task<Outcome<RegistrationView>> StoreCorrection(
         Command command,
         RegistrantCorrection correction,
         CancellationToken cancellation
@@ -114,14 +114,14 @@ internal sealed class ParticipantLinks(
         var id = who.Registration;
         var before = who.Details!;
         var after = corrected.Details!;
-        var isOwn = who.LinkOf(command.By) is not null;
-        var code = Codes.NewCode(id, isOwn ? LinkKind.Own : LinkKind.Seat, command);
-        ImmutableArray<Statement> statements = [Registrants.Correct(who, after), .. further];
-        if (Contact.HasOtherAddress(before, after) || Contact.HasOtherNumber(before, after))
+        var isOwn = who.LinkKindHeldBy(command.By) is not null;
+        var code = LinkCodes.CodeCreatedByCommand(id, isOwn ? PrivateLinkKind.Own : PrivateLinkKind.Seat, command);
+        ImmutableArray<Statement> statements = [Registrants.ReplaceDetails(who, after), .. further];
+        if (ContactComparison.HasOtherEmail(before, after) || ContactComparison.HasOtherPhone(before, after))
         {
-            var removals = ContactRemovals.OfCorrection(id, before, after).Select(Logged);
-            statements = [.. statements, .. ForNewContact(command, who, after), .. removals];
-            var replaced = await RecordStep(
+            var removals = ContactRemovals.ForCorrection(id, before, after).Select(RemovalLogStatement);
+            statements = [.. statements, .. StatementsForNewContact(command, who, after), .. removals];
+            var replaced = await RecordAnonymously(
                 command,
                 isOwn,
                 it => Resize(it).Then(_ => new PrivateLinkReplaced(id)),
@@ -131,9 +131,9 @@ internal sealed class ParticipantLinks(
             return replaced.Select(it => it.View(id, corrected) with { PrivateCode = code });
         }
 
-        if (party is not null && party != activity.State.Seats.Find(id)!.Party)
+        if (party is not null && party != activity.State.Seats.FindRegistration(id)!.Party)
         {
-            var resized = await RecordStep(command, isOwn, Resize, statements, cancellation);
+            var resized = await RecordAnonymously(command, isOwn, Resize, statements, cancellation);
             return resized.Select(it => it.View(id, corrected));
         }
 
@@ -142,51 +142,51 @@ internal sealed class ParticipantLinks(
             return ActivityRefusals.ComingMeanwhile;
         }
 
-        var isRepeatedRequest = who.Links.Seat.Salt == Codes.SaltOf(command);
-        return activity.Durable.View(id, corrected) with { PrivateCode = isRepeatedRequest ? code : null };
+        var isRepeatedRequest = who.Links.SeatLink.Salt == LinkCodes.SaltOf(command);
+        return activity.DurableVersionedState.View(id, corrected) with { PrivateCode = isRepeatedRequest ? code : null };
 
         Decision<ActivityEvent> Resize(Activity state) =>
-            party is { } people ? state.Resize(id, people, activity.Now) : Decision.AlreadySo;
+            party is { } people ? state.ResizeParty(id, people, activity.Now) : Decision.AlreadySo;
     }
 
     /// <summary>
     /// New links, and the e-mail with one. Nothing has reached a new address yet, so it gets the confirmation. A
     /// partner or a key that only writes can give its own address, which therefore gets the seat link.
     /// </summary>
-    private ImmutableArray<Statement> ForNewContact(Command command, Registrant who, RegistrantDetails corrected)
+    private ImmutableArray<Statement> StatementsForNewContact(Command command, Registrant who, RegistrantDetails corrected)
     {
         var id = who.Registration;
-        var links = NewLinks(command, who);
-        if (!Contact.HasOtherAddress(who.Details!, corrected))
+        var links = CreateReplacementLinks(command, who);
+        if (!ContactComparison.HasOtherEmail(who.Details!, corrected))
         {
-            return [PrivateLinks.Replace(who, links), .. Mail(id, corrected, ParticipantMail.NewLink)];
+            return [PrivateLinkCodes.ReplaceLinksStatement(who, links), .. QueueMail(id, corrected, ParticipantMail.NewLink)];
         }
 
-        var mailed = activity.AccessOf(command.By).SeesCorrections(who) ? LinkKind.Own : LinkKind.Seat;
+        var mailed = activity.ParticipantAccessFor(command.By).SeesCorrectedDetails(who) ? PrivateLinkKind.Own : PrivateLinkKind.Seat;
         var state = activity.State;
-        var isToCome = state.Seats.Find(id)!.IsActive && state.Schedule.NextStart(activity.Now) is not null;
+        var isToCome = state.Seats.FindRegistration(id)!.IsNeitherCancelledNorAttended && state.Schedule.NextDayStart(activity.Now) is not null;
         return
         [
-            PrivateLinks.Replace(who, links with { Mailed = mailed }),
-            ParticipantMail.Forget(id),
-            .. Mail(id, corrected, isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink),
+            PrivateLinkCodes.ReplaceLinksStatement(who, links with { MailedKind = mailed }),
+            ParticipantMail.DeleteQueuedMail(id),
+            .. QueueMail(id, corrected, isToCome ? ParticipantMail.SignedUp : ParticipantMail.NewLink),
         ];
     }
 
-    private Statement[] Mail(RegistrationId id, RegistrantDetails? to, string type) =>
+    private Statement[] QueueMail(RegistrationId id, RegistrantDetails? to, string type) =>
         to?.Email is null ? [] : [ParticipantMail.Add(id, type, activity.Now)];
 
-    private Statement Logged(Removal removal) => RemovalRows.Log(activity.Stream, removal, activity.Now);
+    private Statement RemovalLogStatement(Removal removal) => RemovalRows.LogRemoval(activity.StreamName, removal, activity.Now);
 
-    private StoredLinks NewLinks(Command command, Registrant who) =>
+    private StoredLinks CreateReplacementLinks(Command command, Registrant who) =>
         who.Links with
         {
-            Own = Codes.New(who.Registration, LinkKind.Own, command),
-            Seat = Codes.New(who.Registration, LinkKind.Seat, command),
+            OwnLink = LinkCodes.CreateLink(who.Registration, PrivateLinkKind.Own, command),
+            SeatLink = LinkCodes.CreateLink(who.Registration, PrivateLinkKind.Seat, command),
         };
 
     /// <summary>Records a decision together with changes to a registrant, without a trace of who that is.</summary>
-    private async Task<Outcome<Versioned<Activity>>> RecordStep(
+    private async Task<Outcome<Versioned<Activity>>> RecordAnonymously(
         Command command,
         bool isOwn,
         Func<Activity, Decision<ActivityEvent>> decide,
@@ -194,9 +194,9 @@ internal sealed class ParticipantLinks(
         CancellationToken cancellation
     )
     {
-        var step = registrants.WithoutNames(command) with { Id = $"{command.Id}/link", Expected = null };
+        var step = registrants.WithDigestedFingerprint(command) with { Id = $"{command.Id}/link", Expected = null };
         AppendExtras extras = new([], statements) { NeedsNoHistory = true };
-        var outcome = await activity.Record(isOwn ? registrants.Anonymised(step) : step, decide, extras, cancellation);
+        var outcome = await activity.RecordDecision(isOwn ? registrants.AnonymiseCommand(step) : step, decide, extras, cancellation);
         var isContended = outcome.Refusal?.Code == ActivityRefusals.ComingMeanwhile.Code;
         return isContended ? ActivityRefusals.ComingMeanwhile : outcome;
     }

@@ -11,76 +11,76 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>Finds participants for a caller: reads what <see cref="ParticipantAccess"/> needs, and asks it.</summary>
 internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants registrants, IGrainFactory grains)
 {
-    private readonly Dictionary<OrganisationId, EarlierRegistrations> _beforeJoining = [];
+    private readonly Dictionary<OrganisationId, RegistrationsBeforeCentreJoined> _beforeJoining = [];
 
     /// <summary>
     /// The registrant, for callers who may know of the seat. Others get the same as for a registration that does not
     /// exist, after a look-up of their own registrations, so that the duration reveals nothing either.
     /// </summary>
-    public async Task<(Registrant? Who, Refusal? Refusal)> ForSeat(
+    public async Task<(Registrant? Who, Refusal? Refusal)> FindForSeatAccess(
         Caller by,
         RegistrationId id,
         CancellationToken cancellation
     )
     {
-        if (activity.AccessOf(by).ForNames is { } hidden)
+        if (activity.ParticipantAccessFor(by).NamesRefusal is { } hidden)
         {
             return (null, hidden);
         }
 
-        var who = await registrants.Of(id, cancellation);
-        var relation = await RelationOf(by, id, who, cancellation);
-        if (activity.AccessOf(by).ManagesSeat(relation))
+        var who = await registrants.Find(id, cancellation);
+        var relation = await LoadCallerRelation(by, id, who, cancellation);
+        if (activity.ParticipantAccessFor(by).CanManageSeat(relation))
         {
             return (who, null);
         }
 
-        var own = await registrants.MadeBy(activity.Id, by, cancellation);
+        var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
         return own.Contains(id) && who is not null ? (who, null) : (null, ActivityRefusals.NoRegistration);
     }
 
     /// <summary>The registrant, for the person and for others who may correct and erase the details.</summary>
-    public async Task<(Registrant? Who, bool IsOwn, Refusal? Refusal)> ForDetails(
+    public async Task<(Registrant? Who, bool IsOwn, Refusal? Refusal)> FindForEditingDetails(
         Caller by,
         RegistrationId id,
         CancellationToken cancellation
     )
     {
-        if (activity.AccessOf(by).ForNames is { } hidden)
+        if (activity.ParticipantAccessFor(by).NamesRefusal is { } hidden)
         {
             return (null, false, hidden);
         }
 
-        var who = await registrants.Of(id, cancellation);
-        var own = await registrants.MadeBy(activity.Id, by, cancellation);
+        var who = await registrants.Find(id, cancellation);
+        var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
         if (own.Contains(id))
         {
             return (who, true, null);
         }
 
-        var relation = await RelationOf(by, id, who, cancellation);
-        var refusal = activity.AccessOf(by).ForDetails(id, relation);
+        var relation = await LoadCallerRelation(by, id, who, cancellation);
+        var refusal = activity.ParticipantAccessFor(by).CheckCanEditDetails(id, relation);
         return (refusal is null ? who : null, false, refusal);
     }
 
-    public async Task<CallerRelation> RelationOf(
+    public async Task<CallerRelationToRegistration> LoadCallerRelation(
         Caller by,
         RegistrationId id,
         Registrant? who,
         CancellationToken cancellation
     )
     {
-        var visible = await WithinScopes(by, [id], cancellation);
-        var earlier = activity.AccessOf(by).IsOrganiser ? await BeforeJoining(by, cancellation) : [];
+        var visible = await FilterByKeyScopes(by, [id], cancellation);
+        var earlier = activity.ParticipantAccessFor(by).IsOrganiser ? await RegistrationsBeforeJoining(by, cancellation) : [];
         return new(
             IsWithinScopes: !visible.IsEmpty,
-            IsSentByCaller: who is not null && registrants.IsBy(by, who),
-            IsFromBefore: earlier.Contains(id)
+            IsSentByCaller: who is not null && registrants.IsSentByCaller(by, who),
+            RegisteredBeforeCallerJoined: earlier.Contains(id)
         );
     }
 
     /// <summary>All of the registrations, or for a key that may not read them, those that it made.</summary>
-    public async Task<ImmutableArray<RegistrationId>> WithinScopes(
+    public async Task<ImmutableArray<RegistrationId>> FilterByKeyScopes(
         Caller by,
         IEnumerable<RegistrationId> ids,
         CancellationToken cancellation
@@ -91,37 +91,37 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
             return [.. ids];
         }
 
-        var registrations = ids.Select(activity.State.Seats.Find).OfType<Registration>();
-        return await registrants.EnteredBy(by, activity.Stream, [.. registrations], cancellation);
+        var registrations = ids.Select(activity.State.Seats.FindRegistration).OfType<Registration>();
+        return await registrants.FilterEnteredByKey(by, activity.StreamName, [.. registrations], cancellation);
     }
 
     /// <summary>The registrations from before the caller's centre joined as organiser.</summary>
-    public async ValueTask<ImmutableHashSet<RegistrationId>> BeforeJoining(Caller by, CancellationToken cancellation)
+    public async ValueTask<ImmutableHashSet<RegistrationId>> RegistrationsBeforeJoining(Caller by, CancellationToken cancellation)
     {
-        if (activity.AccessOf(by).JoinedCentre is not { } centre)
+        if (activity.ParticipantAccessFor(by).CallerCentreIfJoinedLater is not { } centre)
         {
             return [];
         }
 
         var organisers = activity.State.Others;
-        if (!_beforeJoining.TryGetValue(centre, out var earlier) || earlier.Organisers != organisers)
+        if (!_beforeJoining.TryGetValue(centre, out var earlier) || earlier.OrganisersWhenRead != organisers)
         {
-            earlier = new(organisers, await registrants.Before(centre, activity.Stream, cancellation));
+            earlier = new(organisers, await registrants.RegistrationsBeforeJoining(centre, activity.StreamName, cancellation));
             _beforeJoining[centre] = earlier;
         }
 
-        return earlier.Registrations;
+        return earlier.RegistrationIds;
     }
 
     /// <summary>The registration with the seat, given those of one person; null if all have ended.</summary>
-    public async Task<FirstRegistration?> FirstAmong(
+    public async Task<EarlierRegistrationOfPerson?> FindFirstRegistration(
         IEnumerable<RegistrationId> ofPerson,
         Caller by,
         CancellationToken cancellation
     )
     {
         var first = ofPerson
-            .Select(activity.State.Seats.First)
+            .Select(activity.State.Seats.FindFirstOfPerson)
             .FirstOrDefault(it => it is { State: not RegistrationState.Cancelled });
         if (first is null)
         {
@@ -129,21 +129,21 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         }
 
         var isKnown =
-            activity.AccessOf(by).ReadsParticipants && !(await BeforeJoining(by, cancellation)).Contains(first.Id);
+            activity.ParticipantAccessFor(by).CanReadParticipants && !(await RegistrationsBeforeJoining(by, cancellation)).Contains(first.Id);
         return new(first.Id, isKnown);
     }
 
     /// <summary>
-    /// Adds the names of people with an account, as <see cref="Registrants.WithNames"/> does, and of those whom the
+    /// Adds the names of people with an account, as <see cref="Registrants.WithNamesOfSelfRegistered"/> does, and of those whom the
     /// leaders of the caller's organisation may read anyway.
     /// </summary>
-    public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNames(
+    public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithAccountNames(
         Caller by,
         ImmutableDictionary<RegistrationId, Registrant> known,
         CancellationToken cancellation
     )
     {
-        known = await registrants.WithNames(known, cancellation);
+        known = await registrants.WithNamesOfSelfRegistered(known, cancellation);
         var leader = by.IsOperator ? by : new Caller(Person: null, by.Organisation, Role.Leader, Scopes: [], Key: null);
         foreach (var ofPerson in known.Values.Where(it => it.Details is null).GroupBy(it => it.Person).ToArray())
         {
@@ -158,15 +158,15 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
         return known;
     }
 
-    public async Task<Registrant> WithName(Caller by, Registrant who, CancellationToken cancellation)
+    public async Task<Registrant> WithAccountName(Caller by, Registrant who, CancellationToken cancellation)
     {
         var one = ImmutableDictionary<RegistrationId, Registrant>.Empty.Add(who.Registration, who);
-        return (await WithNames(by, one, cancellation))[who.Registration];
+        return (await WithAccountNames(by, one, cancellation))[who.Registration];
     }
 
     /// <summary>The registrations from before a centre joined, and the organisers for which they were read.</summary>
-    private sealed record EarlierRegistrations(
-        ImmutableArray<CentreConsent> Organisers,
-        ImmutableHashSet<RegistrationId> Registrations
+    private sealed record RegistrationsBeforeCentreJoined(
+        ImmutableArray<CentreConsent> OrganisersWhenRead,
+        ImmutableHashSet<RegistrationId> RegistrationIds
     );
 }

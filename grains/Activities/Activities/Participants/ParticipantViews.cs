@@ -11,11 +11,11 @@ namespace NetworkBackend.Activities.Participants;
 /// <summary>Reads registrations, with as much of each person as <see cref="ParticipantAccess"/> allows.</summary>
 internal sealed class ParticipantViews(ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup)
 {
-    public async Task<Outcome<RegistrationView>> One(Caller by, RegistrationId id, CancellationToken cancellation)
+    public async Task<Outcome<RegistrationView>> Get(Caller by, RegistrationId id, CancellationToken cancellation)
     {
-        var (who, refusal) = await lookup.ForSeat(by, id, cancellation);
-        var durable = activity.Durable;
-        if (refusal is not null || durable.State.Seats.Find(id) is not { } registration)
+        var (who, refusal) = await lookup.FindForSeatAccess(by, id, cancellation);
+        var durable = activity.DurableVersionedState;
+        if (refusal is not null || durable.State.Seats.FindRegistration(id) is not { } registration)
         {
             return refusal ?? ActivityRefusals.NoRegistration;
         }
@@ -25,17 +25,17 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return durable.View(registration);
         }
 
-        var relation = await lookup.RelationOf(by, id, who, cancellation);
-        var access = activity.AccessOf(by);
-        var visible = access.Sees(relation, activity.Now);
-        if (!access.ReadsParticipants)
+        var relation = await lookup.LoadCallerRelation(by, id, who, cancellation);
+        var access = activity.ParticipantAccessFor(by);
+        var visible = access.VisibleDetailsFor(relation, activity.Now);
+        if (!access.CanReadParticipants)
         {
-            return View(durable, registration, who, visible);
+            return ViewWithVisibleDetails(durable, registration, who, visible);
         }
 
-        var named = await lookup.WithName(by, who, cancellation);
-        var view = View(durable, registration, named, visible) with { IsFromBefore = relation.IsFromBefore };
-        return WithRepeats(view, await Repeats(by, [id], cancellation));
+        var named = await lookup.WithAccountName(by, who, cancellation);
+        var view = ViewWithVisibleDetails(durable, registration, named, visible) with { IsFromBefore = relation.RegisteredBeforeCallerJoined };
+        return WithRepeatedSignUps(view, await LoadRepeatedSignUps(by, [id], cancellation));
     }
 
     /// <inheritdoc cref="IActivityGrain.Registrations"/>
@@ -47,35 +47,35 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         CancellationToken cancellation
     )
     {
-        var durable = activity.Durable;
-        var access = activity.AccessOf(by);
-        if (access.ForList is { } refusal)
+        var durable = activity.DurableVersionedState;
+        var access = activity.ParticipantAccessFor(by);
+        if (access.ListRefusal is { } refusal)
         {
             return refusal;
         }
 
         var page = durable
-            .State.Seats.After(OrderOf(after))
+            .State.Seats.RegistrationsAfter(ArrivalOrderOf(after))
             .Where(it => it.RepeatOf is null && (state is null || it.State == state))
             .Take(limit)
             .ToArray();
         RegistrationId[] ids = [.. page.Select(it => it.Id)];
-        var known = await lookup.WithNames(by, await registrants.Of(ids, cancellation), cancellation);
-        var earlier = await lookup.BeforeJoining(by, cancellation);
-        var repeats = await Repeats(by, ids, cancellation);
+        var known = await lookup.WithAccountNames(by, await registrants.Find(ids, cancellation), cancellation);
+        var earlier = await lookup.RegistrationsBeforeJoining(by, cancellation);
+        var repeats = await LoadRepeatedSignUps(by, ids, cancellation);
         return page.Select(Row).ToImmutableArray();
 
         RegistrationView Row(Registration registration)
         {
             var who = known.GetValueOrDefault(registration.Id);
             var isFromBefore = who is not null && earlier.Contains(registration.Id);
-            var view = View(durable, registration, who, access.SeesInList(isFromBefore, activity.Now));
-            return WithRepeats(view with { IsFromBefore = isFromBefore }, repeats);
+            var view = ViewWithVisibleDetails(durable, registration, who, access.VisibleDetailsInList(isFromBefore, activity.Now));
+            return WithRepeatedSignUps(view with { IsFromBefore = isFromBefore }, repeats);
         }
     }
 
     /// <inheritdoc cref="IActivityGrain.VisibleRegistrations"/>
-    public async Task<Outcome<ImmutableArray<RegistrationView>>> ListVisible(
+    public async Task<Outcome<ImmutableArray<RegistrationView>>> ListAllOrSentByCaller(
         Caller by,
         RegistrationState? state,
         RegistrationId? after,
@@ -83,63 +83,63 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         CancellationToken cancellation
     )
     {
-        if (!activity.AccessOf(by).ListsOnlySent)
+        if (!activity.ParticipantAccessFor(by).ListsOnlyOwnEntries)
         {
             return await List(by, state, after, limit, cancellation);
         }
 
-        var durable = activity.Durable;
-        var last = OrderOf(after);
-        var entered = await registrants.Entered(activity.Id, cancellation);
-        var sent = entered.Where(it => registrants.IsBy(by, it)).ToDictionary(it => it.Registration);
+        var durable = activity.DurableVersionedState;
+        var last = ArrivalOrderOf(after);
+        var entered = await registrants.EnteredByName(activity.Id, cancellation);
+        var sent = entered.Where(it => registrants.IsSentByCaller(by, it)).ToDictionary(it => it.Registration);
         return sent
-            .Keys.Select(durable.State.Seats.Find)
+            .Keys.Select(durable.State.Seats.FindRegistration)
             .OfType<Registration>()
             .Where(it => it.Order > last && (state is null || it.State == state))
             .OrderBy(it => it.Order)
             .Take(limit)
-            .Select(it => View(durable, it, sent[it.Id], VisibleDetails.AsSent))
+            .Select(it => ViewWithVisibleDetails(durable, it, sent[it.Id], ParticipantDetailVisibility.AsSent))
             .ToImmutableArray();
     }
 
     public async Task<Outcome<ImmutableArray<RegistrationView>>> ListOwn(Caller by, CancellationToken cancellation)
     {
-        if (activity.AccessOf(by).ForOwn is { } refusal)
+        if (activity.ParticipantAccessFor(by).OwnRegistrationRefusal is { } refusal)
         {
             return refusal;
         }
 
-        var own = await registrants.MadeBy(activity.Id, by, cancellation);
-        var durable = activity.Durable;
-        var found = own.Select(durable.State.Seats.Find).OfType<Registration>().OrderByDescending(it => it.Order);
+        var own = await registrants.FindOwnRegistrations(activity.Id, by, cancellation);
+        var durable = activity.DurableVersionedState;
+        var found = own.Select(durable.State.Seats.FindRegistration).OfType<Registration>().OrderByDescending(it => it.Order);
         if (by.Key is not null)
         {
             // Programs with a key get the names as organisers only.
             return found.Select(it => durable.View(it)).ToImmutableArray();
         }
 
-        var stored = await registrants.Of(own, cancellation);
-        var known = await registrants.WithNames(stored, cancellation);
+        var stored = await registrants.Find(own, cancellation);
+        var known = await registrants.WithNamesOfSelfRegistered(stored, cancellation);
         return found.Select(ForLink).ToImmutableArray();
 
         RegistrationView ForLink(Registration registration)
         {
             var who = known.GetValueOrDefault(registration.Id);
             var hasAddress = stored.GetValueOrDefault(registration.Id)?.Details?.Email is not null;
-            if (who?.LinkOf(by) != LinkKind.Own)
+            if (who?.LinkKindHeldBy(by) != PrivateLinkKind.Own)
             {
-                var mailsSeatLink = hasAddress && who?.Links.Mailed == LinkKind.Seat;
+                var mailsSeatLink = hasAddress && who?.Links.MailedKind == PrivateLinkKind.Seat;
                 return durable.View(registration) with { IsSeatOnly = true, MailsNewLink = mailsSeatLink };
             }
 
             // An address from an organiser's list stays hidden: it would tell a stranger that the person comes.
-            var visible = registrants.ForOwnLink(who);
+            var visible = registrants.VisibleThroughOwnLink(who);
             var knowsAddress = hasAddress && visible.Details?.Email is not null;
             return durable.View(registration, visible) with { MailsNewLink = knowsAddress };
         }
     }
 
-    public async Task<Outcome<ImmutableArray<RegistrationNotice>>> Notices(
+    public async Task<Outcome<ImmutableArray<RegistrationNotice>>> ListRegistrationNotices(
         Caller by,
         RegistrationId id,
         long after,
@@ -147,27 +147,27 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         CancellationToken cancellation
     )
     {
-        var (_, refusal) = await lookup.ForSeat(by, id, cancellation);
-        if (refusal is not null || activity.State.Seats.Find(id) is null)
+        var (_, refusal) = await lookup.FindForSeatAccess(by, id, cancellation);
+        if (refusal is not null || activity.State.Seats.FindRegistration(id) is null)
         {
             return refusal ?? ActivityRefusals.NoRegistration;
         }
 
-        return await registrants.Notices(id, after, limit, cancellation);
+        return await registrants.LoadNotices(id, after, limit, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<OriginCount>>> Origins(Caller by, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<OriginCount>>> CountByOrigin(Caller by, CancellationToken cancellation)
     {
-        if (activity.AccessOf(by).ForOthers is { } refusal)
+        if (activity.ParticipantAccessFor(by).OrganiserActionRefusal is { } refusal)
         {
             return refusal;
         }
 
-        var origins = await registrants.Origins(activity.Id, cancellation);
+        var origins = await registrants.LoadOrigins(activity.Id, cancellation);
         var seats = activity.State.Seats;
         return origins
-            .Select(it => (it.Organisation, Who: seats.Find(it.Registration)!))
-            .Where(it => it.Who is { TakesPart: true })
+            .Select(it => (it.Organisation, Who: seats.FindRegistration(it.Registration)!))
+            .Where(it => it.Who is { IsSeatedOrWaiting: true })
             .GroupBy(it => it.Organisation, it => it.Who)
             .OrderBy(it => it.Key?.Value, StringComparer.Ordinal)
             .Select(origin => new OriginCount(
@@ -183,7 +183,7 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     }
 
     /// <summary>The result of entering somebody. Organisers see the first registration, which has the seat.</summary>
-    public async Task<Outcome<RegistrationView>> OfEntry(
+    public async Task<Outcome<RegistrationView>> ViewOfEntry(
         Caller by,
         NewRegistration sent,
         Outcome<RegistrationView> outcome,
@@ -195,30 +195,30 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return outcome;
         }
 
-        if (!activity.AccessOf(by).ReadsParticipants)
+        if (!activity.ParticipantAccessFor(by).CanReadParticipants)
         {
-            var details = await KnownToSender(by, sent, outcome, cancellation);
-            return outcome with { Value = activity.AccessOf(by).WithOnly(details, entered) };
+            var details = await DetailsKnownToSender(by, sent, outcome, cancellation);
+            return outcome with { Value = activity.ParticipantAccessFor(by).WithOnlySentDetails(details, entered) };
         }
 
-        var first = activity.State.Seats.First(entered.Id);
+        var first = activity.State.Seats.FindFirstOfPerson(entered.Id);
         if (!outcome.Succeeded || first is not { State: not RegistrationState.Cancelled } || first.Id == entered.Id)
         {
             return outcome;
         }
 
-        var madeBeforeJoining = await lookup.BeforeJoining(by, cancellation);
+        var madeBeforeJoining = await lookup.RegistrationsBeforeJoining(by, cancellation);
         if (madeBeforeJoining.Contains(first.Id))
         {
             return outcome;
         }
 
-        var view = activity.Durable.View(first, await registrants.Of(first.Id, cancellation));
-        var repeats = await Repeats(by, [first.Id], cancellation);
-        return outcome with { Value = WithRepeats(view, repeats) with { WasThere = true } };
+        var view = activity.DurableVersionedState.View(first, await registrants.Find(first.Id, cancellation));
+        var repeats = await LoadRepeatedSignUps(by, [first.Id], cancellation);
+        return outcome with { Value = WithRepeatedSignUps(view, repeats) with { WasThere = true } };
     }
 
-    private async Task<RegistrantDetails?> KnownToSender(
+    private async Task<RegistrantDetails?> DetailsKnownToSender(
         Caller by,
         NewRegistration sent,
         Outcome<RegistrationView> outcome,
@@ -235,29 +235,29 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return sent.Details;
         }
 
-        return by.MayReadRegistrations() ? AsSent(await registrants.Of(entered.Id, cancellation)) : null;
+        return by.MayReadRegistrations() ? DetailsAsSent(await registrants.Find(entered.Id, cancellation)) : null;
     }
 
-    private long OrderOf(RegistrationId? cursor) => cursor is { } id ? activity.State.Seats.Find(id)?.Order ?? 0 : 0;
+    private long ArrivalOrderOf(RegistrationId? cursor) => cursor is { } id ? activity.State.Seats.FindRegistration(id)?.Order ?? 0 : 0;
 
-    private RegistrationView View(
+    private RegistrationView ViewWithVisibleDetails(
         Versioned<Activity> durable,
         Registration registration,
         Registrant? who,
-        VisibleDetails visible
+        ParticipantDetailVisibility visible
     ) =>
         visible switch
         {
-            VisibleDetails.All => durable.View(registration, who),
-            VisibleDetails.AsSent => durable.View(registration) with { Details = AsSent(who) },
-            VisibleDetails.Name when who?.Details?.Name is { } name => durable.View(registration) with
+            ParticipantDetailVisibility.All => durable.View(registration, who),
+            ParticipantDetailVisibility.AsSent => durable.View(registration) with { Details = DetailsAsSent(who) },
+            ParticipantDetailVisibility.Name when who?.Details?.Name is { } name => durable.View(registration) with
             {
-                Details = DetailsEdits.Empty with { Name = name },
+                Details = RegistrantDetailsEdits.Empty with { Name = name },
             },
             _ => durable.View(registration),
         };
 
-    private RegistrantDetails? AsSent(Registrant? who)
+    private RegistrantDetails? DetailsAsSent(Registrant? who)
     {
         if (who?.Details is not { } details)
         {
@@ -272,39 +272,39 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             Person: null,
             details
         );
-        return who.Sent?.Unchanged(details, registrants.Sent(current))
-            ?? DetailsEdits.Empty with
+        return who.LastSent?.UnchangedDetails(details, registrants.DigestSentFields(current))
+            ?? RegistrantDetailsEdits.Empty with
             {
                 ExternalId = details.ExternalId,
             };
     }
 
     /// <summary>A centre that joined later does not see what people wrote before.</summary>
-    private static RegistrationView WithRepeats(
+    private static RegistrationView WithRepeatedSignUps(
         RegistrationView first,
         ILookup<RegistrationId, RepeatedSignUp> repeats
     ) => first.IsFromBefore ? first : first with { Repeats = [.. repeats[first.Id]] };
 
     /// <summary>What people sent who signed up again, by their first registration. For organisers.</summary>
-    private async Task<ILookup<RegistrationId, RepeatedSignUp>> Repeats(
+    private async Task<ILookup<RegistrationId, RepeatedSignUp>> LoadRepeatedSignUps(
         Caller by,
         RegistrationId[] firsts,
         CancellationToken cancellation
     )
     {
         var seats = activity.State.Seats;
-        var hidden = await lookup.BeforeJoining(by, cancellation);
+        var hidden = await lookup.RegistrationsBeforeJoining(by, cancellation);
         var again = firsts.SelectMany(seats.LaterSignUps).Where(it => !hidden.Contains(it.Id)).ToArray();
-        var known = await registrants.Of([.. again.Select(it => it.Id)], cancellation);
+        var known = await registrants.Find([.. again.Select(it => it.Id)], cancellation);
         return again.ToLookup(
             it => First(it).Id,
-            it => Repeated(it, First(it), known.GetValueOrDefault(it.Id)?.Details)
+            it => ToRepeatedSignUp(it, First(it), known.GetValueOrDefault(it.Id)?.Details)
         );
 
-        Registration First(Registration later) => seats.Find((later.RepeatOf ?? later.DuplicateOf)!.Value)!;
+        Registration First(Registration later) => seats.FindRegistration((later.RepeatOf ?? later.DuplicateOf)!.Value)!;
     }
 
-    private static RepeatedSignUp Repeated(Registration again, Registration first, RegistrantDetails? details)
+    private static RepeatedSignUp ToRepeatedSignUp(Registration again, Registration first, RegistrantDetails? details)
     {
         var hasEnded = again.State == RegistrationState.Cancelled;
         var hasFirstEnded = first.State == RegistrationState.Cancelled;

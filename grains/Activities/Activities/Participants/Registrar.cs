@@ -8,15 +8,15 @@ namespace NetworkBackend.Activities.Participants;
 
 /// <summary>A person who is about to be registered.</summary>
 /// <param name="Registration">The requested registration.</param>
-/// <param name="IsForOther">True if an organiser or a partner registers them.</param>
-/// <param name="First">The registration that the same person has already.</param>
-/// <param name="GetsMail">True if the private link is sent by e-mail.</param>
+/// <param name="IsRegisteredByOther">True if an organiser or a partner registers them.</param>
+/// <param name="ExistingRegistration">The registration that the same person has already.</param>
+/// <param name="GetsLinkByMail">True if the private link is sent by e-mail.</param>
 internal sealed record NewParticipant(
     PersonId Person,
     NewRegistration Registration,
-    bool IsForOther,
-    FirstRegistration? First,
-    bool GetsMail
+    bool IsRegisteredByOther,
+    EarlierRegistrationOfPerson? ExistingRegistration,
+    bool GetsLinkByMail
 );
 
 /// <summary>
@@ -53,12 +53,12 @@ internal sealed class Registrar(
         var registrant = registration.Person ?? by.Person;
         if (registrant is not { } person)
         {
-            return activity.AccessOf(by).ForOwn!;
+            return activity.ParticipantAccessFor(by).OwnRegistrationRefusal!;
         }
 
         // Refuse before any look-up, so that neither the response nor its duration reveals whether the person exists.
         var isForOther = person != by.Person;
-        if (isForOther && activity.AccessOf(by).ForOthers is { } refusal)
+        if (isForOther && activity.ParticipantAccessFor(by).OrganiserActionRefusal is { } refusal)
         {
             return refusal;
         }
@@ -68,11 +68,11 @@ internal sealed class Registrar(
             return activity.State.CheckVisible(by) ?? ActivityRefusals.NoSuchPerson;
         }
 
-        return await OneAtATime(person, async () =>
+        return await RunOneAtATime(person, async () =>
         {
-            var earlier = isForOther ? await registrants.Of(activity.Id, person, cancellation) : [];
-            var first = await lookup.FirstAmong(earlier, by, cancellation);
-            return await Add(command, new(person, registration, isForOther, first, GetsMail: false), cancellation);
+            var earlier = isForOther ? await registrants.Find(activity.Id, person, cancellation) : [];
+            var first = await lookup.FindFirstRegistration(earlier, by, cancellation);
+            return await Add(command, new(person, registration, isForOther, first, GetsLinkByMail: false), cancellation);
         });
     }
 
@@ -80,60 +80,60 @@ internal sealed class Registrar(
     /// Registers somebody from the public form. Anybody can type a name, so a second sign-up counts like a new one,
     /// and only organisers learn that two seem to be one person's.
     /// </summary>
-    public async Task<Outcome<RegistrationView>> SignUp(
+    public async Task<Outcome<RegistrationView>> SignUpFromPublicForm(
         Command command,
         NewRegistration registration,
         CancellationToken cancellation
     )
     {
         var details = registration.Details;
-        if (details is null || string.IsNullOrWhiteSpace(details.Name) || !DetailsEdits.IsReachable(details))
+        if (details is null || string.IsNullOrWhiteSpace(details.Name) || !RegistrantDetailsEdits.HasUsableEmailOrPhone(details))
         {
             return activity.State.CheckVisible(Caller.Public) ?? ActivityRefusals.NoContact;
         }
 
-        var sent = registration with { Person = null, ShareOf = null, Details = DetailsEdits.WithoutEmpty(details) };
-        var id = registrants.Made(command);
-        var code = registrants.Links.FirstCode(id, LinkKind.Own);
+        var sent = registration with { Person = null, ShareOf = null, Details = RegistrantDetailsEdits.WithoutEmptyFields(details) };
+        var id = registrants.DeriveRegistrationId(command);
+        var code = registrants.LinkCodes.InitialCode(id, PrivateLinkKind.Own);
 
         // The second click of a double click waits for the first one, and gets the same answer.
-        var outcome = await OneAtATime(registrants.Reached(details), async () =>
+        var outcome = await RunOneAtATime(registrants.DeriveContactId(details), async () =>
         {
-            var reached = await registrants.ReachedBy(activity.Id, details, cancellation);
-            var same = reached.Where(it => it.Registration != id && Contact.IsSamePerson(it.Details!, details));
-            var first = await lookup.FirstAmong(same.Select(it => it.Registration), Caller.Public, cancellation);
+            var reached = await registrants.FindByContact(activity.Id, details, cancellation);
+            var same = reached.Where(it => it.Registration != id && ContactComparison.IsSamePerson(it.Details!, details));
+            var first = await lookup.FindFirstRegistration(same.Select(it => it.Registration), Caller.Public, cancellation);
             NewParticipant participant = new(
                 PrivateLink.PersonOf(code),
                 sent,
-                IsForOther: false,
+                IsRegisteredByOther: false,
                 first,
-                GetsMail: details.Email is not null
+                GetsLinkByMail: details.Email is not null
             );
             return await Add(command with { By = PrivateLink.Of(code) }, participant, cancellation);
         });
         return outcome.Select(it => it with { Details = null });
     }
 
-    public Task<Outcome<RegistrationView>> Cancel(Command command, RegistrationId id, CancellationToken cancellation)
+    public Task<Outcome<RegistrationView>> CancelAndEraseNotes(Command command, RegistrationId id, CancellationToken cancellation)
     {
-        AppendExtras forgetNotes = new([], [Registrants.ForgetNotes([id])]);
-        return ChangeSeat(command, id, (it, isOwn) => it.Cancel(id, isOwn, activity.Now), forgetNotes, cancellation);
+        AppendExtras forgetNotes = new([], [Registrants.EraseNotes([id])]);
+        return AuthoriseAndRecordSeatChange(command, id, (it, isOwn) => it.CancelRegistration(id, isOwn, activity.Now), forgetNotes, cancellation);
     }
 
-    public Task<Outcome<RegistrationView>> AcceptOffer(
+    public Task<Outcome<RegistrationView>> AcceptSeatOffer(
         Command command,
         RegistrationId id,
         CancellationToken cancellation
-    ) => ChangeSeat(command, id, (it, _) => it.AcceptOffer(id, activity.Now), AppendExtras.None, cancellation);
+    ) => AuthoriseAndRecordSeatChange(command, id, (it, _) => it.AcceptSeatOffer(id, activity.Now), AppendExtras.None, cancellation);
 
-    public Task<Outcome<RegistrationView>> Choose(
+    public Task<Outcome<RegistrationView>> ChooseAttendanceMode(
         Command command,
         RegistrationId id,
         AttendanceMode mode,
         CancellationToken cancellation
-    ) => ChangeSeat(command, id, (it, _) => it.Choose(id, mode, activity.Now), AppendExtras.None, cancellation);
+    ) => AuthoriseAndRecordSeatChange(command, id, (it, _) => it.ChooseAttendanceMode(id, mode, activity.Now), AppendExtras.None, cancellation);
 
-    /// <summary>Records a registration together with its registrant. Call it within <see cref="OneAtATime"/>.</summary>
+    /// <summary>Records a registration together with its registrant. Call it within <see cref="RunOneAtATime"/>.</summary>
     public async Task<Outcome<RegistrationView>> Add(
         Command command,
         NewParticipant participant,
@@ -141,38 +141,38 @@ internal sealed class Registrar(
     )
     {
         var (person, registration, isForOther, first, getsMail) = participant;
-        var id = registrants.Made(command);
-        var who = RegistrantOf(command.By, id, participant);
+        var id = registrants.DeriveRegistrationId(command);
+        var who = CreateRegistrant(command.By, id, participant);
         var requested = registration with { Person = isForOther ? person : null };
-        var code = registrants.Links.FirstCode(id, isForOther ? LinkKind.Seat : LinkKind.Own);
+        var code = registrants.LinkCodes.InitialCode(id, isForOther ? PrivateLinkKind.Seat : PrivateLinkKind.Own);
         var registered = await OptimisticWrite.RetryWhileOutdated(async () =>
         {
-            var all = (await registrants.Of(activity.Id, person, cancellation)).Remove(id);
+            var all = (await registrants.Find(activity.Id, person, cancellation)).Remove(id);
 
             // A credential that somebody else made for the person must not tell that they are registered, so only its
             // own registrations count.
             var earlier = isForOther
-                ? await lookup.WithinScopes(command.By, all, cancellation)
-                : (await registrants.MadeBy(activity.Id, command.By, cancellation)).Remove(id);
+                ? await lookup.FilterByKeyScopes(command.By, all, cancellation)
+                : (await registrants.FindOwnRegistrations(activity.Id, command.By, cancellation)).Remove(id);
             Statement[] mail = getsMail ? [ParticipantMail.Add(id, ParticipantMail.SignedUp, activity.Now)] : [];
-            var outcome = await activity.Record(
-                Anonymised(command, participant),
+            var outcome = await activity.RecordDecision(
+                AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first),
-                new([], [Registrants.Remember(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
+                new([], [Registrants.Insert(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
                 cancellation
             );
 
             // Another activation may have registered the same person after the look-up.
             return outcome.OutdatedIfRefusedWith(ActivityRefusals.ComingMeanwhile);
         });
-        return registered.Select(it => it.View(id, who.IsEntered ? who : null) with { PrivateCode = code });
+        return registered.Select(it => it.View(id, who.IsEnteredByName ? who : null) with { PrivateCode = code });
     }
 
     /// <summary>
     /// Serialises registrations of one person. Two decisions based on the same look-up would conflict, and the
     /// conflict would fail other writes of the batch.
     /// </summary>
-    public async Task<Outcome<RegistrationView>> OneAtATime(
+    public async Task<Outcome<RegistrationView>> RunOneAtATime(
         PersonId person,
         Func<Task<Outcome<RegistrationView>>> register
     )
@@ -195,34 +195,34 @@ internal sealed class Registrar(
         }
     }
 
-    private Command Anonymised(Command command, NewParticipant participant) =>
+    private Command AnonymiseCommand(Command command, NewParticipant participant) =>
         participant switch
         {
-            { IsForOther: false } => registrants.Anonymised(command),
-            { Registration.Details: not null } => registrants.WithoutNames(command),
+            { IsRegisteredByOther: false } => registrants.AnonymiseCommand(command),
+            { Registration.Details: not null } => registrants.WithDigestedFingerprint(command),
             _ => command,
         };
 
-    private Registrant RegistrantOf(Caller by, RegistrationId id, NewParticipant participant)
+    private Registrant CreateRegistrant(Caller by, RegistrationId id, NewParticipant participant)
     {
         var registration = participant.Registration;
         var details = registration.Details;
         var remembersSent =
-            participant.IsForOther
+            participant.IsRegisteredByOther
             && details is not null
-            && (details.ExternalId is not null || !activity.AccessOf(by).ReadsParticipants);
+            && (details.ExternalId is not null || !activity.ParticipantAccessFor(by).CanReadParticipants);
         return new(id, participant.Person, registration.Organisation ?? (details is null ? by.Organisation : null))
         {
             Details = details,
-            IsEntered = details is not null,
-            MadeWith = participant.IsForOther ? null : by.Key,
-            Sent = remembersSent ? registrants.Sent(registration) : null,
-            Links = registrants.Links.First(id),
-            Language = registration.Language,
+            IsEnteredByName = details is not null,
+            MadeWithKey = participant.IsRegisteredByOther ? null : by.Key,
+            LastSent = remembersSent ? registrants.DigestSentFields(registration) : null,
+            Links = registrants.LinkCodes.CreateFirstLinks(id),
+            SignUpLanguage = registration.Language,
         };
     }
 
-    private async Task<Outcome<RegistrationView>> ChangeSeat(
+    private async Task<Outcome<RegistrationView>> AuthoriseAndRecordSeatChange(
         Command command,
         RegistrationId id,
         Func<Activity, bool, Decision<ActivityEvent>> decide,
@@ -230,15 +230,15 @@ internal sealed class Registrar(
         CancellationToken cancellation
     )
     {
-        var (who, refusal) = await lookup.ForSeat(command.By, id, cancellation);
+        var (who, refusal) = await lookup.FindForSeatAccess(command.By, id, cancellation);
         if (refusal is not null)
         {
             return refusal;
         }
 
-        var isOwn = who is not null && (who.Person == command.By.Person || who.LinkOf(command.By) is not null);
-        var recorded = isOwn ? registrants.Anonymised(command) : command;
-        var outcome = await activity.Record(recorded, it => decide(it, isOwn), extras, cancellation);
+        var isOwn = who is not null && (who.Person == command.By.Person || who.LinkKindHeldBy(command.By) is not null);
+        var recorded = isOwn ? registrants.AnonymiseCommand(command) : command;
+        var outcome = await activity.RecordDecision(recorded, it => decide(it, isOwn), extras, cancellation);
 
         // If this call is lost, the mailer's next round sends the e-mail.
         grains.Mailer.LookNow(CancellationToken.None).Ignore();

@@ -12,21 +12,21 @@ internal static class RegistrationViews
         public RegistrationView View(Registration registration, Registrant? who = null) =>
             ActivityViews.Of(activity, registration, who) with
             {
-                DetailsUntil = activity.State.ForgetsAt(registration),
+                DetailsUntil = activity.State.ErasureTimeOf(registration),
             };
 
         public RegistrationView View(RegistrationId id, Registrant? who = null) =>
-            activity.View(activity.State.Seats.Find(id)!, who);
+            activity.View(activity.State.Seats.FindRegistration(id)!, who);
 
         /// <summary>The answer to entering somebody who is registered already.</summary>
-        public Outcome<RegistrationView> AlreadyThere(Registration registration, Registrant? who) =>
+        public Outcome<RegistrationView> AlreadyRegistered(Registration registration, Registrant? who) =>
             activity.View(registration, who) with
             {
                 WasThere = true,
             };
 
         /// <summary>A refused entry, with the registration that stands in its way.</summary>
-        public Outcome<RegistrationView> Refused(Refusal refusal, Registration registration, Registrant? who)
+        public Outcome<RegistrationView> RefusedEntry(Refusal refusal, Registration registration, Registrant? who)
         {
             Refusal[] aboutIds = [ActivityRefusals.OtherName, ActivityRefusals.OtherId, ActivityRefusals.IdsMoved];
             var view = activity.View(registration, who) with { HasOtherId = aboutIds.Contains(refusal) };

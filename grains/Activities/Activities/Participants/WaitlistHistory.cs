@@ -13,14 +13,14 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
 
     private Seats Seats => activity.State.Seats;
 
-    public async Task<Outcome<ImmutableArray<SeatEntry>>> Read(
+    public async Task<Outcome<ImmutableArray<SeatEntry>>> ReadSeatEntries(
         Caller by,
         SeatCursor? after,
         int limit,
         CancellationToken cancellation
     )
     {
-        if (activity.AccessOf(by).ForWaitlistHistory is { } refusal)
+        if (activity.ParticipantAccessFor(by).WaitlistHistoryRefusal is { } refusal)
         {
             return refusal;
         }
@@ -29,8 +29,8 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
         var version = Math.Max(0, (after?.Version ?? 1) - 1);
         while (entries.Count < limit)
         {
-            var events = await store.Read(activity.Stream, version, PageSize, cancellation);
-            entries.AddRange(events.SelectMany(Entries).Where(IsAfterCursor).Take(limit - entries.Count));
+            var events = await store.Read(activity.StreamName, version, PageSize, cancellation);
+            entries.AddRange(events.SelectMany(ToSeatEntries).Where(IsAfterCursor).Take(limit - entries.Count));
             if (events.Length < PageSize)
             {
                 break;
@@ -45,21 +45,21 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
             after is null || (entry.Version, entry.Index).CompareTo((after.Version, after.Index)) > 0;
     }
 
-    private IEnumerable<SeatEntry> Entries(RecordedEvent recorded)
+    private IEnumerable<SeatEntry> ToSeatEntries(RecordedEvent recorded)
     {
         return EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) switch
         {
             Registered { RepeatOf: null } registered =>
             [
-                Entry(0, registered.Registration, StateOf(registered), registered.Mode, registered.Party),
+                Entry(0, registered.Registration, InitialStateOf(registered), registered.Mode, registered.Party),
             ],
             RepeatsConverted converted => from repeat in converted.Repeats.Index()
-            let who = Seats.Find(repeat.Item.Registration)!
+            let who = Seats.FindRegistration(repeat.Item.Registration)!
             select Entry(repeat.Index, who.Id, repeat.Item.State, who.Mode, who.Party),
 
             // A further day of attendance is no decision about seats.
             SeatsChanged changed => from change in changed.Changes.Index()
-            let who = Seats.Find(change.Item.Registration)!
+            let who = Seats.FindRegistration(change.Item.Registration)!
             where change.Item.Days is not { Length: > 1 } && who.RepeatOf is null
             select Entry(change.Index, who.Id, change.Item.State, change.Item.Mode, who.Party, change.Item.Cause),
             _ => [],
@@ -75,6 +75,6 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
         ) => new(recorded.Version, index, recorded.At, id, state, mode, party, cause);
     }
 
-    private static RegistrationState StateOf(Registered registered) =>
+    private static RegistrationState InitialStateOf(Registered registered) =>
         registered.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered;
 }

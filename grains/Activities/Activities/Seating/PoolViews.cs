@@ -11,11 +11,11 @@ internal static class PoolViews
         [
             .. modes
                 .Where(mode => activity.Seats.Of(mode) is not null)
-                .Select(mode => View(activity, mode, activity.Seats.Of(mode)!)),
+                .Select(mode => ToView(activity, mode, activity.Seats.Of(mode)!)),
         ];
 
     /// <summary>Attendance is the head count, or the recorded attendance if that is higher.</summary>
-    private static PoolView View(Activity activity, AttendanceMode mode, Pool pool)
+    private static PoolView ToView(Activity activity, AttendanceMode mode, SeatPool pool)
     {
         var counted = activity.Counted?.Of(mode);
         return new(

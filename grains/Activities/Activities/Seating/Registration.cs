@@ -60,32 +60,32 @@ internal sealed record Registration(
     /// erased with everybody else, as they were told.
     /// </summary>
     [JsonIgnore]
-    public DateTimeOffset? ForgetAt => Cause == SeatCause.Erased ? null : Left + KeptAfterLeaving;
+    public DateTimeOffset? ErasedAt => Cause == SeatCause.Erased ? null : Left + KeptAfterLeaving;
 
     /// <summary>True if its seats are not available to others.</summary>
     [JsonIgnore]
-    public bool HoldsSeats => RepeatOf is null && HasSeats;
+    public bool BlocksSeatsForOthers => RepeatOf is null && IsShownAsSeated;
 
-    /// <summary>True if the registrant is told that there are seats.</summary>
+    /// <summary>True if the registrant is informed that they have seats.</summary>
     [JsonIgnore]
-    public bool HasSeats =>
+    public bool IsShownAsSeated =>
         State is RegistrationState.Registered or RegistrationState.Offered or RegistrationState.Attended;
 
     /// <summary>True if it is in the order of the waiting list.</summary>
     [JsonIgnore]
-    public bool Waits => RepeatOf is null && State == RegistrationState.Waitlisted;
+    public bool IsWaiting => RepeatOf is null && State == RegistrationState.Waitlisted;
 
     /// <summary>True until the registration is cancelled or the registrant has attended.</summary>
     [JsonIgnore]
-    public bool IsActive => State is not (RegistrationState.Cancelled or RegistrationState.Attended);
+    public bool IsNeitherCancelledNorAttended => State is not (RegistrationState.Cancelled or RegistrationState.Attended);
 
-    /// <summary>False for a repeat whose person hears of changes through the first registration.</summary>
+    /// <summary>False for a repeated sign-up whose person is notified of changes through the first registration.</summary>
     [JsonIgnore]
-    public bool GetsNotices => RepeatOf is null || IsConcealed;
+    public bool GetsChangeNotices => RepeatOf is null || IsConcealed;
 
     /// <summary>True if the registrant has a seat or waits for one, on the days that remain.</summary>
     [JsonIgnore]
-    public bool TakesPart => RepeatOf is null && State != RegistrationState.Cancelled;
+    public bool IsSeatedOrWaiting => RepeatOf is null && State != RegistrationState.Cancelled;
 
     [JsonIgnore]
     public bool LeftAfterAttending =>

@@ -9,7 +9,7 @@ internal sealed class SeatsJson : JsonConverter<Seats>
 {
     public override Seats Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        var kept = JsonSerializer.Deserialize<Kept>(ref reader, options)
+        var kept = JsonSerializer.Deserialize<StoredSeats>(ref reader, options)
             ?? throw new JsonException("no seats in the JSON");
         return Seats.Of(kept.Plan, kept.Registrations);
     }
@@ -17,11 +17,11 @@ internal sealed class SeatsJson : JsonConverter<Seats>
     public override void Write(Utf8JsonWriter writer, Seats value, JsonSerializerOptions options) =>
         JsonSerializer.Serialize(
             writer,
-            new Kept(new(Of(value.Physical), Of(value.Digital)), [.. value.All.Values]),
+            new StoredSeats(new(ToSnapshot(value.Physical), ToSnapshot(value.Digital)), [.. value.All.Values]),
             options
         );
 
-    private static PoolSnapshot? Of(Pool? pool) => pool is null ? null : new(pool.Plan, pool.AllPasses);
+    private static PoolSnapshot? ToSnapshot(SeatPool? pool) => pool is null ? null : new(pool.Plan, pool.AllPasses);
 
-    private sealed record Kept(SeatPlanSnapshot Plan, ImmutableArray<Registration> Registrations);
+    private sealed record StoredSeats(SeatPlanSnapshot Plan, ImmutableArray<Registration> Registrations);
 }

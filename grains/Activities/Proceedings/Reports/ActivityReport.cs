@@ -11,58 +11,58 @@ namespace NetworkBackend.Proceedings.Reports;
 
 /// <summary>A text of the proceedings with its body.</summary>
 /// <param name="Part">The text's title and version.</param>
-/// <param name="Text">The body.</param>
-internal sealed record WrittenPart(Part Part, string Text);
+/// <param name="Body">The body.</param>
+internal sealed record PartWithBody(ProceedingsPart Part, string Body);
 
 /// <summary>The report of an activity: description, organisers, changes, attendance and results. Names no participants.</summary>
 /// <param name="Activity">The current state.</param>
-/// <param name="Shapes">The changes of format and schedule, oldest first.</param>
+/// <param name="FormatChanges">The changes of format and schedule, oldest first.</param>
 /// <param name="Parts">The texts of the group work and the minutes, in order.</param>
-/// <param name="Agreed">The number of participants who agree to the minutes.</param>
+/// <param name="AgreedCount">The number of participants who agree to the minutes.</param>
 /// <param name="Results">The results of the evaluation; null if they may not be shown.</param>
-/// <param name="Names">The names of all organisations that the report mentions.</param>
+/// <param name="OrganisationNames">The names of all organisations that the report mentions.</param>
 internal sealed record ActivityReport(
     ActivityView Activity,
-    ImmutableArray<PastShape> Shapes,
-    ImmutableArray<WrittenPart> Parts,
-    int Agreed,
+    ImmutableArray<PastShape> FormatChanges,
+    ImmutableArray<PartWithBody> Parts,
+    int AgreedCount,
     EvaluationResults? Results,
     IReadOnlyList<OrganisationId> Organisers,
-    ImmutableDictionary<OrganisationId, string> Names
+    ImmutableDictionary<OrganisationId, string> OrganisationNames
 )
 {
-    private ReportWording Wording => new(Activity.Profile.Language);
+    private ReportWording ReportPhrases => new(Activity.Profile.Language);
 
-    private Wording Dates => new(Activity.Profile.Language);
+    private Wording DateWording => new(Activity.Profile.Language);
 
     public DocumentModel Document =>
         DocumentModel.Of(
-            Dates,
+            DateWording,
             Activity.Profile.Title,
-            Names[Activity.Owner],
+            OrganisationNames[Activity.Owner],
             Activity.Ends ?? Activity.Dated,
             [
-                (Wording.Kind, Wording.KindOf(Activity.Profile.Kind)),
-                (Wording.When, When),
+                (ReportPhrases.KindLabel, ReportPhrases.KindName(Activity.Profile.Kind)),
+                (ReportPhrases.WhenLabel, DatesText),
                 (
-                    Wording.Where,
+                    ReportPhrases.WhereLabel,
                     Activity.Format == ActivityFormat.Digital
-                        ? Wording.FormatOf(Activity.Format)
-                        : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({Wording.FormatOf(Activity.Format)})" : "")}"
+                        ? ReportPhrases.FormatName(Activity.Format)
+                        : $"{Activity.Profile.Place}{(Activity.Format == ActivityFormat.Hybrid ? $" ({ReportPhrases.FormatName(Activity.Format)})" : "")}"
                 ),
-                (Wording.Organisers, Dates.Enumerate([.. Organisers.Select(NameOf)])),
+                (ReportPhrases.OrganisersLabel, DateWording.JoinNames([.. Organisers.Select(OrganisationNameOf)])),
                 (
-                    Wording.Partners,
-                    Dates.Enumerate([
-                        .. Activity.ShownPartners().Select(it => $"{NameOf(it.Id)} ({Wording.RoleOf(it.Role)})"),
+                    ReportPhrases.PartnersLabel,
+                    DateWording.JoinNames([
+                        .. Activity.ShownPartners().Select(it => $"{OrganisationNameOf(it.Id)} ({ReportPhrases.PartnerRoleName(it.Role)})"),
                     ])
                 ),
-                (Wording.Funding, Wording.FundingOf(Activity.Profile.Funding)),
+                (ReportPhrases.FundingLabel, ReportPhrases.FundingStatusName(Activity.Profile.Funding)),
             ],
-            [.. About(), .. Programme(), .. Attendance(), .. Changes(), .. GroupWork(), .. Minutes(), .. Evaluation()]
+            [.. AboutSection(), .. ProgrammeSection(), .. AttendanceSection(), .. ChangesSection(), .. GroupWorkSection(), .. MinutesSection(), .. EvaluationSection()]
         );
 
-    private string When
+    private string DatesText
     {
         get
         {
@@ -71,17 +71,17 @@ internal sealed record ActivityReport(
                 return Activity.Period ?? "";
             }
 
-            var end = Oslo.DayOf(starts) == Oslo.DayOf(ends) ? Clock(ends) : Moment(ends);
-            return $"{Moment(starts)} – {end}";
+            var end = Oslo.DayOf(starts) == Oslo.DayOf(ends) ? FormatTimeOfDay(ends) : FormatDayAndTime(ends);
+            return $"{FormatDayAndTime(starts)} – {end}";
         }
     }
 
-    private IEnumerable<Block> About() =>
+    private IEnumerable<Block> AboutSection() =>
         Activity.Profile.Summary is { Length: > 0 } summary
-            ? [Title(2, "about", Wording.About), .. Passage.Of(summary, 2, "about")]
+            ? [CreateHeading(2, "about", ReportPhrases.AboutHeading), .. PassageParser.Parse(summary, 2, "about")]
             : [];
 
-    private IEnumerable<Block> Programme()
+    private IEnumerable<Block> ProgrammeSection()
     {
         if (Activity.Programme.IsEmpty)
         {
@@ -90,31 +90,31 @@ internal sealed record ActivityReport(
 
         return
         [
-            Title(2, "programme", Wording.Programme),
-            Table(
-                Wording.Programme,
-                [Wording.When, Wording.What, Wording.Where, Wording.Who],
+            CreateHeading(2, "programme", ReportPhrases.ProgrammeHeading),
+            CreateTable(
+                ReportPhrases.ProgrammeHeading,
+                [ReportPhrases.WhenLabel, ReportPhrases.WhatLabel, ReportPhrases.WhereLabel, ReportPhrases.WhoLabel],
                 Activity.Programme.Select(Cells)
             ),
         ];
 
         string[] Cells(ShownSession session) =>
             [
-                $"{Moment(session.Starts)} – {Clock(session.Ends)}",
+                $"{FormatDayAndTime(session.Starts)} – {FormatTimeOfDay(session.Ends)}",
                 session.Title,
-                Dates.Enumerate([.. new[] { session.Room, session.Track }.OfType<string>()]),
-                Dates.Enumerate([.. session.Speakers.Select(Describe)]),
+                DateWording.JoinNames([.. new[] { session.Room, session.Track }.OfType<string>()]),
+                DateWording.JoinNames([.. session.Speakers.Select(Describe)]),
             ];
 
         string Describe(ProgrammeSpeaker speaker) =>
-            speaker.Organisation is { } organisation ? $"{speaker.Role} ({NameOf(organisation)})" : speaker.Role;
+            speaker.Organisation is { } organisation ? $"{speaker.Role} ({OrganisationNameOf(organisation)})" : speaker.Role;
     }
 
     /// <summary>Has only the figures that are known: a zero would say that nobody came.</summary>
-    private IEnumerable<Block> Attendance()
+    private IEnumerable<Block> AttendanceSection()
     {
         var hasRegistrations = Activity.Pools.Any(it => it.Taken > 0);
-        var hasCount = Activity.Pools.Any(IsCounted);
+        var hasCount = Activity.Pools.Any(IsAttendanceCounted);
         if (!hasRegistrations && !hasCount)
         {
             return [];
@@ -122,88 +122,88 @@ internal sealed record ActivityReport(
 
         List<(string Heading, Func<PoolView, string> Cell)> columns =
         [
-            (Wording.How, it => Wording.ModeOf(it.Mode)),
-            (Wording.Seats, it => it.Capacity is { } capacity ? Number(capacity) : Wording.AsManyAsCame),
+            (ReportPhrases.AttendanceModeLabel, it => ReportPhrases.ModeName(it.Mode)),
+            (ReportPhrases.SeatsLabel, it => it.Capacity is { } capacity ? FormatNumber(capacity) : ReportPhrases.AsManyAsCame),
         ];
         if (hasRegistrations)
         {
-            columns.Add((Wording.Registered, it => Number(it.Taken)));
+            columns.Add((ReportPhrases.RegisteredLabel, it => FormatNumber(it.Taken)));
         }
 
         if (hasCount)
         {
-            columns.Add((Wording.Attended, it => IsCounted(it) ? Number(it.Attended) : Wording.NotCounted));
+            columns.Add((ReportPhrases.AttendedLabel, it => IsAttendanceCounted(it) ? FormatNumber(it.Attended) : ReportPhrases.NotCountedText));
         }
 
         var rows = Activity.Pools.Select(pool => columns.Select(it => it.Cell(pool)).ToArray());
         return
         [
-            Title(2, "attendance", Wording.Attendance),
-            Table(Wording.Attendance, [.. columns.Select(it => it.Heading)], rows),
+            CreateHeading(2, "attendance", ReportPhrases.AttendanceHeading),
+            CreateTable(ReportPhrases.AttendanceHeading, [.. columns.Select(it => it.Heading)], rows),
         ];
     }
 
-    private bool IsCounted(PoolView pool) => pool.Attended > 0 || Activity.Counted?.Of(pool.Mode) is not null;
+    private bool IsAttendanceCounted(PoolView pool) => pool.Attended > 0 || Activity.Counted?.Of(pool.Mode) is not null;
 
-    private IEnumerable<Block> Changes()
+    private IEnumerable<Block> ChangesSection()
     {
-        if (Shapes.IsEmpty)
+        if (FormatChanges.IsEmpty)
         {
             return [];
         }
 
         return
         [
-            Title(2, "changes", Wording.Changes),
-            new Listing(Ordered: false, 1, Loose: false, [.. Shapes.Select(ListItem)]),
+            CreateHeading(2, "changes", ReportPhrases.ChangesHeading),
+            new ItemListBlock(IsOrdered: false, 1, IsLoose: false, [.. FormatChanges.Select(ListItem)]),
         ];
 
         ImmutableArray<Block> ListItem(PastShape shape)
         {
-            var text = $"{Dates.Day(Oslo.DayOf(shape.At))}: {Wording.ShapeOf(shape.To)}. {shape.Reason}";
-            return [new Paragraph([new Words(PlainText.OfName(text))])];
+            var text = $"{DateWording.FormatDate(Oslo.DayOf(shape.At))}: {ReportPhrases.ShapeName(shape.To)}. {shape.Reason}";
+            return [new Paragraph([new TextInline(PlainText.CleanName(text))])];
         }
     }
 
-    private IEnumerable<Block> GroupWork()
+    private IEnumerable<Block> GroupWorkSection()
     {
         var questions = Parts.Where(it => it.Part.Id is { Question: not null, Table: null }).ToArray();
         return questions.Length == 0
             ? []
-            : [Title(2, "groupwork", Wording.GroupWork), .. questions.SelectMany(Question)];
+            : [CreateHeading(2, "groupwork", ReportPhrases.GroupWorkHeading), .. questions.SelectMany(QuestionSection)];
     }
 
-    private IEnumerable<Block> Question(WrittenPart question)
+    private IEnumerable<Block> QuestionSection(PartWithBody question)
     {
         var anchor = $"question-{question.Part.Id.Question}";
         return
         [
-            Title(3, anchor, question.Part.Title),
-            .. Passage.Of(question.Text, 3, anchor),
+            CreateHeading(3, anchor, question.Part.Title),
+            .. PassageParser.Parse(question.Body, 3, anchor),
             .. Parts
                 .Where(it => it.Part.Id.Table is not null && it.Part.Id.Question == question.Part.Id.Question)
                 .SelectMany(part =>
                     (IEnumerable<Block>)
                         [
-                            Title(4, $"{anchor}-table-{part.Part.Id.Table}", part.Part.Title),
-                            .. Passage.Of(part.Text, 4, $"{anchor}-table-{part.Part.Id.Table}"),
+                            CreateHeading(4, $"{anchor}-table-{part.Part.Id.Table}", part.Part.Title),
+                            .. PassageParser.Parse(part.Body, 4, $"{anchor}-table-{part.Part.Id.Table}"),
                         ]
                 ),
         ];
     }
 
-    private IEnumerable<Block> Minutes()
+    private IEnumerable<Block> MinutesSection()
     {
         if (Parts.FirstOrDefault(it => it.Part.Id == PartId.Minutes) is not { } minutes)
         {
             return [];
         }
 
-        Block[] agreement = Agreed > 0 ? [new Paragraph([new Words(Wording.AgreedBy(Agreed))])] : [];
-        return [Title(2, "minutes", minutes.Part.Title), .. Passage.Of(minutes.Text, 2, "minutes"), .. agreement];
+        Block[] agreement = AgreedCount > 0 ? [new Paragraph([new TextInline(ReportPhrases.AgreedCountSentence(AgreedCount))])] : [];
+        return [CreateHeading(2, "minutes", minutes.Part.Title), .. PassageParser.Parse(minutes.Body, 2, "minutes"), .. agreement];
     }
 
-    private IEnumerable<Block> Evaluation()
+    private IEnumerable<Block> EvaluationSection()
     {
         if (Results is null)
         {
@@ -211,55 +211,55 @@ internal sealed record ActivityReport(
         }
 
         var summary = Results.Answered is { } answered
-            ? Wording.AnsweredBy(answered)
-            : Wording.TooFew(Results.HiddenBelow);
-        yield return Title(2, "evaluation", Wording.Evaluation);
-        yield return new Paragraph([new Words(summary)]);
+            ? ReportPhrases.AnsweredCountSentence(answered)
+            : ReportPhrases.TooFewAnswers(Results.HiddenBelow);
+        yield return CreateHeading(2, "evaluation", ReportPhrases.EvaluationHeading);
+        yield return new Paragraph([new TextInline(summary)]);
         if (!Results.Questions.IsEmpty)
         {
-            var rows = Results.Questions.Select(Row);
-            yield return Table(
-                Wording.Evaluation,
-                [Wording.Question, Wording.Answers, Wording.Mean, Wording.Spread],
+            var rows = Results.Questions.Select(ResultRow);
+            yield return CreateTable(
+                ReportPhrases.EvaluationHeading,
+                [ReportPhrases.QuestionLabel, ReportPhrases.AnswersLabel, ReportPhrases.MeanScoreLabel, ReportPhrases.AnswerDistributionLabel],
                 rows
             );
         }
     }
 
     /// <summary>Free-text answers are left out, because they could identify their authors. Only organisers see them.</summary>
-    private string[] Row(QuestionResult result)
+    private string[] ResultRow(QuestionResult result)
     {
         var question = result.Question;
         if (result.Answered is not { } answered)
         {
-            return [question.Text, Wording.TooFew(Results!.HiddenBelow), "", ""];
+            return [question.Text, ReportPhrases.TooFewAnswers(Results!.HiddenBelow), "", ""];
         }
 
-        var mean = result.Mean is { } value ? Wording.Decimals(value) : "";
-        var counts = result.Counts.Select((count, index) => $"{LabelOf(index)}: {Number(count)}");
-        return [question.Text, Number(answered), mean, string.Join(", ", counts)];
+        var mean = result.Mean is { } value ? ReportPhrases.FormatMean(value) : "";
+        var counts = result.Counts.Select((count, index) => $"{LabelOf(index)}: {FormatNumber(count)}");
+        return [question.Text, FormatNumber(answered), mean, string.Join(", ", counts)];
 
-        string LabelOf(int index) => question.Kind == QuestionKind.Choice ? question.Options[index] : Number(index + 1);
+        string LabelOf(int index) => question.Kind == QuestionKind.Choice ? question.Options[index] : FormatNumber(index + 1);
     }
 
-    private string NameOf(OrganisationId id) => PlainText.OfName(Names[id]);
+    private string OrganisationNameOf(OrganisationId id) => PlainText.CleanName(OrganisationNames[id]);
 
-    private string Moment(DateTimeOffset at) => Dates.Moment(Oslo.DayOf(at), Oslo.TimeOf(at));
+    private string FormatDayAndTime(DateTimeOffset at) => DateWording.FormatDateAndTime(Oslo.DayOf(at), Oslo.TimeOf(at));
 
-    private string Clock(DateTimeOffset at) => Dates.Clock(Oslo.TimeOf(at));
+    private string FormatTimeOfDay(DateTimeOffset at) => DateWording.FormatTime(Oslo.TimeOf(at));
 
-    private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 
-    private static Heading Title(int level, string anchor, string text) =>
-        new(level, anchor, [new Words(PlainText.OfName(text))]);
+    private static Heading CreateHeading(int level, string anchor, string text) =>
+        new(level, anchor, [new TextInline(PlainText.CleanName(text))]);
 
-    private static Grid Table(string caption, string[] header, IEnumerable<string[]> rows) =>
+    private static TableBlock CreateTable(string caption, string[] header, IEnumerable<string[]> rows) =>
         new(
             caption,
             [
                 .. rows.Prepend(header)
                     .Select(row =>
-                        row.Select(cell => ImmutableArray.Create<Inline>(new Words(PlainText.OfName(cell))))
+                        row.Select(cell => ImmutableArray.Create<Inline>(new TextInline(PlainText.CleanName(cell))))
                             .ToImmutableArray()
                     ),
             ]

@@ -12,7 +12,7 @@ namespace NetworkBackend.Proceedings.Reports;
 /// <summary>Collects the results of an activity and renders the report.</summary>
 internal sealed class ActivityReports(IGrainFactory grains, PartHistory history) : ISingleton
 {
-    public async Task<Outcome<ActivityFile>> Of(
+    public async Task<Outcome<ActivityFile>> Render(
         ActivityId id,
         Caller by,
         string stream,
@@ -31,12 +31,12 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
         var results = await grains.Evaluation(id).Results(by, cancellation);
         var texts = proceedings.Parts.IsEmpty
             ? ImmutableDictionary<string, StoredText>.Empty
-            : await history.Texts(stream, proceedings.Parts, cancellation);
-        OrganisationId[] organisers = [activity.Owner, .. activity.Organisers.Accepted];
+            : await history.LoadTexts(stream, proceedings.Parts, cancellation);
+        OrganisationId[] organisers = [activity.Owner, .. activity.Organisers.AcceptedIds];
         ActivityReport report = new(
             activity,
             account.Value.Shapes,
-            [.. proceedings.Parts.Select(it => Written(it, texts.GetValueOrDefault(it.Stored)))],
+            [.. proceedings.Parts.Select(it => ToWrittenPart(it, texts.GetValueOrDefault(it.Stored)))],
             proceedings.Agreed,
             results.Value,
             organisers,
@@ -52,8 +52,8 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
                 cancellation
             )
         );
-        return await ActivityFiles.Of(report.Document, format, cancellation);
+        return await ActivityFiles.Render(report.Document, format, cancellation);
     }
 
-    private static WrittenPart Written(Part part, StoredText? text) => new(part.Titled(text?.Title), text?.Body ?? "");
+    private static PartWithBody ToWrittenPart(ProceedingsPart part, StoredText? text) => new(part.WithTitleIfMissing(text?.Title), text?.Body ?? "");
 }

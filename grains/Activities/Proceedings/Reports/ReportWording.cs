@@ -9,33 +9,33 @@ internal sealed class ReportWording(string language)
 {
     private readonly Phrases _say = new(language);
 
-    public string Kind => _say["Hva slags", "Kva slag", "Kind"];
-    public string When => _say["Når", "When"];
-    public string Where => _say["Hvor", "Kvar", "Where"];
-    public string What => _say["Hva", "Kva", "What"];
-    public string Who => _say["Hvem", "Kven", "Who"];
-    public string Organisers => _say["Arrangører", "Arrangørar", "Organisers"];
-    public string Partners => _say["Partnere", "Partnarar", "Partners"];
-    public string Funding => _say["Finansiering", "Funding"];
-    public string About => _say["Om arrangementet", "About"];
-    public string Programme => _say["Program", "Programme"];
-    public string Attendance => _say["Deltakelse", "Deltaking", "Attendance"];
-    public string How => _say["Hvordan", "Korleis", "How"];
-    public string Seats => _say["Plasser", "Plassar", "Seats"];
+    public string KindLabel => _say["Hva slags", "Kva slag", "Kind"];
+    public string WhenLabel => _say["Når", "When"];
+    public string WhereLabel => _say["Hvor", "Kvar", "Where"];
+    public string WhatLabel => _say["Hva", "Kva", "What"];
+    public string WhoLabel => _say["Hvem", "Kven", "Who"];
+    public string OrganisersLabel => _say["Arrangører", "Arrangørar", "Organisers"];
+    public string PartnersLabel => _say["Partnere", "Partnarar", "Partners"];
+    public string FundingLabel => _say["Finansiering", "Funding"];
+    public string AboutHeading => _say["Om arrangementet", "About"];
+    public string ProgrammeHeading => _say["Program", "Programme"];
+    public string AttendanceHeading => _say["Deltakelse", "Deltaking", "Attendance"];
+    public string AttendanceModeLabel => _say["Hvordan", "Korleis", "How"];
+    public string SeatsLabel => _say["Plasser", "Plassar", "Seats"];
     public string AsManyAsCame => _say["så mange som kom", "as many as came"];
-    public string Registered => _say["Påmeldt", "Påmelde", "Registered"];
-    public string Attended => _say["Møtte", "Attended"];
-    public string NotCounted => _say["ikke talt", "ikkje talt", "not counted"];
-    public string Changes => _say["Endringer underveis", "Endringar undervegs", "Changes on the way"];
-    public string GroupWork => _say["Gruppearbeid", "Group work"];
-    public string Evaluation => _say["Evaluering", "Evaluation"];
-    public string Question => _say["Spørsmål", "Question"];
-    public string Answers => _say["Svar", "Answers"];
-    public string Mean => _say["Snitt", "Mean"];
-    public string Spread => _say["Fordeling", "Spread"];
+    public string RegisteredLabel => _say["Påmeldt", "Påmelde", "Registered"];
+    public string AttendedLabel => _say["Møtte", "Attended"];
+    public string NotCountedText => _say["ikke talt", "ikkje talt", "not counted"];
+    public string ChangesHeading => _say["Endringer underveis", "Endringar undervegs", "Changes on the way"];
+    public string GroupWorkHeading => _say["Gruppearbeid", "Group work"];
+    public string EvaluationHeading => _say["Evaluering", "Evaluation"];
+    public string QuestionLabel => _say["Spørsmål", "Question"];
+    public string AnswersLabel => _say["Svar", "Answers"];
+    public string MeanScoreLabel => _say["Snitt", "Mean"];
+    public string AnswerDistributionLabel => _say["Fordeling", "Spread"];
 
     /// <summary>The number of participants who agree to the minutes.</summary>
-    public string AgreedBy(int number) =>
+    public string AgreedCountSentence(int number) =>
         number == 1
             ? _say[
                 "Én som deltok, slutter seg til referatet.",
@@ -49,10 +49,10 @@ internal sealed class ReportWording(string language)
             ];
 
     /// <summary>The number of people who answered.</summary>
-    public string AnsweredBy(int number) => _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
+    public string AnsweredCountSentence(int number) => _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
 
     /// <summary>The notice that fewer people answered than the given number.</summary>
-    public string TooFew(int number) =>
+    public string TooFewAnswers(int number) =>
         _say[
             $"Vises ikke: færre enn {number} svarte.",
             $"Vert ikkje vist: færre enn {number} svara.",
@@ -60,10 +60,10 @@ internal sealed class ReportWording(string language)
         ];
 
     /// <summary>A mean with one or two decimals, independent of the cultures installed on the server.</summary>
-    public string Decimals(double mean) =>
+    public string FormatMean(double mean) =>
         mean.ToString("0.0#", new NumberFormatInfo { NumberDecimalSeparator = _say[",", "."] });
 
-    public string KindOf(ActivityKind kind) =>
+    public string KindName(ActivityKind kind) =>
         kind switch
         {
             ActivityKind.Gathering => _say["Samling", "Gathering"],
@@ -74,7 +74,7 @@ internal sealed class ReportWording(string language)
             _ => _say["Debatt", "Debate"],
         };
 
-    public string FormatOf(ActivityFormat format) =>
+    public string FormatName(ActivityFormat format) =>
         format switch
         {
             ActivityFormat.Physical => _say["Fysisk", "In person"],
@@ -82,10 +82,10 @@ internal sealed class ReportWording(string language)
             _ => _say["Fysisk og digitalt", "In person and online"],
         };
 
-    public string ModeOf(AttendanceMode mode) =>
-        FormatOf(mode == AttendanceMode.Physical ? ActivityFormat.Physical : ActivityFormat.Digital);
+    public string ModeName(AttendanceMode mode) =>
+        FormatName(mode == AttendanceMode.Physical ? ActivityFormat.Physical : ActivityFormat.Digital);
 
-    public string RoleOf(PartnerRole role) =>
+    public string PartnerRoleName(PartnerRole role) =>
         role switch
         {
             PartnerRole.CoOrganiser => _say["medarrangør", "co-organiser"],
@@ -95,7 +95,7 @@ internal sealed class ReportWording(string language)
             _ => _say["støtter", "supporter"],
         };
 
-    public string FundingOf(FundingStatus funding) =>
+    public string FundingStatusName(FundingStatus funding) =>
         funding switch
         {
             FundingStatus.NotNeeded => "",
@@ -104,12 +104,12 @@ internal sealed class ReportWording(string language)
             _ => _say["Kom ikke på plass", "Kom ikkje på plass", "Not granted"],
         };
 
-    public string ShapeOf(ActivityShape shape) =>
+    public string ShapeName(ActivityShape shape) =>
         shape switch
         {
-            ActivityShape.Physical => FormatOf(ActivityFormat.Physical),
+            ActivityShape.Physical => FormatName(ActivityFormat.Physical),
             ActivityShape.Digital => _say["Gjort digitalt", "Made an online event"],
-            ActivityShape.Hybrid => FormatOf(ActivityFormat.Hybrid),
+            ActivityShape.Hybrid => FormatName(ActivityFormat.Hybrid),
             ActivityShape.Postponed => _say["Utsatt", "Utsett", "Postponed"],
             _ => _say["Avlyst", "Cancelled"],
         };

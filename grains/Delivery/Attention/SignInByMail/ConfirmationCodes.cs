@@ -8,7 +8,7 @@ namespace NetworkBackend.Attention.SignInByMail;
 internal static class ConfirmationCodes
 {
     public static string CodeFor(this IKeySecrets secrets, SignInMailbox mailbox) =>
-        secrets.For(mailbox.Session, $"sign-in-address:{mailbox.Id}").Split('_')[^1];
+        secrets.DeriveKeySecret(mailbox.ProposingSession, $"sign-in-address:{mailbox.Id}").Split('_')[^1];
 
     public static bool IsCodeFor(this IKeySecrets secrets, SignInMailbox mailbox, string code) =>
         CryptographicOperations.FixedTimeEquals(

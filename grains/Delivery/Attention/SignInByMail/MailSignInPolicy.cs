@@ -13,10 +13,10 @@ internal sealed partial class MailSignInPolicy(
     IGrainFactory grains
 ) : ISingleton
 {
-    public bool IsOffered => post.IsOpen && option.IsOn;
+    public bool IsEnabled => post.IsConfigured && option.IsOn;
 
     /// <summary>The addresses on an organisation's public page. A member has them in a free text.</summary>
-    public async Task<ImmutableArray<string>> PublishedBy(OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<string>> AddressesPublishedBy(OrganisationId organisation, CancellationToken cancellation)
     {
         var centre = await grains.Centre(organisation).Get(cancellation);
         if (centre.Succeeded)
@@ -29,9 +29,9 @@ internal sealed partial class MailSignInPolicy(
     }
 
     /// <summary>The addresses that a new sign-in address must differ from.</summary>
-    public async Task<SharedAddresses> SharedFor(SignInMailbox pending, CancellationToken cancellation)
+    public async Task<SharedAddresses> SharedAddressesFor(SignInMailbox pending, CancellationToken cancellation)
     {
-        var own = await PublishedBy(pending.Organisation, cancellation);
+        var own = await AddressesPublishedBy(pending.Organisation, cancellation);
         var centres = await grains.CentreQueries.List(
             kind: null,
             region: null,
@@ -46,12 +46,12 @@ internal sealed partial class MailSignInPolicy(
     }
 
     /// <summary>The confirmed mailboxes with an address, except where the organisation has published it since.</summary>
-    public async Task<ImmutableArray<SignInMailbox>> Recipients(string address, CancellationToken cancellation)
+    public async Task<ImmutableArray<SignInMailbox>> MailboxesToReceiveLinks(string address, CancellationToken cancellation)
     {
         List<SignInMailbox> recipients = [];
-        foreach (var mailbox in IsOffered ? await mailboxes.ConfirmedWith(address, cancellation) : [])
+        foreach (var mailbox in IsEnabled ? await mailboxes.ListConfirmedByAddress(address, cancellation) : [])
         {
-            if (!mailbox.SharesMailboxWith(await PublishedBy(mailbox.Organisation, cancellation)))
+            if (!mailbox.SharesMailboxWith(await AddressesPublishedBy(mailbox.Organisation, cancellation)))
             {
                 recipients.Add(mailbox);
             }
@@ -61,8 +61,8 @@ internal sealed partial class MailSignInPolicy(
     }
 
     public static ImmutableArray<string> AddressesIn(string? text) =>
-        [.. Address().Matches(text ?? "").Select(it => it.Value)];
+        [.. EmailAddressPattern().Matches(text ?? "").Select(it => it.Value)];
 
     [GeneratedRegex(@"[\w.+&'-]{1,64}@[\w.-]+", RegexOptions.CultureInvariant)]
-    private static partial Regex Address();
+    private static partial Regex EmailAddressPattern();
 }

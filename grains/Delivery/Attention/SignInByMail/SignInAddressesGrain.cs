@@ -31,19 +31,19 @@ internal sealed class SignInAddressesGrain(
         }
 
         SignInAddressId id = new($"adr-{RandomNumberGenerator.GetHexString(IdLength, lowercase: true)}");
-        SignInMailbox pending = new(id, person, organisation, SignInMailbox.Normalised(proposed.Address))
+        SignInMailbox pending = new(id, person, organisation, SignInMailbox.NormaliseAddress(proposed.Address))
         {
             Language = proposed.Language,
-            Session = session.Id,
-            At = clock.Now(),
+            ProposingSession = session.Id,
+            ProposedOrConfirmedAt = clock.Now(),
         };
-        if (await Check(by, pending, cancellation) is { } refusal)
+        if (await CheckPendingAddress(by, pending, cancellation) is { } refusal)
         {
             return refusal;
         }
 
         var earlier = await OwnMailboxes(by, cancellation);
-        if (!earlier.Any(pending.Repeats) && !await mailboxes.TryPropose(pending, cancellation))
+        if (!earlier.Any(pending.IsRepeatedProposalOf) && !await mailboxes.TryStorePendingAddress(pending, cancellation))
         {
             return MailedLinkRefusals.Unavailable;
         }
@@ -54,19 +54,19 @@ internal sealed class SignInAddressesGrain(
 
     public async Task<Outcome<string>> Confirm(Command command, string code, CancellationToken cancellation)
     {
-        var found = await Find(command.By, code, cancellation);
+        var found = await FindByConfirmationCode(command.By, code, cancellation);
         if (!found.Succeeded)
         {
             return found.Refusal;
         }
 
         var mailbox = found.Value;
-        if (mailbox.IsConfirmed && mailbox.Session == command.By.Key)
+        if (mailbox.IsConfirmed && mailbox.ProposingSession == command.By.Key)
         {
             return mailbox.Address;
         }
 
-        if (await Check(command.By, mailbox, cancellation) is { } refusal)
+        if (await CheckPendingAddress(command.By, mailbox, cancellation) is { } refusal)
         {
             return refusal;
         }
@@ -80,19 +80,19 @@ internal sealed class SignInAddressesGrain(
 
     public async Task<Outcome<string>> Pending(Caller by, string code, CancellationToken cancellation)
     {
-        var found = await Find(by, code, cancellation);
+        var found = await FindByConfirmationCode(by, code, cancellation);
         if (!found.Succeeded)
         {
             return found.Refusal;
         }
 
         var mailbox = found.Value;
-        if (mailbox.IsConfirmed && policy.IsOffered)
+        if (mailbox.IsConfirmed && policy.IsEnabled)
         {
             return SignInMailRefusals.Unchanged;
         }
 
-        return await Check(by, mailbox, cancellation) is { } refusal ? refusal : mailbox.Address;
+        return await CheckPendingAddress(by, mailbox, cancellation) is { } refusal ? refusal : mailbox.Address;
     }
 
     public async Task<OwnSignInAddress> Own(Caller by, CancellationToken cancellation)
@@ -100,10 +100,10 @@ internal sealed class SignInAddressesGrain(
         var session = await SessionOf(by, cancellation);
         var own = await OwnMailboxes(by, cancellation);
         var current = own.FirstOrDefault(it => it.IsConfirmed);
-        var published = current is null ? [] : await policy.PublishedBy(current.Organisation, cancellation);
+        var published = current is null ? [] : await policy.AddressesPublishedBy(current.Organisation, cancellation);
         return new(
-            IsOffered: policy.IsOffered && session?.Request is { Person: not null, Organisation: not null },
-            Current: current?.View(published),
+            IsOffered: policy.IsEnabled && session?.Request is { Person: not null, Organisation: not null },
+            Current: current?.ToView(published),
             Pending: own.FirstOrDefault(it => it.AwaitsConfirmation(clock.Now()))?.Address,
             RecentUntil: session?.Issued + ApiKey.RecentSession
         );
@@ -120,9 +120,9 @@ internal sealed class SignInAddressesGrain(
             return [];
         }
 
-        var all = await mailboxes.Of(organisation, cancellation);
-        var published = await policy.PublishedBy(organisation, cancellation);
-        return [.. all.Where(it => it.IsConfirmed).Select(it => it.View(published))];
+        var all = await mailboxes.ListByOrganisation(organisation, cancellation);
+        var published = await policy.AddressesPublishedBy(organisation, cancellation);
+        return [.. all.Where(it => it.IsConfirmed).Select(it => it.ToView(published))];
     }
 
     public async Task<Refusal?> CheckContact(
@@ -132,15 +132,15 @@ internal sealed class SignInAddressesGrain(
         CancellationToken cancellation
     )
     {
-        if (!policy.IsOffered || !by.MayReadFor(organisation))
+        if (!policy.IsEnabled || !by.MayReadFor(organisation))
         {
             return null;
         }
 
-        var before = await policy.PublishedBy(organisation, cancellation);
+        var before = await policy.AddressesPublishedBy(organisation, cancellation);
         var after = MailSignInPolicy.AddressesIn(contact);
-        var all = await mailboxes.Of(organisation, cancellation);
-        return all.Any(it => it.BecomesPublic(before, after)) ? SignInMailRefusals.AddressSignsIn : null;
+        var all = await mailboxes.ListByOrganisation(organisation, cancellation);
+        return all.Any(it => it.WouldBecomePublic(before, after)) ? SignInMailRefusals.AddressSignsIn : null;
     }
 
     /// <summary>Null for other keys. They never count as old, so they say nothing about a recent sign-in.</summary>
@@ -152,11 +152,11 @@ internal sealed class SignInAddressesGrain(
 
     private async Task<ImmutableArray<SignInMailbox>> OwnMailboxes(Caller by, CancellationToken cancellation)
     {
-        var all = by.Organisation is { } organisation ? await mailboxes.Of(organisation, cancellation) : [];
+        var all = by.Organisation is { } organisation ? await mailboxes.ListByOrganisation(organisation, cancellation) : [];
         return all.RemoveAll(it => it.Person != by.Person);
     }
 
-    private async Task<Outcome<SignInMailbox>> Find(Caller by, string code, CancellationToken cancellation)
+    private async Task<Outcome<SignInMailbox>> FindByConfirmationCode(Caller by, string code, CancellationToken cancellation)
     {
         if (by.Organisation is null)
         {
@@ -169,15 +169,15 @@ internal sealed class SignInAddressesGrain(
             : MailedLinkRefusals.Ended;
     }
 
-    private async Task<Refusal?> Check(Caller by, SignInMailbox pending, CancellationToken cancellation)
+    private async Task<Refusal?> CheckPendingAddress(Caller by, SignInMailbox pending, CancellationToken cancellation)
     {
-        if (!policy.IsOffered)
+        if (!policy.IsEnabled)
         {
             return MailedLinkRefusals.Unavailable;
         }
 
-        var ofOrganisation = await mailboxes.Of(pending.Organisation, cancellation);
-        var shared = await policy.SharedFor(pending, cancellation);
-        return pending.Check(by, ofOrganisation, shared, clock.Now());
+        var ofOrganisation = await mailboxes.ListByOrganisation(pending.Organisation, cancellation);
+        var shared = await policy.SharedAddressesFor(pending, cancellation);
+        return pending.CheckPendingAddress(by, ofOrganisation, shared, clock.Now());
     }
 }

@@ -70,17 +70,17 @@ internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolic
             return MailedLinkRefusals.Unavailable;
         }
 
-        LinkRequest linkRequest = new(request.Page, IsFromSession: request.Address is null, clock.Now());
+        SignInLinkRequest linkRequest = new(request.Page, IsFromSession: request.Address is null, clock.Now());
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
-            var recipients = await policy.Recipients(address, cancellation);
-            var decided = linkRequest.Decide(recipients, [.. recipients.Select(_ => NewKey())]);
+            var recipients = await policy.MailboxesToReceiveLinks(address, cancellation);
+            var decided = linkRequest.Decide(recipients, [.. recipients.Select(_ => NewKeyId())]);
             if (!decided.Succeeded)
             {
                 return decided.Refusal;
             }
 
-            if (await mailboxes.TryReplace(recipients, decided.Value, cancellation))
+            if (await mailboxes.TryStoreLinks(recipients, decided.Value, cancellation))
             {
                 await GrainFactory.Mailer.LookNow(cancellation);
                 return address;
@@ -90,7 +90,7 @@ internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolic
         throw StorageException.Contended();
     }
 
-    public Task<bool> IsOffered(CancellationToken cancellation) => Task.FromResult(policy.IsOffered);
+    public Task<bool> IsOffered(CancellationToken cancellation) => Task.FromResult(policy.IsEnabled);
 
-    private static KeyId NewKey() => new($"key-{RandomNumberGenerator.GetHexString(IdLength, lowercase: true)}");
+    private static KeyId NewKeyId() => new($"key-{RandomNumberGenerator.GetHexString(IdLength, lowercase: true)}");
 }

@@ -6,11 +6,11 @@ namespace NetworkBackend.Attention.SignInByMail;
 /// <summary>The wording of the e-mails to sign-in addresses. Links begin with the configured address, never with a request's host.</summary>
 internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : ISingleton
 {
-    public static string KeyLabel(SignInMailbox mailbox) =>
+    public static string SignInLinkKeyLabel(SignInMailbox mailbox) =>
         new Phrases(mailbox.Language)["Innloggingslenke på e-post", "Sign-in link by e-mail"];
 
     /// <summary>It names no person, because the address may be mistyped.</summary>
-    public MailMessage Confirmation(SignInMailbox mailbox)
+    public MailMessage ConfirmationMail(SignInMailbox mailbox)
     {
         Phrases say = new(mailbox.Language);
         var subject = say[
@@ -18,7 +18,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Stadfest innloggingsadressa di",
             "Confirm your sign-in address"
         ];
-        var url = $"{post.Site}/desk/{mailbox.Organisation}/innlogging/bekreft?kode={secrets.CodeFor(mailbox)}";
+        var url = $"{post.SiteUrl}/desk/{mailbox.Organisation}/innlogging/bekreft?kode={secrets.CodeFor(mailbox)}";
         var limits = say[
             "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
             "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
@@ -33,7 +33,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         return new($"{mailbox.Id}/confirmation", mailbox.Address, subject, text);
     }
 
-    public MailMessage Links(
+    public MailMessage SignInLinksMail(
         SignInMailbox mailbox,
         IReadOnlyList<(string Organisation, KeyView Key)> links,
         DateTimeOffset requested
@@ -41,7 +41,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
     {
         Phrases say = new(mailbox.Language);
         var subject = say["Lenke for å logge inn", "Your sign-in link"];
-        var list = string.Concat(links.Select(it => Paragraph(it.Organisation, it.Key, say)));
+        var list = string.Concat(links.Select(it => LinkParagraph(it.Organisation, it.Key, say)));
         var limits = say[
             "En lenke virker én gang. Åpne den på enheten du vil bruke.",
             "Ei lenke verkar éin gong. Opne henne på eininga du vil bruke.",
@@ -64,7 +64,7 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
     }
 
     /// <summary>It does not name the new address, because the old mailbox may have other readers by now.</summary>
-    public MailMessage Replacement(SignInMailbox mailbox, string organisation)
+    public MailMessage AddressReplacedMail(SignInMailbox mailbox, string organisation)
     {
         Phrases say = new(mailbox.Language);
         var subject = say[
@@ -82,15 +82,15 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
             "Var det ikkje deg? Be straks ein leiar eller den som driftar nettstaden, om å fjerne den nye adressa her:",
             "If that was not you, ask a leader or the site’s operator at once to remove the new address here:"
         ];
-        var url = $"{post.Site}/desk/{mailbox.Organisation}/kolleger";
+        var url = $"{post.SiteUrl}/desk/{mailbox.Organisation}/kolleger";
         return new($"{mailbox.Id}/replacement", mailbox.Address, subject, $"{fact}\n\n{advice}\n{url}\n");
     }
 
-    private string Paragraph(string organisation, KeyView link, Phrases say)
+    private string LinkParagraph(string organisation, KeyView link, Phrases say)
     {
         var heading = say[$"Logg inn hos {organisation}:", $"Sign in at {organisation}:"];
-        var url = $"{post.Site}/logg-inn?sprak={say.Language}&kode={link.Secret}";
-        var end = MailDates.Time(link.Request.Expires!.Value, say);
+        var url = $"{post.SiteUrl}/logg-inn?sprak={say.Language}&kode={link.Secret}";
+        var end = MailDates.FormatTime(link.Request.Expires!.Value, say);
         var limit = say[
             $"Lenken virker til {end}.",
             $"Lenka verkar til {end}.",

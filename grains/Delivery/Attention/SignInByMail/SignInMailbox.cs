@@ -18,13 +18,13 @@ internal enum SignInAddressState
 }
 
 /// <summary>The last sign-in link of an address. Its key is issued when the e-mail is written.</summary>
-/// <param name="Key">The id of that key.</param>
-/// <param name="Requested">When its 15 minutes began.</param>
-/// <param name="Page">The path to open after the sign-in.</param>
-/// <param name="IsSpent">True if the key was used or revoked.</param>
-internal sealed record RequestedLink(KeyId Key, DateTimeOffset Requested, string? Page = null, bool IsSpent = false)
+/// <param name="SignInKeyId">The id of that key.</param>
+/// <param name="RequestedAt">When its 15 minutes began.</param>
+/// <param name="ReturnPath">The path to open after the sign-in.</param>
+/// <param name="IsUsedOrRevoked">True if the key was used or revoked.</param>
+internal sealed record RequestedLink(KeyId SignInKeyId, DateTimeOffset RequestedAt, string? ReturnPath = null, bool IsUsedOrRevoked = false)
 {
-    public bool Works(DateTimeOffset now) => !IsSpent && MailedLink.IsRecent(Requested, now);
+    public bool IsUsableAt(DateTimeOffset now) => !IsUsedOrRevoked && MailedLinkLimits.IsWithinLifetime(RequestedAt, now);
 }
 
 /// <summary>An e-mail with sign-in links, which counts towards a daily limit.</summary>
@@ -34,9 +34,9 @@ internal sealed record RequestedLink(KeyId Key, DateTimeOffset Requested, string
 internal sealed record CountedMail(KeyId Link, DateTimeOffset At, bool IsFromSession);
 
 /// <summary>The addresses whose mail other people are known to read.</summary>
-/// <param name="Published">The public addresses of the person's organisation, and of all centres.</param>
-/// <param name="NotifyingColleagues">The colleagues' addresses for notifications.</param>
-internal sealed record SharedAddresses(ImmutableArray<string> Published, ImmutableArray<string> NotifyingColleagues);
+/// <param name="PublishedAddresses">The public addresses of the person's organisation, and of all centres.</param>
+/// <param name="ColleagueAddresses">The colleagues' addresses for notifications.</param>
+internal sealed record SharedAddresses(ImmutableArray<string> PublishedAddresses, ImmutableArray<string> ColleagueAddresses);
 
 /// <summary>A person's sign-in address at one organisation, and what was mailed to it.</summary>
 internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, OrganisationId Organisation, string Address)
@@ -46,34 +46,34 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
     public required string Language { get; init; }
 
     /// <summary>The session that proposed the address.</summary>
-    public required KeyId Session { get; init; }
+    public required KeyId ProposingSession { get; init; }
 
     /// <summary>When the address was proposed, and later when it was confirmed.</summary>
-    public required DateTimeOffset At { get; init; }
+    public required DateTimeOffset ProposedOrConfirmedAt { get; init; }
 
-    public RequestedLink? Link { get; init; }
+    public RequestedLink? LastRequestedLink { get; init; }
 
-    public ImmutableArray<CountedMail> Mails { get; init; } = [];
+    public ImmutableArray<CountedMail> CountedMails { get; init; } = [];
 
     public bool IsConfirmed => State == SignInAddressState.Confirmed;
 
-    public static string Normalised(string address) => EmailAddress.Clean(address).ToLowerInvariant();
+    public static string NormaliseAddress(string address) => EmailAddress.Clean(address).ToLowerInvariant();
 
     public bool AwaitsConfirmation(DateTimeOffset now) =>
-        State == SignInAddressState.Pending && MailedLink.IsRecent(At, now);
+        State == SignInAddressState.Pending && MailedLinkLimits.IsWithinLifetime(ProposedOrConfirmedAt, now);
 
-    public bool Repeats(SignInMailbox earlier) =>
+    public bool IsRepeatedProposalOf(SignInMailbox earlier) =>
         earlier.State == SignInAddressState.Pending
-        && earlier.Session == Session
+        && earlier.ProposingSession == ProposingSession
         && earlier.Address == Address
-        && (At - earlier.At).Duration() < MailedLink.ResendInterval;
+        && (ProposedOrConfirmedAt - earlier.ProposedOrConfirmedAt).Duration() < MailedLinkLimits.ResendInterval;
 
     /// <summary>True if one of the addresses leads to the same mailbox, as <c>post+kari@</c> and <c>post@</c> do.</summary>
     public bool SharesMailboxWith(IEnumerable<string> addresses) =>
-        addresses.Any(it => WithoutTag(it) == WithoutTag(Address));
+        addresses.Any(it => WithoutPlusTag(it) == WithoutPlusTag(Address));
 
     /// <summary>Why the caller cannot have this pending address. Checked when it is proposed, and again when it is confirmed.</summary>
-    public Refusal? Check(
+    public Refusal? CheckPendingAddress(
         Caller by,
         IEnumerable<SignInMailbox> ofOrganisation,
         SharedAddresses shared,
@@ -86,27 +86,27 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
         return by switch
         {
             _ when !AwaitsConfirmation(now) => MailedLinkRefusals.Ended,
-            _ when by.Key != Session => MailedLinkRefusals.OtherSession,
+            _ when by.Key != ProposingSession => MailedLinkRefusals.OtherSession,
             { IsOldSession: true } => MailedLinkRefusals.OldSession,
             _ when !EmailAddress.IsPossible(Address) => AttentionRefusals.NoAddress,
-            _ when SharesMailboxWith(shared.Published) => SignInMailRefusals.PublicAddress,
+            _ when SharesMailboxWith(shared.PublishedAddresses) => SignInMailRefusals.PublicAddress,
             _ when SharesMailboxWith(ofColleagues) => SignInMailRefusals.ColleaguesAddress,
             _ when own?.Address == Address => SignInMailRefusals.Unchanged,
-            _ when SharesMailboxWith(shared.NotifyingColleagues) => SignInMailRefusals.SharedAddress,
+            _ when SharesMailboxWith(shared.ColleagueAddresses) => SignInMailRefusals.SharedAddress,
             _ => null,
         };
     }
 
     /// <summary>True if this change of the organisation's public addresses would stop the links to this one.</summary>
-    public bool BecomesPublic(IEnumerable<string> before, IEnumerable<string> after) =>
+    public bool WouldBecomePublic(IEnumerable<string> before, IEnumerable<string> after) =>
         IsConfirmed && SharesMailboxWith(after) && !SharesMailboxWith(before);
 
-    public SignInAddressView View(IEnumerable<string> published) =>
-        new(Person, Address, At, IsPublic: SharesMailboxWith(published));
+    public SignInAddressView ToView(IEnumerable<string> published) =>
+        new(Person, Address, ProposedOrConfirmedAt, IsPublic: SharesMailboxWith(published));
 
-    private static string WithoutTag(string address)
+    private static string WithoutPlusTag(string address)
     {
-        var parts = Normalised(address).Split('@');
+        var parts = NormaliseAddress(address).Split('@');
         return $"{parts[0].Split('+')[0]}@{parts[^1]}";
     }
 }

@@ -20,20 +20,20 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         """;
 
     /// <summary>Forgets the requests in a backup, because their links may have been used since.</summary>
-    public static ImmutableArray<Statement> AfterRestore { get; } =
+    public static ImmutableArray<Statement> StatementsAfterRestore { get; } =
     [
         Statement.Of($"DELETE FROM sign_in_address WHERE state = 'pending'"),
         Statement.Of($"UPDATE sign_in_address SET link = NULL, link_requested = NULL, link_page = NULL"),
     ];
 
     public async Task<SignInMailbox?> Find(SignInAddressId id, CancellationToken cancellation) =>
-        (await Read("s.id = @p0", [id.Value], cancellation)).SingleOrDefault();
+        (await ReadWhere("s.id = @p0", [id.Value], cancellation)).SingleOrDefault();
 
-    public Task<ImmutableArray<SignInMailbox>> Of(OrganisationId organisation, CancellationToken cancellation) =>
-        Read("s.organisation = @p0", [organisation.Value], cancellation);
+    public Task<ImmutableArray<SignInMailbox>> ListByOrganisation(OrganisationId organisation, CancellationToken cancellation) =>
+        ReadWhere("s.organisation = @p0", [organisation.Value], cancellation);
 
-    public Task<ImmutableArray<SignInMailbox>> ConfirmedWith(string address, CancellationToken cancellation) =>
-        Read("s.address = @p0 AND s.state = 'confirmed'", [SignInMailbox.Normalised(address)], cancellation);
+    public Task<ImmutableArray<SignInMailbox>> ListConfirmedByAddress(string address, CancellationToken cancellation) =>
+        ReadWhere("s.address = @p0 AND s.state = 'confirmed'", [SignInMailbox.NormaliseAddress(address)], cancellation);
 
     public Task<ImmutableArray<string>> ColleaguesNotificationAddresses(
         SignInMailbox own,
@@ -49,7 +49,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         );
 
     /// <summary>Replaces the person's pending address, and queues its e-mail. False if their role has just ended.</summary>
-    public Task<bool> TryPropose(SignInMailbox pending, CancellationToken cancellation)
+    public Task<bool> TryStorePendingAddress(SignInMailbox pending, CancellationToken cancellation)
     {
         var person = pending.Person.Value;
         var organisation = pending.Organisation.Value;
@@ -59,30 +59,30 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         var insert = Statement.Of(
             $"""
             INSERT INTO sign_in_address (id, person, organisation, address, state, language, session, at)
-            SELECT {pending.Id.Value}, person, organisation, {pending.Address}, 'pending', {pending.Language}, {pending.Session.Value}, {pending.At}
+            SELECT {pending.Id.Value}, person, organisation, {pending.Address}, 'pending', {pending.Language}, {pending.ProposingSession.Value}, {pending.ProposedOrConfirmedAt}
             FROM authority_row WHERE organisation = {organisation} AND person = {person}
             """,
             Changed
         );
-        var mail = MailQueue.Add(pending.Id.Value, SignInMailer.Confirmation, pending.At);
-        return store.TryWrite([withdraw with { IsErasure = true }, insert, mail], pending.At, cancellation);
+        var mail = MailQueue.Add(pending.Id.Value, SignInMailer.Confirmation, pending.ProposedOrConfirmedAt);
+        return store.TryWrite([withdraw with { IsErasure = true }, insert, mail], pending.ProposedOrConfirmedAt, cancellation);
     }
 
     /// <summary>Stores the links of one address, and queues the e-mail that was counted. False if another request came first.</summary>
-    public async Task<bool> TryReplace(
+    public async Task<bool> TryStoreLinks(
         ImmutableArray<SignInMailbox> before,
         ImmutableArray<SignInMailbox> after,
         CancellationToken cancellation
     )
     {
-        var isMailDue = !before[0].Mails.SequenceEqual(after[0].Mails);
-        var hasSameLinks = before.Select(it => it.Link).SequenceEqual(after.Select(it => it.Link));
+        var isMailDue = !before[0].CountedMails.SequenceEqual(after[0].CountedMails);
+        var hasSameLinks = before.Select(it => it.LastRequestedLink).SequenceEqual(after.Select(it => it.LastRequestedLink));
         if (hasSameLinks && !isMailDue)
         {
             return true;
         }
 
-        var rows = before.Zip(after, Update).ToImmutableArray();
+        var rows = before.Zip(after, UpdateLinkStatement).ToImmutableArray();
         if (isMailDue)
         {
             rows = rows.Add(MailQueue.Add(after[0].Id.Value, SignInMailer.Links, clock.Now()));
@@ -92,14 +92,14 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
     }
 
     /// <summary>Queues the warning for each replaced address, and erases the addresses that were not confirmed in time.</summary>
-    public async Task Sweep(CancellationToken cancellation)
+    public async Task QueueWarningsAndEraseExpired(CancellationToken cancellation)
     {
         const string Due = """
             (s.state = 'pending' AND s.at < @p0)
               OR (s.state = 'replaced' AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = s.id AND m.type = @p1))
             """;
         var now = clock.Now();
-        foreach (var mailbox in await Read(Due, [now - MailedLink.Lifetime, SignInMailer.Replacement], cancellation))
+        foreach (var mailbox in await ReadWhere(Due, [now - MailedLinkLimits.Lifetime, SignInMailer.Replacement], cancellation))
         {
             var delete = Statement.Of(
                 $"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'"
@@ -115,35 +115,35 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         }
     }
 
-    private Task<ImmutableArray<SignInMailbox>> Read(
+    private Task<ImmutableArray<SignInMailbox>> ReadWhere(
         string condition,
         ImmutableArray<object?> values,
         CancellationToken cancellation
-    ) => readModel.Query(new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values), View, cancellation);
+    ) => readModel.Query(new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values), ReadMailbox, cancellation);
 
-    private static Statement Update(SignInMailbox before, SignInMailbox after) =>
+    private static Statement UpdateLinkStatement(SignInMailbox before, SignInMailbox after) =>
         Statement.Of(
             $"""
-            UPDATE sign_in_address SET link = {after.Link!.Key.Value}, link_requested = {after.Link.Requested},
-              link_page = {after.Link.Page}, mails = {JournalJson.Write(after.Mails)}
-            WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.Link?.Key.Value ?? ""}
-              AND mails = {JournalJson.Write(before.Mails)}
+            UPDATE sign_in_address SET link = {after.LastRequestedLink!.SignInKeyId.Value}, link_requested = {after.LastRequestedLink.RequestedAt},
+              link_page = {after.LastRequestedLink.ReturnPath}, mails = {JournalJson.Write(after.CountedMails)}
+            WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.LastRequestedLink?.SignInKeyId.Value ?? ""}
+              AND mails = {JournalJson.Write(before.CountedMails)}
             """,
             Changed
         );
 
-    private static SignInMailbox View(IRow row) =>
+    private static SignInMailbox ReadMailbox(IRow row) =>
         new(new(row.Text("id")), new(row.Text("person")), new(row.Text("organisation")), row.Text("address"))
         {
             State = Enum.Parse<SignInAddressState>(row.Text("state"), ignoreCase: true),
             Language = row.Text("language"),
-            Session = new(row.Text("session")),
-            At = row.Time("at"),
-            Link = LinkIn(row),
-            Mails = JournalJson.Read<ImmutableArray<CountedMail>>(row.Text("mails")),
+            ProposingSession = new(row.Text("session")),
+            ProposedOrConfirmedAt = row.Time("at"),
+            LastRequestedLink = ReadLink(row),
+            CountedMails = JournalJson.Read<ImmutableArray<CountedMail>>(row.Text("mails")),
         };
 
-    private static RequestedLink? LinkIn(IRow row)
+    private static RequestedLink? ReadLink(IRow row)
     {
         if (row.IdOrNull<KeyId>("link") is not { } key)
         {

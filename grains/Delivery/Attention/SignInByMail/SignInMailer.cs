@@ -37,60 +37,60 @@ internal sealed class SignInMailer(
     public const string Links = "sign_in.links";
     public const string Replacement = "sign_in.replacement";
 
-    public Task Queue(CancellationToken cancellation) => mailboxes.Sweep(cancellation);
+    public Task QueueMails(CancellationToken cancellation) => mailboxes.QueueWarningsAndEraseExpired(cancellation);
 
-    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation)
+    public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        if (await mailboxes.Find(new(mail.Recipient), cancellation) is not { } mailbox)
+        if (await mailboxes.Find(new(mail.RecipientKey), cancellation) is not { } mailbox)
         {
             return WrittenMail.Unneeded;
         }
 
         return mail.Type switch
         {
-            Confirmation when policy.IsOffered && mailbox.AwaitsConfirmation(clock.Now()) => new(
-                texts.Confirmation(mailbox),
+            Confirmation when policy.IsEnabled && mailbox.AwaitsConfirmation(clock.Now()) => new(
+                texts.ConfirmationMail(mailbox),
                 []
             ),
-            Links => await WriteLinks(mailbox, mail.At, cancellation),
+            Links => await WriteLinksMail(mailbox, mail.CausedAt, cancellation),
             Replacement => new(
-                texts.Replacement(mailbox, await NameOf(mailbox, cancellation)),
-                [SignInAddressRows.Delete(mailbox.Id)]
+                texts.AddressReplacedMail(mailbox, await OrganisationNameOf(mailbox, cancellation)),
+                [SignInAddressRows.DeleteStatement(mailbox.Id)]
             ),
             _ => WrittenMail.Unneeded,
         };
     }
 
-    private async Task<WrittenMail> WriteLinks(
+    private async Task<WrittenMail> WriteLinksMail(
         SignInMailbox addressee,
         DateTimeOffset requested,
         CancellationToken cancellation
     )
     {
         List<(string Organisation, KeyView Key)> links = [];
-        foreach (var mailbox in await policy.Recipients(addressee.Address, cancellation))
+        foreach (var mailbox in await policy.MailboxesToReceiveLinks(addressee.Address, cancellation))
         {
-            if (await Issue(mailbox, cancellation) is { Secret: not null } key)
+            if (await IssueLinkKey(mailbox, cancellation) is { Secret: not null } key)
             {
-                links.Add((await NameOf(mailbox, cancellation), key));
+                links.Add((await OrganisationNameOf(mailbox, cancellation), key));
             }
         }
 
-        return links is [] ? WrittenMail.Unneeded : new(texts.Links(addressee, links, requested), []);
+        return links is [] ? WrittenMail.Unneeded : new(texts.SignInLinksMail(addressee, links, requested), []);
     }
 
     /// <summary>Each attempt to send repeats the same command, and so gets the same secret. Null if the link has ended.</summary>
-    private async Task<KeyView?> Issue(SignInMailbox mailbox, CancellationToken cancellation)
+    private async Task<KeyView?> IssueLinkKey(SignInMailbox mailbox, CancellationToken cancellation)
     {
-        if (mailbox.Link is not { } link || !link.Works(clock.Now()))
+        if (mailbox.LastRequestedLink is not { } link || !link.IsUsableAt(clock.Now()))
         {
             return null;
         }
 
         var role = await grains.Person(mailbox.Person).RoleFor(mailbox.Organisation, cancellation);
-        var expires = link.Requested + MailedLink.Lifetime;
+        var expires = link.RequestedAt + MailedLinkLimits.Lifetime;
         KeyRequest request = new(
-            SignInMailTexts.KeyLabel(mailbox),
+            SignInMailTexts.SignInLinkKeyLabel(mailbox),
             mailbox.Organisation,
             role,
             mailbox.Person,
@@ -101,12 +101,12 @@ internal sealed class SignInMailer(
             Purpose = KeyPurpose.SignInLink,
             SignInAddress = mailbox.Id,
         };
-        Command command = new(Caller.System, $"mailed-sign-in:{link.Key}", Fingerprint: Links);
-        var issued = await grains.ApiKey(link.Key).Issue(command, request, cancellation);
+        Command command = new(Caller.System, $"mailed-sign-in:{link.SignInKeyId}", Fingerprint: Links);
+        var issued = await grains.ApiKey(link.SignInKeyId).Issue(command, request, cancellation);
         return issued.Value;
     }
 
-    private async Task<string> NameOf(SignInMailbox mailbox, CancellationToken cancellation)
+    private async Task<string> OrganisationNameOf(SignInMailbox mailbox, CancellationToken cancellation)
     {
         var names = await grains.NamesOfAny([mailbox.Organisation], cancellation);
         return names[mailbox.Organisation];

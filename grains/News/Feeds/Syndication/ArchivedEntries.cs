@@ -34,40 +34,40 @@ internal sealed class ArchivedEntries(
 {
     private const int Page = 200;
 
-    public async Task<(ImmutableArray<SyndicatedEntry> Entries, ImmutableArray<Tombstone> Gone)> Show(
+    public async Task<(ImmutableArray<SyndicatedEntry> Entries, ImmutableArray<Tombstone> Gone)> ReadEntriesAndTombstones(
         FeedId feed,
         ImmutableArray<EntryChange> changes,
         CancellationToken cancellation
     )
     {
-        var currentRows = await Now(feed, changes, cancellation);
+        var currentRows = await ReadCurrentEntries(feed, changes, cancellation);
         var shown = ImmutableArray.CreateBuilder<SyndicatedEntry>();
         List<(UpdateId Update, DateTimeOffset When)> gone = [];
         foreach (var change in changes)
         {
             var row = currentRows.GetValueOrDefault(change.Update);
-            if (change.IsGone || !row.IsThere)
+            if (change.HasLeftFeed || !row.IsPublishedInFeed)
             {
-                gone.Add((change.Update, !change.IsGone && row.IsGone ? row.At!.Value : change.At));
+                gone.Add((change.Update, !change.HasLeftFeed && row.HasLeftFeed ? row.LeftOrJoinedAt!.Value : change.At));
             }
-            else if (await AsOf(change, row, cancellation) is { } entry)
+            else if (await EntryAsOfChange(change, row, cancellation) is { } entry)
             {
-                var joined = row.At <= change.At ? row.At : null;
+                var joined = row.LeftOrJoinedAt <= change.At ? row.LeftOrJoinedAt : null;
                 shown.Add(
                     entry with
                     {
-                        Returned = row.HasReturned ? joined : null,
-                        Joined = row.IsOld ? null : joined,
+                        Returned = row.HasRejoinedFeed ? joined : null,
+                        Joined = row.IsSortedByPublicationDate ? null : joined,
                     }
                 );
             }
         }
 
-        return (shown.ToImmutable(), await entries.Tombstones(gone, cancellation));
+        return (shown.ToImmutable(), await entries.BuildTombstones(gone, cancellation));
     }
 
     /// <summary>The current state of each changed update in the feed.</summary>
-    private async Task<Dictionary<UpdateId, CurrentEntry>> Now(
+    private async Task<Dictionary<UpdateId, CurrentEntry>> ReadCurrentEntries(
         FeedId feed,
         ImmutableArray<EntryChange> changes,
         CancellationToken cancellation
@@ -83,7 +83,7 @@ internal sealed class ArchivedEntries(
                 """,
                 changes.Select(it => it.Update.Value),
                 feed.Value,
-                FeedEntries.Stream(feed)
+                FeedEntries.StreamNameOf(feed)
             ),
             row => KeyValuePair.Create(new UpdateId(row.Text("update_id")), CurrentEntry.Of(row)),
             cancellation
@@ -92,11 +92,11 @@ internal sealed class ArchivedEntries(
     }
 
     /// <summary>The update at the time of the change; null if none of its texts of that time is public.</summary>
-    private async Task<SyndicatedEntry?> AsOf(EntryChange change, CurrentEntry current, CancellationToken cancellation)
+    private async Task<SyndicatedEntry?> EntryAsOfChange(EntryChange change, CurrentEntry current, CancellationToken cancellation)
     {
         var stream = $"update/{GrainAccess.Key(concept.KeyPrefix, change.Update.Value)}";
-        var state = await StateAt(stream, change.Source, cancellation);
-        var latest = state.Revision == current.Revision ? state : await StateAt(stream, current.Version, cancellation);
+        var state = await UpdateStateAt(stream, change.UpdateVersion, cancellation);
+        var latest = state.Revision == current.Revision ? state : await UpdateStateAt(stream, current.Version, cancellation);
         if (state.Revision < latest.OldestRevisionFor(Caller.Public))
         {
             return null; // a newer document has the correction
@@ -119,7 +119,7 @@ internal sealed class ArchivedEntries(
             return null;
         }
 
-        var names = await entries.Names([state.Owner, .. state.Accepted], cancellation);
+        var names = await entries.ReadOrganisationNames([state.Owner, .. state.AcceptedCentres], cancellation);
         return new(
             Place: 0,
             Update: change.Update,
@@ -130,7 +130,7 @@ internal sealed class ArchivedEntries(
             Centres:
             [
                 .. state
-                    .Accepted.Prepend(state.Owner)
+                    .AcceptedCentres.Prepend(state.Owner)
                     .Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value))),
             ],
             Topics: state.Hashes.Topics,
@@ -140,7 +140,7 @@ internal sealed class ArchivedEntries(
         );
     }
 
-    private async Task<Update> StateAt(string stream, long version, CancellationToken cancellation)
+    private async Task<Update> UpdateStateAt(string stream, long version, CancellationToken cancellation)
     {
         var state = concept.InitialState;
         var known = 0L;
@@ -163,22 +163,22 @@ internal sealed class ArchivedEntries(
 
     /// <summary>An entry as it is now. <c>At</c> is when it left, or else when it last joined.</summary>
     private readonly record struct CurrentEntry(
-        bool IsThere,
-        bool IsGone,
-        bool HasReturned,
-        bool IsOld,
-        DateTimeOffset? At,
+        bool IsPublishedInFeed,
+        bool HasLeftFeed,
+        bool HasRejoinedFeed,
+        bool IsSortedByPublicationDate,
+        DateTimeOffset? LeftOrJoinedAt,
         long Version,
         long Revision
     )
     {
         public static CurrentEntry Of(IRow row) =>
             new(
-                IsThere: !row.Bool("gone") && row.Text("state") == "published",
-                IsGone: row.Bool("gone"),
-                HasReturned: row.Bool("returned"),
-                IsOld: FeedSortKey.IsOld(row.Long("stands"), row.Long("place")),
-                At: row.Time("at"),
+                IsPublishedInFeed: !row.Bool("gone") && row.Text("state") == "published",
+                HasLeftFeed: row.Bool("gone"),
+                HasRejoinedFeed: row.Bool("returned"),
+                IsSortedByPublicationDate: FeedSortKey.IsSortedByPublicationDate(row.Long("stands"), row.Long("place")),
+                LeftOrJoinedAt: row.Time("at"),
                 Version: row.Long("version"),
                 Revision: row.Long("revision")
             );

@@ -5,10 +5,10 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Feeds.Syndication;
 
 /// <summary>The last change of an update within a part of a feed's event log.</summary>
-/// <param name="Source">The version of the update that the feed recorded.</param>
-/// <param name="IsGone">True if the update left the feed.</param>
+/// <param name="UpdateVersion">The version of the update that the feed recorded.</param>
+/// <param name="HasLeftFeed">True if the update left the feed.</param>
 /// <param name="At">The time of the change.</param>
-internal sealed record EntryChange(UpdateId Update, long Source, bool IsGone, DateTimeOffset At);
+internal sealed record EntryChange(UpdateId Update, long UpdateVersion, bool HasLeftFeed, DateTimeOffset At);
 
 /// <summary>Reads the event log of a feed in parts of <see cref="ISyndicationQueries.ArchiveSize"/> changes. A complete part never changes.</summary>
 internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISingleton
@@ -16,29 +16,29 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     private const long ConcurrentChanges = 64;
 
     /// <summary>The number of complete parts at a version.</summary>
-    public static long PartsBefore(long version) => version / ISyndicationQueries.ArchiveSize;
+    public static long CountCompleteParts(long version) => version / ISyndicationQueries.ArchiveSize;
 
     /// <summary>
     /// The part after the given number of parts: the last change of each update in it, newest first, the number of its events, and the time of the last one.
     /// Null if it has no events.
     /// </summary>
-    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> PartAfter(
+    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> ReadPartAfter(
         FeedId feed,
         long parts,
         CancellationToken cancellation
     )
     {
         var events = await store.Read(
-            FeedEntries.Stream(feed),
+            FeedEntries.StreamNameOf(feed),
             parts * ISyndicationQueries.ArchiveSize,
             ISyndicationQueries.ArchiveSize,
             cancellation
         );
-        return events.IsEmpty ? null : (LastOfEach(events), events.Length, events[^1].At);
+        return events.IsEmpty ? null : (LastChangePerUpdate(events), events.Length, events[^1].At);
     }
 
     /// <summary>The version of the feed.</summary>
-    public async Task<long> Version(FeedId feed, CancellationToken cancellation)
+    public async Task<long> ReadVersion(FeedId feed, CancellationToken cancellation)
     {
         var versions = await readModel.Query(
             $"SELECT version FROM feed_row WHERE id = {feed.Value}",
@@ -52,7 +52,7 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     /// The version at which an entry of the first parts left the feed after these were complete; 0 for never. These parts no longer show that entry, so
     /// their URLs contain this version.
     /// </summary>
-    public async Task<long> Cleared(FeedId feed, long parts, CancellationToken cancellation)
+    public async Task<long> LastRemovalVersion(FeedId feed, long parts, CancellationToken cancellation)
     {
         var end = parts * ISyndicationQueries.ArchiveSize;
         var versions = await readModel.Query(
@@ -64,10 +64,10 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     }
 
     /// <summary>The time of the last change in a feed; null if there was none.</summary>
-    public async Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation)
+    public async Task<DateTimeOffset?> LastEventTime(FeedId feed, CancellationToken cancellation)
     {
         var times = await readModel.Query(
-            $"SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1",
+            $"SELECT at FROM journal WHERE stream = {FeedEntries.StreamNameOf(feed)} ORDER BY version DESC LIMIT 1",
             row => row.TimeOrNull("at"),
             cancellation
         );
@@ -77,7 +77,7 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     /// <inheritdoc cref="ISyndicationQueries.LastModified"/>
     public async Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation)
     {
-        var stream = FeedEntries.Stream(feed);
+        var stream = FeedEntries.StreamNameOf(feed);
 
         // Concurrent changes get their times before they commit, so the last one need not have the latest time.
         var times = await readModel.Query(
@@ -91,7 +91,7 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
         return times.Max();
     }
 
-    private static ImmutableArray<EntryChange> LastOfEach(ImmutableArray<RecordedEvent> events)
+    private static ImmutableArray<EntryChange> LastChangePerUpdate(ImmutableArray<RecordedEvent> events)
     {
         HashSet<UpdateId> seen = [];
         return

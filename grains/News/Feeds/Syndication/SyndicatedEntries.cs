@@ -20,13 +20,13 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
         """;
 
     /// <summary>A published update for everybody. For most, it waits for the database only once.</summary>
-    public async Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation)
+    public async Task<PublicUpdate?> FindPublicUpdate(UpdateId update, CancellationToken cancellation)
     {
         var reading = readModel.Query(new Statement(Details, [update.Value]), UpdateDetails.From, cancellation);
-        var rows = await stored.Of(FeedId.All, [update], withBodies: true, cancellation);
+        var rows = await stored.ListByUpdates(FeedId.All, [update], withBodies: true, cancellation);
         if (rows.IsEmpty)
         {
-            rows = await stored.Of(FeedId.OwnedByMembers, [update], withBodies: true, cancellation);
+            rows = await stored.ListByUpdates(FeedId.OwnedByMembers, [update], withBodies: true, cancellation);
         }
 
         if (await reading is not [var details] || rows is not [{ Entry.Texts.IsEmpty: false } row])
@@ -37,10 +37,10 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
         var names =
             row.Entry.Centres is [var owner] && details.CentreName is { } name
                 ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
-                : await Names(row.Entry.Centres, cancellation);
+                : await ReadOrganisationNames(row.Entry.Centres, cancellation);
         var isAnnouncement = row.Entry.Announces is not null;
-        PublicUpdate found = new(Of(row, names), details.Networks, details.IsMaterial, isAnnouncement);
-        if (details.Source is { } source && await sources.IsListed(source.Activity, cancellation))
+        PublicUpdate found = new(AddNames(row, names), details.Networks, details.IsMaterial, isAnnouncement);
+        if (details.QuotedMinutesSource is { } source && await sources.IsActivityListed(source.Activity, cancellation))
         {
             return found with { MadeFrom = source.Activity };
         }
@@ -49,14 +49,14 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>Entries that were read with bodies, without those whose texts are all redacted.</summary>
-    public async Task<ImmutableArray<SyndicatedEntry>> Of(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
+    public async Task<ImmutableArray<SyndicatedEntry>> AddNames(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
     {
-        var names = await Names(rows.SelectMany(it => it.Entry.Centres), cancellation);
-        return [.. rows.Where(it => !it.Entry.Texts.IsEmpty).Select(it => Of(it, names))];
+        var names = await ReadOrganisationNames(rows.SelectMany(it => it.Entry.Centres), cancellation);
+        return [.. rows.Where(it => !it.Entry.Texts.IsEmpty).Select(it => AddNames(it, names))];
     }
 
     /// <summary>Describes updates that were removed: the owner, and the update that each was merged into.</summary>
-    public async Task<ImmutableArray<Tombstone>> Tombstones(
+    public async Task<ImmutableArray<Tombstone>> BuildTombstones(
         IReadOnlyCollection<(UpdateId Update, DateTimeOffset When)> gone,
         CancellationToken cancellation
     )
@@ -81,7 +81,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             cancellation
         );
         var rows = found.ToDictionary(it => it.Id);
-        var names = await Names(rows.Values.Select(it => it.Owner), cancellation);
+        var names = await ReadOrganisationNames(rows.Values.Select(it => it.Owner), cancellation);
         return [.. gone.Select(it => TombstoneOf(it.Update, it.When))];
 
         Tombstone TombstoneOf(UpdateId update, DateTimeOffset removed)
@@ -98,7 +98,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>The names of organisations. An unknown organisation is represented by its id.</summary>
-    public async Task<ImmutableDictionary<OrganisationId, string>> Names(
+    public async Task<ImmutableDictionary<OrganisationId, string>> ReadOrganisationNames(
         IEnumerable<OrganisationId> ids,
         CancellationToken cancellation
     )
@@ -121,16 +121,16 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>Centres, followed by networks, with the ids of their feeds. Continues after a feed.</summary>
-    public async Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<NamedFeed>> ReadFeedNames(FeedId? after, int limit, CancellationToken cancellation)
     {
-        var centres = after?.Network is null ? await Centres(after?.Centre?.Value ?? "", limit, cancellation) : [];
+        var centres = after?.Network is null ? await ListCentreFeeds(after?.Centre?.Value ?? "", limit, cancellation) : [];
         return centres.Length == limit
             ? centres
-            : [.. centres, .. await Networks(after?.Network?.Value ?? "", limit - centres.Length, cancellation)];
+            : [.. centres, .. await ListNetworkFeeds(after?.Network?.Value ?? "", limit - centres.Length, cancellation)];
     }
 
     /// <summary>When a centre or network was last created or changed. Uses the last change of each type.</summary>
-    public async Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation)
+    public async Task<DateTimeOffset?> FeedNamesChangedAt(CancellationToken cancellation)
     {
         var times = await readModel.Query(
             $"""
@@ -146,52 +146,52 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>The name of a feed's centre or network.</summary>
-    public async Task<NamedFeed> Named(FeedId feed, CancellationToken cancellation)
+    public async Task<NamedFeed> ReadFeedNames(FeedId feed, CancellationToken cancellation)
     {
         var named = (feed.Centre, feed.Network) switch
         {
             ({ } centre, _) => await readModel.Query(
                 $"SELECT profile FROM centre_row WHERE id = {centre.Value}",
-                row => Of(feed, JournalJson.Read<CentreProfile>(row.Text("profile"))),
+                row => AddNames(feed, JournalJson.Read<CentreProfile>(row.Text("profile"))),
                 cancellation
             ),
             (_, { } network) => await readModel.Query(
                 $"SELECT profile FROM network_row WHERE id = {network.Value}",
-                row => Of(feed, JournalJson.Read<NetworkProfile>(row.Text("profile"))),
+                row => AddNames(feed, JournalJson.Read<NetworkProfile>(row.Text("profile"))),
                 cancellation
             ),
             _ when feed.Member is { } member =>
             [
-                new(feed, (await Names([member], cancellation)).GetValueOrDefault(member)),
+                new(feed, (await ReadOrganisationNames([member], cancellation)).GetValueOrDefault(member)),
             ],
             _ => [],
         };
         return named.FirstOrDefault() ?? new(feed, null);
     }
 
-    private Task<ImmutableArray<NamedFeed>> Centres(string after, long limit, CancellationToken cancellation) =>
+    private Task<ImmutableArray<NamedFeed>> ListCentreFeeds(string after, long limit, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-            row => Of(FeedId.OfCentre(new(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
+            row => AddNames(FeedId.OfCentre(new(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
             cancellation
         );
 
-    private Task<ImmutableArray<NamedFeed>> Networks(string after, long limit, CancellationToken cancellation) =>
+    private Task<ImmutableArray<NamedFeed>> ListNetworkFeeds(string after, long limit, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, profile FROM network_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-            row => Of(FeedId.OfNetwork(new(row.Text("id"))), JournalJson.Read<NetworkProfile>(row.Text("profile"))),
+            row => AddNames(FeedId.OfNetwork(new(row.Text("id"))), JournalJson.Read<NetworkProfile>(row.Text("profile"))),
             cancellation
         );
 
-    private static NamedFeed Of(FeedId feed, CentreProfile profile) => new(feed, profile.Name);
+    private static NamedFeed AddNames(FeedId feed, CentreProfile profile) => new(feed, profile.Name);
 
-    private static NamedFeed Of(FeedId feed, NetworkProfile profile) => new(feed, profile.Name);
+    private static NamedFeed AddNames(FeedId feed, NetworkProfile profile) => new(feed, profile.Name);
 
-    private static SyndicatedEntry Of(EntryRow row, ImmutableDictionary<OrganisationId, string> names)
+    private static SyndicatedEntry AddNames(EntryRow row, ImmutableDictionary<OrganisationId, string> names)
     {
         var entry = row.Entry;
-        var body = row.Body!;
-        var texts = entry.Texts.Zip(body.Texts, (text, whole) =>
+        var body = row.DocumentBody!;
+        var texts = entry.Texts.Zip(body.MarkdownBodies, (text, whole) =>
             new SyndicatedText(text.Language, text.Title, text.Summary, whole)
         );
         return new(
@@ -211,13 +211,13 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Topics: entry.Topics,
             Tags: entry.Tags,
             IsImported: entry.IsImported,
-            Via: body.Attached.OriginalUrl ?? body.Via,
+            Via: body.Attached.OriginalUrl ?? body.OriginalUrl,
             Stands: entry.Stands,
             Picture: entry.Picture,
-            Returned: body.HasReturned ? body.Joined : null
+            Returned: body.HasRejoinedFeed ? body.JoinedAt : null
         )
         {
-            Joined = row.Arrived ?? (FeedSortKey.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
+            Joined = row.ArrivedAt ?? (FeedSortKey.IsSortedByPublicationDate(entry.Stands, entry.Place) ? null : body.JoinedAt),
             Announces = entry.Announces,
             Gallery = entry.Gallery,
             Byline = body.Attached.Byline,
@@ -235,7 +235,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     private sealed record UpdateDetails(
         ImmutableArray<NetworkId> Networks,
         bool IsMaterial,
-        Provenance? Source,
+        Provenance? QuotedMinutesSource,
         string? CentreName
     )
     {
@@ -243,7 +243,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             new(
                 Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
                 IsMaterial: row.TextOrNull("material") is not null,
-                Source: JournalJson.Read<DraftSource>(row.TextOrNull("drafted") ?? "{}").Source,
+                QuotedMinutesSource: JournalJson.Read<DraftSource>(row.TextOrNull("drafted") ?? "{}").Source,
                 CentreName: row.TextOrNull("profile") is { } profile
                     ? JournalJson.Read<ProfileName>(profile).Name
                     : null

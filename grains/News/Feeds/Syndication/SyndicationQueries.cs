@@ -25,12 +25,12 @@ internal sealed class SyndicationQueries(
         var recent = query switch
         {
             { After: not null } => RecentChanges.None,
-            { Selection.IsAll: true } => await SinceArchive(query.Feed, extras, cancellation),
-            _ => await InSelection(query.Feed, query.Selection, extras, cancellation),
+            { Selection.IsAll: true } => await ChangesSinceLastArchive(query.Feed, extras, cancellation),
+            _ => await ChangesInSelection(query.Feed, query.Selection, extras, cancellation),
         };
-        var (rows, next) = await pager.Page(query, withBodies: true, cancellation);
-        var shown = await entries.Of([.. rows.UnionBy(recent.Rows, it => it.Entry.Update)], cancellation);
-        return new(await entries.Named(query.Feed, cancellation), shown, recent.Gone, next, recent.At, recent.Archive);
+        var (rows, next) = await pager.ReadPage(query, withBodies: true, cancellation);
+        var shown = await entries.AddNames([.. rows.UnionBy(recent.Rows, it => it.Entry.Update)], cancellation);
+        return new(await entries.ReadFeedNames(query.Feed, cancellation), shown, recent.Tombstones, next, recent.ChangedAt, recent.LatestArchiveLink);
     }
 
     public Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation) =>
@@ -38,7 +38,7 @@ internal sealed class SyndicationQueries(
 
     public async Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation)
     {
-        var version = await history.Version(feed, cancellation);
+        var version = await history.ReadVersion(feed, cancellation);
         FeedQuery query = new(feed, Selection.All, After: null, newest);
         var page = await Read(query, FeedExtras.Tombstones | FeedExtras.ChangedSinceArchive, cancellation);
         return new(version, page.Changed, page.Entries, page.Gone, page.Next?.Place, page.Previous);
@@ -46,22 +46,22 @@ internal sealed class SyndicationQueries(
 
     public async Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation)
     {
-        var parts = FeedHistory.PartsBefore(await history.Version(feed, cancellation));
-        if (number < 1 || number > parts || await history.PartAfter(feed, number - 1, cancellation) is not { } part)
+        var parts = FeedHistory.CountCompleteParts(await history.ReadVersion(feed, cancellation));
+        if (number < 1 || number > parts || await history.ReadPartAfter(feed, number - 1, cancellation) is not { } part)
         {
             return null;
         }
 
-        var cleared = await history.Cleared(feed, number, cancellation);
-        var (shown, gone) = await archived.Show(feed, part.Changes, cancellation);
-        return new(new ArchiveLink(number, cleared), part.At, shown, gone, await Link(feed, number - 1, cancellation));
+        var cleared = await history.LastRemovalVersion(feed, number, cancellation);
+        var (shown, gone) = await archived.ReadEntriesAndTombstones(feed, part.Changes, cancellation);
+        return new(new ArchiveLink(number, cleared), part.At, shown, gone, await ArchiveLinkTo(feed, number - 1, cancellation));
     }
 
     public async Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation) =>
         (await PublicUpdate(update, cancellation))?.Entry;
 
     public Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation) =>
-        entries.PublicUpdate(update, cancellation);
+        entries.FindPublicUpdate(update, cancellation);
 
     public async Task<ImmutableArray<SyndicatedEntry>> Page(
         FeedId feed,
@@ -69,8 +69,8 @@ internal sealed class SyndicationQueries(
         int limit,
         CancellationToken cancellation
     ) =>
-        await entries.Of(
-            await stored.Below(new(feed, Selection.All, new(before), limit), withBodies: true, cancellation),
+        await entries.AddNames(
+            await stored.ListOlderEntries(new(feed, Selection.All, new(before), limit), withBodies: true, cancellation),
             cancellation
         );
 
@@ -83,8 +83,8 @@ internal sealed class SyndicationQueries(
     )
     {
         FeedQuery query = new(feed, selection, new(Arrival: before), limit);
-        var (rows, next) = await pager.ByArrival(query, withBodies: true, cancellation);
-        return new(await entries.Of(rows, cancellation), next?.Arrival);
+        var (rows, next) = await pager.ReadPageByArrival(query, withBodies: true, cancellation);
+        return new(await entries.AddNames(rows, cancellation), next?.Arrival);
     }
 
     public async Task<SelectedChanges> Changes(
@@ -95,44 +95,44 @@ internal sealed class SyndicationQueries(
     )
     {
         var extras = withChanged ? FeedExtras.ChangedInSelection : FeedExtras.Tombstones;
-        var recent = await InSelection(feed, selection, extras, cancellation);
-        return new(await entries.Of(recent.Rows, cancellation), recent.Gone);
+        var recent = await ChangesInSelection(feed, selection, extras, cancellation);
+        return new(await entries.AddNames(recent.Rows, cancellation), recent.Tombstones);
     }
 
     public Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) =>
-        history.Changed(feed, cancellation);
+        history.LastEventTime(feed, cancellation);
 
     public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) =>
-        entries.Named(after, limit, cancellation);
+        entries.ReadFeedNames(after, limit, cancellation);
 
-    public Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) => entries.NamedChanged(cancellation);
+    public Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) => entries.FeedNamesChangedAt(cancellation);
 
-    public Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation) => entries.Named(feed, cancellation);
+    public Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation) => entries.ReadFeedNames(feed, cancellation);
 
-    private async Task<RecentChanges> SinceArchive(FeedId feed, FeedExtras extras, CancellationToken cancellation)
+    private async Task<RecentChanges> ChangesSinceLastArchive(FeedId feed, FeedExtras extras, CancellationToken cancellation)
     {
-        var recent = RecentChanges.None with { At = await history.Changed(feed, cancellation) };
+        var recent = RecentChanges.None with { ChangedAt = await history.LastEventTime(feed, cancellation) };
         if (extras == FeedExtras.None)
         {
             return recent;
         }
 
-        var parts = FeedHistory.PartsBefore(await history.Version(feed, cancellation));
-        var changes = (await history.PartAfter(feed, parts, cancellation))?.Changes ?? [];
-        var changed = extras.HasFlag(FeedExtras.ChangedSinceArchive) ? changes.Where(it => !it.IsGone) : [];
-        var rows = await stored.Of(feed, [.. changed.Select(it => it.Update)], withBodies: true, cancellation);
+        var parts = FeedHistory.CountCompleteParts(await history.ReadVersion(feed, cancellation));
+        var changes = (await history.ReadPartAfter(feed, parts, cancellation))?.Changes ?? [];
+        var changed = extras.HasFlag(FeedExtras.ChangedSinceArchive) ? changes.Where(it => !it.HasLeftFeed) : [];
+        var rows = await stored.ListByUpdates(feed, [.. changed.Select(it => it.Update)], withBodies: true, cancellation);
         return recent with
         {
             Rows = [.. rows.OrderByDescending(it => (it.Entry.Stands, it.Entry.Place))],
-            Gone = await entries.Tombstones(
-                [.. changes.Where(it => it.IsGone).Select(it => (it.Update, it.At))],
+            Tombstones = await entries.BuildTombstones(
+                [.. changes.Where(it => it.HasLeftFeed).Select(it => (it.Update, it.At))],
                 cancellation
             ),
-            Archive = await Link(feed, parts, cancellation),
+            LatestArchiveLink = await ArchiveLinkTo(feed, parts, cancellation),
         };
     }
 
-    private async Task<RecentChanges> InSelection(
+    private async Task<RecentChanges> ChangesInSelection(
         FeedId feed,
         Selection selection,
         FeedExtras extras,
@@ -144,26 +144,26 @@ internal sealed class SyndicationQueries(
             return RecentChanges.None;
         }
 
-        var query = await news.Of(feed, selection, cancellation);
-        var (inside, left) = await query.ClassifyRecent(cancellation);
-        var changed = extras.HasFlag(FeedExtras.ChangedInSelection) ? inside.Where(it => it.Item.Changed > it.At) : [];
+        var query = await news.PrepareQuery(feed, selection, cancellation);
+        var (inside, left) = await query.SplitRecentlyChanged(cancellation);
+        var changed = extras.HasFlag(FeedExtras.ChangedInSelection) ? inside.Where(it => it.Item.ChangedAt > it.At) : [];
         return new(
             await pager.RowsOf(feed, [.. changed.Take(MostChanges)], withBodies: true, cancellation),
-            await entries.Tombstones([.. left.Take(MostChanges).Select(it => (it.Id, it.Changed!.Value))], cancellation)
+            await entries.BuildTombstones([.. left.Take(MostChanges).Select(it => (it.Id, it.ChangedAt!.Value))], cancellation)
         );
     }
 
-    private async Task<ArchiveLink?> Link(FeedId feed, long number, CancellationToken cancellation) =>
-        number < 1 ? null : new(number, await history.Cleared(feed, number, cancellation));
+    private async Task<ArchiveLink?> ArchiveLinkTo(FeedId feed, long number, CancellationToken cancellation) =>
+        number < 1 ? null : new(number, await history.LastRemovalVersion(feed, number, cancellation));
 
     /// <summary>What a first page says besides its newest entries.</summary>
     private sealed record RecentChanges(
         ImmutableArray<EntryRow> Rows,
-        ImmutableArray<Tombstone> Gone,
-        DateTimeOffset? At = null,
-        ArchiveLink? Archive = null
+        ImmutableArray<Tombstone> Tombstones,
+        DateTimeOffset? ChangedAt = null,
+        ArchiveLink? LatestArchiveLink = null
     )
     {
-        public static RecentChanges None { get; } = new(Rows: [], Gone: []);
+        public static RecentChanges None { get; } = new(Rows: [], Tombstones: []);
     }
 }

@@ -17,14 +17,14 @@ internal sealed class ArrivalBlock
     private readonly DateTimeOffset lastPublished;
 
     /// <param name="arrivals">At least one, earliest first.</param>
-    public ArrivalBlock(Arrival[] arrivals)
+    public ArrivalBlock(SelectionArrival[] arrivals)
     {
         Arrivals = [.. arrivals];
-        firstPublished = arrivals.Min(it => it.Item.Published);
-        lastPublished = arrivals.Max(it => it.Item.Published);
+        firstPublished = arrivals.Min(it => it.Item.FirstPublishedAt);
+        lastPublished = arrivals.Max(it => it.Item.FirstPublishedAt);
         foreach (var (number, arrival) in arrivals.Index())
         {
-            foreach (var (label, _) in arrival.Item.Labels.Where(it => it.Since <= arrival.Ticks))
+            foreach (var (label, _) in arrival.Item.Labels.Where(it => it.SinceTicks <= arrival.Ticks))
             {
                 ref var bitmap = ref CollectionsMarshal.GetValueRefOrAddDefault(
                     bitmaps,
@@ -37,15 +37,15 @@ internal sealed class ArrivalBlock
         }
     }
 
-    public ImmutableArray<Arrival> Arrivals { get; }
+    public ImmutableArray<SelectionArrival> Arrivals { get; }
 
     /// <summary>False if all its updates were published outside the period of a selection.</summary>
-    public bool Touches(Selection selection) => !(lastPublished < selection.From || firstPublished >= selection.To);
+    public bool OverlapsPeriodOf(Selection selection) => !(lastPublished < selection.From || firstPublished >= selection.To);
 
     /// <summary>The arrivals whose updates met all criteria at that moment, latest first.</summary>
-    public IEnumerable<Arrival> Meeting(ImmutableArray<Criterion> criteria)
+    public IEnumerable<SelectionArrival> ArrivalsMatching(ImmutableArray<Criterion> criteria)
     {
-        var bitmap = BitmapOf(criteria);
+        var bitmap = BitmapOfMatchingArrivals(criteria);
         for (var word = Words - 1; word >= 0; word--)
         {
             for (var bits = bitmap[word]; bits != 0; bits ^= 1UL << BitOperations.Log2(bits))
@@ -59,7 +59,7 @@ internal sealed class ArrivalBlock
         }
     }
 
-    private ulong[] BitmapOf(ImmutableArray<Criterion> criteria)
+    private ulong[] BitmapOfMatchingArrivals(ImmutableArray<Criterion> criteria)
     {
         var all = new ulong[Words];
         Array.Fill(all, ulong.MaxValue);
@@ -67,9 +67,9 @@ internal sealed class ArrivalBlock
         for (var i = 0; i < criteria.Length && all.ContainsAnyExcept(0UL); i++)
         {
             any.Clear();
-            foreach (var value in criteria[i].Values)
+            foreach (var value in criteria[i].LabelValues)
             {
-                var bitmap = bitmaps.GetValueOrDefault((criteria[i].Kind, value), []);
+                var bitmap = bitmaps.GetValueOrDefault((criteria[i].LabelKind, value), []);
                 for (var word = 0; word < bitmap.Length; word++)
                 {
                     any[word] |= bitmap[word];

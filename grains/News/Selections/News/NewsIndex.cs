@@ -30,37 +30,37 @@ internal sealed record NewsIndex
     public static NewsIndex Empty { get; } = new();
 
     /// <summary>The version of the feed up to which it has all changes.</summary>
-    public long Version { get; private init; }
+    public long FeedVersion { get; private init; }
 
     /// <summary>The same for <see cref="FeedId.OwnedByMembers"/>, the second source of the public index.</summary>
-    public long MembersVersion { get; init; }
+    public long MembersFeedVersion { get; init; }
 
     /// <summary>All updates, also those that have left.</summary>
     public ImmutableDictionary<UpdateId, NewsItem> Items { get; private init; } =
         ImmutableDictionary<UpdateId, NewsItem>.Empty;
 
     /// <summary>The last updates that changed or left, latest first.</summary>
-    public ImmutableArray<NewsItem> Recent { get; private init; } = [];
+    public ImmutableArray<NewsItem> RecentlyChanged { get; private init; } = [];
 
     /// <summary>The number of updates with each tag.</summary>
-    public ImmutableDictionary<string, int> Tags { get; private init; } = ImmutableDictionary<string, int>.Empty;
+    public ImmutableDictionary<string, int> TagCounts { get; private init; } = ImmutableDictionary<string, int>.Empty;
 
     /// <summary>Latest first.</summary>
     private ImmutableArray<ArrivalBlock> Blocks { get; init; } = [];
 
     /// <summary>The updates that meet the criteria and were published in the period, each where it entered, latest first.</summary>
-    public IEnumerable<Arrival> Find(
+    public IEnumerable<SelectionArrival> FindArrivals(
         ImmutableArray<Criterion> criteria,
         Selection period,
         (long Ticks, long Place) before
     ) =>
         from block in Blocks
-        where block.Arrivals[0].SortKey.CompareTo(before) < 0 && block.Touches(period)
-        from arrival in block.Meeting(criteria)
+        where block.Arrivals[0].SortKey.CompareTo(before) < 0 && block.OverlapsPeriodOf(period)
+        from arrival in block.ArrivalsMatching(criteria)
         where
             arrival.SortKey.CompareTo(before) < 0
-            && period.Covers(arrival.Item.Published)
-            && arrival.Item.ArrivalIn(criteria)?.Ticks == arrival.Ticks
+            && period.Covers(arrival.Item.FirstPublishedAt)
+            && arrival.Item.ArrivalMatching(criteria)?.Ticks == arrival.Ticks
         select arrival;
 
     /// <param name="changed">New and changed updates, each once, in the order of their changes.</param>
@@ -71,19 +71,19 @@ internal sealed record NewsIndex
         NewsItem[] replaced = [.. ids.Select(it => Items.GetValueOrDefault(it)).OfType<NewsItem>()];
         var recent = changed
             .Reverse()
-            .Where(it => it.Changed is not null)
-            .Concat(Recent.Where(it => !ids.Contains(it.Id)));
+            .Where(it => it.ChangedAt is not null)
+            .Concat(RecentlyChanged.Where(it => !ids.Contains(it.Id)));
         return this with
         {
-            Version = version,
+            FeedVersion = version,
             Items = Items.SetItems(changed.Select(it => KeyValuePair.Create(it.Id, it))),
-            Recent = [.. recent.OrderByDescending(it => it.Changed).Take(MostRecent)],
-            Tags = Counted(Counted(Tags, changed, sign: 1), replaced, sign: -1),
-            Blocks = [.. BlocksWith(changed, replaced, ids)],
+            RecentlyChanged = [.. recent.OrderByDescending(it => it.ChangedAt).Take(MostRecent)],
+            TagCounts = AdjustTagCounts(AdjustTagCounts(TagCounts, changed, sign: 1), replaced, sign: -1),
+            Blocks = [.. RebuildBlocks(changed, replaced, ids)],
         };
     }
 
-    private IEnumerable<ArrivalBlock> BlocksWith(
+    private IEnumerable<ArrivalBlock> RebuildBlocks(
         ImmutableArray<NewsItem> changed,
         NewsItem[] replaced,
         HashSet<UpdateId> ids
@@ -91,36 +91,36 @@ internal sealed record NewsIndex
     {
         if (Blocks.IsEmpty)
         {
-            return Split([.. changed.SelectMany(it => it.Arrivals)]);
+            return SplitIntoBlocks([.. changed.SelectMany(it => it.Arrivals)]);
         }
 
         var added = changed.SelectMany(it => it.Arrivals).ToLookup(BlockOf);
         var outdated = replaced.SelectMany(it => it.Arrivals).Select(BlockOf).ToHashSet();
         return Blocks.SelectMany(block =>
             added.Contains(block) || outdated.Contains(block)
-                ? Split([.. block.Arrivals.Where(it => !ids.Contains(it.Item.Id)), .. added[block]])
+                ? SplitIntoBlocks([.. block.Arrivals.Where(it => !ids.Contains(it.Item.Id)), .. added[block]])
                 : [block]
         );
     }
 
-    private ArrivalBlock BlockOf(Arrival arrival) =>
+    private ArrivalBlock BlockOf(SelectionArrival arrival) =>
         Blocks.FirstOrDefault(it => it.Arrivals[0].SortKey.CompareTo(arrival.SortKey) <= 0) ?? Blocks[^1];
 
     /// <summary>Makes blocks of equal size, so that news imported into a full one does not split off a tiny block each time.</summary>
-    private static IEnumerable<ArrivalBlock> Split(Arrival[] arrivals)
+    private static IEnumerable<ArrivalBlock> SplitIntoBlocks(SelectionArrival[] arrivals)
     {
         var size = (arrivals.Length / ((arrivals.Length / ArrivalBlock.Capacity) + 1)) + 1;
         return arrivals.OrderBy(it => it.SortKey).Chunk(size).Select(it => new ArrivalBlock(it)).Reverse();
     }
 
-    private static ImmutableDictionary<string, int> Counted(
+    private static ImmutableDictionary<string, int> AdjustTagCounts(
         ImmutableDictionary<string, int> tags,
         IEnumerable<NewsItem> items,
         int sign
     )
     {
         var labels = items
-            .Where(it => !it.IsGone)
+            .Where(it => !it.HasLeftFeed)
             .SelectMany(it => it.Labels)
             .Where(it => it.Label.Kind == Criterion.Tag);
         foreach (var (tag, number) in labels.CountBy(it => it.Label.Value))

@@ -35,7 +35,7 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
     private readonly SemaphoreSlim renewing = new(1);
 
     /// <summary>The index with the updates of a feed. A caller that gives up while it is first read leaves its progress to the next.</summary>
-    public async Task<NewsIndex> Current(FeedId feed, CancellationToken cancellation)
+    public async Task<NewsIndex> GetCurrentIndex(FeedId feed, CancellationToken cancellation)
     {
         var indexed = feed.MembersOf is null ? FeedId.All : feed;
         var second = indexed == FeedId.All ? FeedId.OwnedByMembers : indexed;
@@ -46,24 +46,24 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         );
         foreach (var (source, needed) in versions)
         {
-            await CatchUp(indexed, source, needed, cancellation);
+            await AdvanceIndexToVersion(indexed, source, needed, cancellation);
         }
 
-        return Known(indexed);
+        return CachedIndexOf(indexed);
     }
 
     public void Dispose() => renewing.Dispose();
 
-    private async Task CatchUp(FeedId indexed, FeedId source, long needed, CancellationToken cancellation)
+    private async Task AdvanceIndexToVersion(FeedId indexed, FeedId source, long needed, CancellationToken cancellation)
     {
-        while (VersionOf(Known(indexed), source) < needed)
+        while (IndexedVersionOf(CachedIndexOf(indexed), source) < needed)
         {
             await renewing.WaitAsync(cancellation);
             try
             {
-                var known = Known(indexed);
+                var known = CachedIndexOf(indexed);
                 indexes[indexed] =
-                    VersionOf(known, source) < needed ? await Advanced(known, source, needed, cancellation) : known;
+                    IndexedVersionOf(known, source) < needed ? await ReadNextChanges(known, source, needed, cancellation) : known;
             }
             finally
             {
@@ -72,48 +72,48 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         }
     }
 
-    private static long VersionOf(NewsIndex index, FeedId source) =>
-        source == FeedId.OwnedByMembers ? index.MembersVersion : index.Version;
+    private static long IndexedVersionOf(NewsIndex index, FeedId source) =>
+        source == FeedId.OwnedByMembers ? index.MembersFeedVersion : index.FeedVersion;
 
-    private NewsIndex Known(FeedId feed) => indexes.GetValueOrDefault(feed, NewsIndex.Empty);
+    private NewsIndex CachedIndexOf(FeedId feed) => indexes.GetValueOrDefault(feed, NewsIndex.Empty);
 
-    private async Task<NewsIndex> Advanced(NewsIndex known, FeedId feed, long needed, CancellationToken cancellation)
+    private async Task<NewsIndex> ReadNextChanges(NewsIndex known, FeedId feed, long needed, CancellationToken cancellation)
     {
         Dictionary<NewsLabel, NewsLabel> shared = [];
         var rows = await readModel.Query(
             new Statement(
                 Query,
-                [feed.Value, FeedEntries.Stream(feed), VersionOf(known, feed), EntriesAtOnce, Separator]
+                [feed.Value, FeedEntries.StreamNameOf(feed), IndexedVersionOf(known, feed), EntriesAtOnce, Separator]
             ),
             row =>
                 (
                     Version: row.Long("seq"),
                     IsOfMember: row.TextOrNull("member") is not null,
-                    Item: ItemOf(row, shared).WithAnyCentre()
+                    Item: ReadNewsItem(row, shared).WithAnyCentre()
                 ),
             cancellation
         );
         var version = rows.IsEmpty ? needed : rows[^1].Version;
         if (feed == FeedId.OwnedByMembers)
         {
-            var items = rows.Select(it => it.Item with { Place = PlacesOfMembers + it.Item.Place, IsOfMember = true });
-            return known.With([.. items], known.Version) with { MembersVersion = version };
+            var items = rows.Select(it => it.Item with { FeedVersionAtJoining = PlacesOfMembers + it.Item.FeedVersionAtJoining, IsOwnedByMember = true });
+            return known.With([.. items], known.FeedVersion) with { MembersFeedVersion = version };
         }
 
         // A member's update enters and leaves the feed of all with its centres. The second source always has it.
         return known.With([.. rows.Where(it => feed != FeedId.All || !it.IsOfMember).Select(it => it.Item)], version);
     }
 
-    private static NewsItem ItemOf(IRow row, Dictionary<NewsLabel, NewsLabel> shared)
+    private static NewsItem ReadNewsItem(IRow row, Dictionary<NewsLabel, NewsLabel> shared)
     {
         var place = row.Long("place");
         var published = row.Time("published");
-        var isOld = FeedSortKey.IsOld(row.Long("stands"), place);
+        var isOld = FeedSortKey.IsSortedByPublicationDate(row.Long("stands"), place);
         var joined = isOld ? published.UtcTicks : Math.Max(published.UtcTicks, row.Time("joined").UtcTicks);
         var labels = (row.TextOrNull("labels")?.Split(Separator) ?? [])
             .Chunk(3)
             .ToLookup(it => it[0].StartsWith(UpdateLabels.Former, StringComparison.Ordinal));
-        HeldLabel[] ofNews = row.TextOrNull("activity") is null ? [new(NewsLabel.NoActivity, joined)] : [];
+        HeldLabel[] ofNews = row.TextOrNull("activity") is null ? [new(NewsLabel.NotActivityAnnouncement, joined)] : [];
         return new(new UpdateId(row.Text("id")), place, published, joined)
         {
             Labels =
@@ -124,10 +124,10 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                 select new HeldLabel(Shared(new(parts[0], parts[1])), Math.Max(joined, since)),
                 .. ofNews,
             ],
-            Former = [.. labels[true].Select(it => Shared(new(it[0][UpdateLabels.Former.Length..], it[1])))],
-            Changed = row.TimeOrNull("changed"),
-            IsGone = row.Bool("gone"),
-            IsRewritten = row.Long("revision") > 1 || row.Text("redactions") != "[]",
+            FormerLabels = [.. labels[true].Select(it => Shared(new(it[0][UpdateLabels.Former.Length..], it[1])))],
+            ChangedAt = row.TimeOrNull("changed"),
+            HasLeftFeed = row.Bool("gone"),
+            HasHadOtherTexts = row.Long("revision") > 1 || row.Text("redactions") != "[]",
         };
 
         NewsLabel Shared(NewsLabel label) => shared.TryAdd(label, label) ? label : shared[label];

@@ -8,91 +8,91 @@ internal sealed record NewsLabel(string Kind, string Value)
 {
     public bool IsFreeTag => Kind == Criterion.Tag && SuggestedTag.IsFree(Value);
 
-    public bool Meets(Criterion criterion) => Kind == criterion.Kind && criterion.Values.Contains(Value);
+    public bool Matches(Criterion criterion) => Kind == criterion.LabelKind && criterion.LabelValues.Contains(Value);
 
-    /// <summary>The label of every update that a centre stands behind.</summary>
-    public static NewsLabel AnyCentre { get; } = new("any-centre", "");
+    /// <summary>The label of every update that a centre publishes or co-publishes.</summary>
+    public static NewsLabel PublishedByAnyCentre { get; } = new("any-centre", "");
 
     /// <summary>The label of every update that does not announce an activity.</summary>
-    public static NewsLabel NoActivity { get; } = new("no-activity", "");
+    public static NewsLabel NotActivityAnnouncement { get; } = new("no-activity", "");
 }
 
 /// <summary>A label that an update has.</summary>
-/// <param name="Since">Since when it is in the feed with it, in ticks.</param>
-internal readonly record struct HeldLabel(NewsLabel Label, long Since);
+/// <param name="SinceTicks">Since when it is in the feed with it, in ticks.</param>
+internal readonly record struct HeldLabel(NewsLabel Label, long SinceTicks);
 
 /// <summary>What selections need to know of an update that is or was in a feed. It has no texts.</summary>
 /// <param name="Id">The update.</param>
-/// <param name="Place">The feed's version when it joined.</param>
-/// <param name="Published">When it was first published.</param>
-/// <param name="Joined">When it joined the feed, in ticks. Never before its publication, which it is for old imported news.</param>
-internal sealed record NewsItem(UpdateId Id, long Place, DateTimeOffset Published, long Joined)
+/// <param name="FeedVersionAtJoining">The feed's version when it joined.</param>
+/// <param name="FirstPublishedAt">When it was first published.</param>
+/// <param name="JoinedTicks">When it joined the feed, in ticks. Never before its publication, which it is for old imported news.</param>
+internal sealed record NewsItem(UpdateId Id, long FeedVersionAtJoining, DateTimeOffset FirstPublishedAt, long JoinedTicks)
 {
     public ImmutableArray<HeldLabel> Labels { get; init; } = [];
 
     /// <summary>The labels that it has lost since its publication.</summary>
-    public ImmutableArray<NewsLabel> Former { get; init; } = [];
+    public ImmutableArray<NewsLabel> FormerLabels { get; init; } = [];
 
     /// <summary>When it last changed or left; null if it is as it joined.</summary>
-    public DateTimeOffset? Changed { get; init; }
+    public DateTimeOffset? ChangedAt { get; init; }
 
-    public bool IsGone { get; init; }
+    public bool HasLeftFeed { get; init; }
 
     /// <summary>True for a public update that a member owns. The selected feed may have no entry for it.</summary>
-    public bool IsOfMember { get; init; }
+    public bool IsOwnedByMember { get; init; }
 
     /// <summary>True if it has had other texts.</summary>
-    public bool IsRewritten { get; init; }
+    public bool HasHadOtherTexts { get; init; }
 
     /// <summary>True if it had a free tag that the public can no longer read.</summary>
-    public bool HasHiddenTag => Former.Any(it => it.IsFreeTag) || (IsGone && Labels.Any(it => it.Label.IsFreeTag));
+    public bool HasHiddenTag => FormerLabels.Any(it => it.IsFreeTag) || (HasLeftFeed && Labels.Any(it => it.Label.IsFreeTag));
 
     /// <summary>The moments at which it can have entered a selection: when it joined, and whenever it got more labels.</summary>
-    public IEnumerable<Arrival> Arrivals =>
-        IsGone ? [] : Labels.Select(it => it.Since).Append(Joined).Distinct().Select(it => new Arrival(it, this));
+    public IEnumerable<SelectionArrival> Arrivals =>
+        HasLeftFeed ? [] : Labels.Select(it => it.SinceTicks).Append(JoinedTicks).Distinct().Select(it => new SelectionArrival(it, this));
 
     /// <summary>The moment since which it has met all criteria; null if it does not meet them.</summary>
-    public Arrival? ArrivalIn(ImmutableArray<Criterion> criteria)
+    public SelectionArrival? ArrivalMatching(ImmutableArray<Criterion> criteria)
     {
-        var entered = Joined;
+        var entered = JoinedTicks;
         foreach (var criterion in criteria)
         {
             var met = long.MaxValue;
             foreach (var (label, since) in Labels)
             {
-                met = label.Meets(criterion) ? Math.Min(met, since) : met;
+                met = label.Matches(criterion) ? Math.Min(met, since) : met;
             }
 
             entered = Math.Max(entered, met);
         }
 
-        return IsGone || entered == long.MaxValue ? null : new(entered, this);
+        return HasLeftFeed || entered == long.MaxValue ? null : new(entered, this);
     }
 
     /// <summary>True if it has met each of the criteria at some time.</summary>
-    public bool HasMet(ImmutableArray<Criterion> criteria) =>
-        criteria.All(criterion => Labels.Any(it => it.Label.Meets(criterion)) || Former.Any(it => it.Meets(criterion)));
+    public bool HasEverMatched(ImmutableArray<Criterion> criteria) =>
+        criteria.All(criterion => Labels.Any(it => it.Label.Matches(criterion)) || FormerLabels.Any(it => it.Matches(criterion)));
 
-    /// <summary>Adds <see cref="NewsLabel.AnyCentre"/>, which follows from the labels of centres.</summary>
+    /// <summary>Adds <see cref="NewsLabel.PublishedByAnyCentre"/>, which follows from the labels of centres.</summary>
     public NewsItem WithAnyCentre()
     {
-        var since = Labels.Where(it => it.Label.Kind == Criterion.Centre).Min(it => (long?)it.Since);
+        var since = Labels.Where(it => it.Label.Kind == Criterion.Centre).Min(it => (long?)it.SinceTicks);
         if (since is not null)
         {
-            return this with { Labels = Labels.Add(new(NewsLabel.AnyCentre, since.Value)) };
+            return this with { Labels = Labels.Add(new(NewsLabel.PublishedByAnyCentre, since.Value)) };
         }
 
-        var hadCentre = Former.Any(it => it.Kind == Criterion.Centre);
-        return hadCentre ? this with { Former = Former.Add(NewsLabel.AnyCentre) } : this;
+        var hadCentre = FormerLabels.Any(it => it.Kind == Criterion.Centre);
+        return hadCentre ? this with { FormerLabels = FormerLabels.Add(NewsLabel.PublishedByAnyCentre) } : this;
     }
 }
 
 /// <summary>A moment at which an update entered some selections.</summary>
 /// <param name="Ticks">The moment.</param>
 /// <param name="Item">The update.</param>
-internal readonly record struct Arrival(long Ticks, NewsItem Item)
+internal readonly record struct SelectionArrival(long Ticks, NewsItem Item)
 {
     public DateTimeOffset At => new(Ticks, TimeSpan.Zero);
 
-    public (long Ticks, long Place) SortKey => (Ticks, Item.Place);
+    public (long Ticks, long Place) SortKey => (Ticks, Item.FeedVersionAtJoining);
 }

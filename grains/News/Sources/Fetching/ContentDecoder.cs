@@ -7,7 +7,7 @@ internal static class ContentDecoder
 {
     /// <summary>The stream without its last content coding.</summary>
     /// <exception cref="InvalidDataException">The coding is not supported.</exception>
-    public static Stream Decoded(Stream received, string? coding) =>
+    public static Stream Decompress(Stream received, string? coding) =>
         coding?.Trim().ToLowerInvariant() switch
         {
             null or "" or "identity" => received,
@@ -17,7 +17,7 @@ internal static class ContentDecoder
         };
 
     /// <summary>The whole content; null if it is larger than the limit.</summary>
-    public static async Task<byte[]?> ReadAll(Stream stream, long largest, CancellationToken cancellation)
+    public static async Task<byte[]?> ReadUpToLimit(Stream stream, long largest, CancellationToken cancellation)
     {
         using MemoryStream body = new();
         var buffer = new byte[16 * 1024];

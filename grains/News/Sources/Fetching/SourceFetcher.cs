@@ -20,7 +20,7 @@ internal sealed partial class SourceFetcher(
 {
     private static readonly TimeSpan queueTimeout = TimeSpan.FromMinutes(5);
 
-    private readonly HttpClient _client = new(connections.Handler()) { Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _client = new(connections.CreateHandler()) { Timeout = Timeout.InfiniteTimeSpan };
 
     /// <summary>Sends the request and follows redirects.</summary>
     /// <exception cref="OperationCanceledException">The caller has cancelled.</exception>
@@ -29,21 +29,21 @@ internal sealed partial class SourceFetcher(
         var address = request.Address;
         Uri? moved = null;
         var forGood = true;
-        for (var i = 0; i <= options.MostRedirects; i++)
+        for (var i = 0; i <= options.MaxRedirects; i++)
         {
-            if (Refused(address) is { } refused)
+            if (CheckAddress(address) is { } refused)
             {
                 return new FetchResult.Failed(refused);
             }
 
-            var step = await Ask(request with { Address = address }, cancellation);
-            if (step.Redirect is not { } next)
+            var step = await SendOneRequest(request with { Address = address }, cancellation);
+            if (step.RedirectTarget is not { } next)
             {
                 return moved is null ? step.Result! : step.Result! with { MovedTo = moved };
             }
 
             // A redirect from https to http is followed but not stored, because an attacker on the network may have sent it.
-            forGood &= step.IsPermanent && !(address.Scheme == Uri.UriSchemeHttps && next.Scheme == Uri.UriSchemeHttp);
+            forGood &= step.IsPermanentRedirect && !(address.Scheme == Uri.UriSchemeHttps && next.Scheme == Uri.UriSchemeHttp);
             address = next;
             moved = forGood ? next : moved;
         }
@@ -53,81 +53,81 @@ internal sealed partial class SourceFetcher(
 
     public void Dispose() => _client.Dispose();
 
-    private async Task<Step> Ask(FetchRequest request, CancellationToken cancellation)
+    private async Task<FetchHop> SendOneRequest(FetchRequest request, CancellationToken cancellation)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(queueTimeout);
         var isIn = false;
         try
         {
-            using var stay = await gate.Enter(request.Address.IdnHost, timeout.Token);
+            using var stay = await gate.WaitForSlot(request.Address.IdnHost, timeout.Token);
             isIn = true;
             timeout.CancelAfter(options.Timeout);
-            using var message = Message(request);
+            using var message = CreateRequest(request);
             using var response = await _client.SendAsync(
                 message,
                 HttpCompletionOption.ResponseHeadersRead,
                 timeout.Token
             );
-            return await Answer(request, response, timeout.Token);
+            return await InterpretResponse(request, response, timeout.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            return Failed(isIn ? FetchFailure.TimedOut : FetchFailure.Busy);
+            return FailedHop(isIn ? FetchFailure.TimedOut : FetchFailure.HostBusy);
         }
         catch (HttpRequestException e)
         {
-            return Failed(FailureOf(e));
+            return FailedHop(FailureOf(e));
         }
         catch (Exception e) when (e is IOException or InvalidDataException or SocketException)
         {
-            return Failed(FetchFailure.Broken);
+            return FailedHop(FetchFailure.InvalidResponse);
         }
     }
 
-    private async Task<Step> Answer(FetchRequest request, HttpResponseMessage response, CancellationToken cancellation)
+    private async Task<FetchHop> InterpretResponse(FetchRequest request, HttpResponseMessage response, CancellationToken cancellation)
     {
         switch (response.StatusCode)
         {
             case HttpStatusCode.OK:
-                return new(await Read(request, response, cancellation));
+                return new(await ReadContent(request, response, cancellation));
             case HttpStatusCode.NotModified:
                 return new(new FetchResult.NotModified(null, RemainingFreshness(response)));
             case HttpStatusCode.Gone:
                 return new(new FetchResult.Gone());
             case HttpStatusCode.MovedPermanently or HttpStatusCode.PermanentRedirect:
-                return Redirected(request, response, true);
+                return RedirectHop(request, response, true);
             case HttpStatusCode.Found or HttpStatusCode.SeeOther or HttpStatusCode.TemporaryRedirect:
-                return Redirected(request, response, false);
+                return RedirectHop(request, response, false);
             default:
                 return new(new FetchResult.Failed(FailureOf(response), response.RetryAfter(clock)));
         }
     }
 
-    private static Step Redirected(FetchRequest request, HttpResponseMessage response, bool isForGood) =>
+    private static FetchHop RedirectHop(FetchRequest request, HttpResponseMessage response, bool isForGood) =>
         response.Headers.Location is { } location && Uri.TryCreate(request.Address, location, out var next)
             ? new(null, next, isForGood)
-            : Failed(FetchFailure.Broken);
+            : FailedHop(FetchFailure.InvalidResponse);
 
-    private async Task<FetchResult> Read(
+    private async Task<FetchResult> ReadContent(
         FetchRequest request,
         HttpResponseMessage response,
         CancellationToken cancellation
     )
     {
         var at = request.Address;
-        var largest = request.Largest ?? options.Largest;
+        var largest = request.MaxBytes ?? options.MaxResponseBytes;
         if (response.Content.Headers.ContentLength > largest)
         {
             return new FetchResult.Failed(FetchFailure.TooLarge);
         }
 
         await using var received = await response.Content.ReadAsStreamAsync(cancellation);
-        await using var stream = ContentDecoder.Decoded(
+        await using var stream = ContentDecoder.Decompress(
             received,
             response.Content.Headers.ContentEncoding.LastOrDefault()
         );
-        if (await ContentDecoder.ReadAll(stream, largest, cancellation) is not { } body)
+        if (await ContentDecoder.ReadUpToLimit(stream, largest, cancellation) is not { } body)
         {
             return new FetchResult.Failed(FetchFailure.TooLarge);
         }
@@ -135,28 +135,28 @@ internal sealed partial class SourceFetcher(
         var isKept = response.Headers.CacheControl?.NoStore != true; // an expired response can still be validated (RFC 9111, 5.3)
         return new FetchResult.Content(
             body,
-            Header(response, "Content-Type"),
-            isKept ? Header(response, "ETag") : null,
-            isKept ? Header(response, "Last-Modified") : null,
+            HeaderValue(response, "Content-Type"),
+            isKept ? HeaderValue(response, "ETag") : null,
+            isKept ? HeaderValue(response, "Last-Modified") : null,
             at,
-            Links(at, response),
+            ParseLinkHeaders(at, response),
             null,
             RemainingFreshness(response)
         );
     }
 
-    private HttpRequestMessage Message(FetchRequest request)
+    private HttpRequestMessage CreateRequest(FetchRequest request)
     {
         HttpRequestMessage message = new(HttpMethod.Get, request.Address);
         message.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
-        message.Headers.TryAddWithoutValidation("Accept", request.Accept);
+        message.Headers.TryAddWithoutValidation("Accept", request.AcceptedMediaTypes);
         message.Headers.TryAddWithoutValidation("Accept-Encoding", "gzip, br");
-        AddIfGiven(message, "If-None-Match", request.ETag);
-        AddIfGiven(message, "If-Modified-Since", request.LastModified);
+        AddHeaderIfGiven(message, "If-None-Match", request.ETag);
+        AddHeaderIfGiven(message, "If-Modified-Since", request.LastModified);
         return message;
     }
 
-    private static void AddIfGiven(HttpRequestMessage message, string header, string? value)
+    private static void AddHeaderIfGiven(HttpRequestMessage message, string header, string? value)
     {
         if (value is not null)
         {
@@ -165,21 +165,21 @@ internal sealed partial class SourceFetcher(
     }
 
     /// <summary>Checks the URL itself. Its IP addresses are checked when connecting.</summary>
-    private static FetchFailure? Refused(Uri address)
+    private static FetchFailure? CheckAddress(Uri address)
     {
-        if (!Addresses.IsOnTheWeb(address))
+        if (!Addresses.IsHttpOrHttps(address))
         {
             return FetchFailure.NotHttp;
         }
 
-        return PublicAddresses.IsOfAWebServer(address) ? null : FetchFailure.PortRefused;
+        return PublicAddresses.HasWebSchemeAndPort(address) ? null : FetchFailure.PortRefused;
     }
 
     private static FetchFailure FailureOf(HttpRequestException e) =>
         (e.HttpRequestError, e.GetBaseException()) switch
         {
             (_, AddressRefusedException { IsOffline: true }) => FetchFailure.Offline,
-            (_, AddressRefusedException) => FetchFailure.NotPublic,
+            (_, AddressRefusedException) => FetchFailure.AddressNotPublic,
             (HttpRequestError.NameResolutionError, _)
             or (
                 _,
@@ -188,23 +188,23 @@ internal sealed partial class SourceFetcher(
                     SocketErrorCode: SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain
                 }
             ) => FetchFailure.NameNotFound,
-            (HttpRequestError.SecureConnectionError, _) => FetchFailure.NotSecure,
+            (HttpRequestError.SecureConnectionError, _) => FetchFailure.TlsFailed,
             (HttpRequestError.ConnectionError, TimeoutException or OperationCanceledException) => FetchFailure.TimedOut,
-            (HttpRequestError.ConnectionError, _) => FetchFailure.NotConnected,
+            (HttpRequestError.ConnectionError, _) => FetchFailure.ConnectionFailed,
             (HttpRequestError.ConfigurationLimitExceeded, _) => FetchFailure.TooLarge,
-            _ => FetchFailure.Broken,
+            _ => FetchFailure.InvalidResponse,
         };
 
     private static FetchFailure FailureOf(HttpResponseMessage response) =>
         response.StatusCode switch
         {
-            _ when Header(response, "cf-mitigated") == "challenge" => FetchFailure.Challenged,
+            _ when HeaderValue(response, "cf-mitigated") == "challenge" => FetchFailure.ChallengeRequired,
             HttpStatusCode.NotFound => FetchFailure.NotFound,
             HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.UnavailableForLegalReasons =>
-                FetchFailure.Denied,
+                FetchFailure.AccessDenied,
             HttpStatusCode.TooManyRequests => FetchFailure.RateLimited,
             >= HttpStatusCode.InternalServerError => FetchFailure.Unavailable,
-            var other => FetchFailure.Unexpected((int)other),
+            var other => FetchFailure.UnexpectedStatus((int)other),
         };
 
     /// <summary>The freshness lifetime minus the response's age (RFC 9111, 4.2); null if it is already stale.</summary>
@@ -213,35 +213,35 @@ internal sealed partial class SourceFetcher(
         var age = response.Headers.Age is { } spent && spent > TimeSpan.Zero ? spent : TimeSpan.Zero;
         if (response.Headers.CacheControl?.MaxAge is { } fresh)
         {
-            return HttpStatusMeaning.Bounded(fresh - age);
+            return HttpStatusMeaning.ClampPause(fresh - age);
         }
 
         return response.Content.Headers.Expires is { } expires && response.Headers.Date is { } date
-            ? HttpStatusMeaning.Bounded(expires - date - age)
+            ? HttpStatusMeaning.ClampPause(expires - date - age)
             : null;
     }
 
-    private static string? Header(HttpResponseMessage response, string name) =>
+    private static string? HeaderValue(HttpResponseMessage response, string name) =>
         response.Headers.NonValidated.TryGetValues(name, out var values)
         || response.Content.Headers.NonValidated.TryGetValues(name, out values)
             ? values.ToString()
             : null;
 
-    private static ImmutableArray<(string Relation, string Address)> Links(Uri at, HttpResponseMessage response) =>
+    private static ImmutableArray<(string Relation, string Address)> ParseLinkHeaders(Uri at, HttpResponseMessage response) =>
         [
-            .. from match in LinkValue().Matches(Header(response, "Link") ?? "").Take(20)
+            .. from match in LinkValuePattern().Matches(HeaderValue(response, "Link") ?? "").Take(20)
             from relation in match.Groups[2].Value.Split(' ')
-            let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && Addresses.IsOnTheWeb(whole)
+            let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && Addresses.IsHttpOrHttps(whole)
                 ? whole.AbsoluteUri
                 : null
             where address is not null
             select (relation.ToLowerInvariant(), address),
         ];
 
-    private static Step Failed(FetchFailure failure) => new(new FetchResult.Failed(failure));
+    private static FetchHop FailedHop(FetchFailure failure) => new(new FetchResult.Failed(failure));
 
     [GeneratedRegex("""<([^<>]{1,2000})>\s*;[^,<]{0,200}?\brel\s*=\s*"?([^",;<]{1,100})""", RegexOptions.IgnoreCase)]
-    private static partial Regex LinkValue();
+    private static partial Regex LinkValuePattern();
 
-    private sealed record Step(FetchResult? Result, Uri? Redirect = null, bool IsPermanent = false);
+    private sealed record FetchHop(FetchResult? Result, Uri? RedirectTarget = null, bool IsPermanentRedirect = false);
 }

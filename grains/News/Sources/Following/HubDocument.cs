@@ -6,14 +6,14 @@ namespace NetworkBackend.Sources.Following;
 internal static class HubDocument
 {
     /// <summary>The document; null if its signature is invalid or it cannot be read. Hubs sign either the compressed or the original document.</summary>
-    public static async Task<ReadOnlyMemory<byte>?> Open(
+    public static async Task<ReadOnlyMemory<byte>?> VerifyAndDecompress(
         HubDelivery delivery,
         string secret,
         long largest,
         CancellationToken cancellation
     )
     {
-        var isSigned = PushSignature.Holds(delivery.Signature, secret, delivery.Body.AsSpan());
+        var isSigned = PushSignature.IsValid(delivery.Signature, secret, delivery.Body.AsSpan());
         if (string.IsNullOrEmpty(delivery.Coding))
         {
             return isSigned ? delivery.Body.AsMemory() : null;
@@ -22,10 +22,10 @@ internal static class HubDocument
         try
         {
             using MemoryStream sent = new([.. delivery.Body]);
-            await using var decoded = ContentDecoder.Decoded(sent, delivery.Coding);
+            await using var decoded = ContentDecoder.Decompress(sent, delivery.Coding);
             return
-                await ContentDecoder.ReadAll(decoded, largest, cancellation) is { } document
-                && (isSigned || PushSignature.Holds(delivery.Signature, secret, document))
+                await ContentDecoder.ReadUpToLimit(decoded, largest, cancellation) is { } document
+                && (isSigned || PushSignature.IsValid(delivery.Signature, secret, document))
                 ? document
                 : null;
         }

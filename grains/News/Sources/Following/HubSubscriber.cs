@@ -9,12 +9,12 @@ namespace NetworkBackend.Sources.Following;
 internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections connections) : IDisposable, ISingleton
 {
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(10);
-    private readonly HttpClient _client = new(connections.Handler()) { Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _client = new(connections.CreateHandler()) { Timeout = Timeout.InfiniteTimeSpan };
 
     /// <summary>Sends the request, and repeats it at the new URL if the hub has moved.</summary>
-    public async Task Ask(PushOffer offer, string callback, string secret, CancellationToken cancellation)
+    public async Task RequestSubscription(AdvertisedHub offer, string callback, string secret, CancellationToken cancellation)
     {
-        if (!PublicAddresses.IsOfAWebServer(new(offer.Hub)))
+        if (!PublicAddresses.HasWebSchemeAndPort(new(offer.Hub)))
         {
             return;
         }
@@ -23,7 +23,7 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
         within.CancelAfter(timeout);
         try
         {
-            using var response = await Post(new(offer.Hub), offer, callback, secret, within.Token);
+            using var response = await PostSubscriptionRequest(new(offer.Hub), offer, callback, secret, within.Token);
             var isRedirect =
                 response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect;
             if (!isRedirect || response.Headers.Location is not { } location)
@@ -32,12 +32,12 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
             }
 
             Uri hub = new(new Uri(offer.Hub), location);
-            if (PublicAddresses.IsOfAWebServer(hub))
+            if (PublicAddresses.HasWebSchemeAndPort(hub))
             {
-                using var moved = await Post(hub, offer, callback, secret, within.Token);
+                using var moved = await PostSubscriptionRequest(hub, offer, callback, secret, within.Token);
             }
         }
-        catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation) || e is UriFormatException)
+        catch (Exception e) when (HttpStatusMeaning.IsRemoteFailure(e, cancellation) || e is UriFormatException)
         {
             // The next attempt follows in an hour.
         }
@@ -45,9 +45,9 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
 
     public void Dispose() => _client.Dispose();
 
-    private async Task<HttpResponseMessage> Post(
+    private async Task<HttpResponseMessage> PostSubscriptionRequest(
         Uri hub,
-        PushOffer offer,
+        AdvertisedHub offer,
         string callback,
         string secret,
         CancellationToken cancellation

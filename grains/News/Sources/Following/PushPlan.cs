@@ -19,17 +19,17 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <summary>The subscription record after the next request; unchanged if none is due.</summary>
     /// <param name="before">The current record.</param>
     /// <param name="offer">The hub that the source names now; null for none.</param>
-    public PushRecord? Next(PushRecord? before, PushOffer? offer, SourceId source, DateTimeOffset now)
+    public HubSubscriptionRecord? RecordForNextRequest(HubSubscriptionRecord? before, AdvertisedHub? offer, SourceId source, DateTimeOffset now)
     {
-        if (offer is null || options.PublicAddress is null)
+        if (offer is null || options.InstallationUrl is null)
         {
             return null;
         }
 
         if (before is null || before.Offer != offer || !CanUnseal(before))
         {
-            var token = secrets.Seal(NewToken(), AddressOf(source));
-            var secret = secrets.Seal(NewToken(), PurposeOf(source));
+            var token = secrets.Encrypt(NewToken(), TokenEncryptionPurpose(source));
+            var secret = secrets.Encrypt(NewToken(), SecretEncryptionPurpose(source));
             return new(offer, token, secret, now) { Again = now + betweenAttempts };
         }
 
@@ -46,12 +46,12 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
 
         return before;
 
-        bool CanUnseal(PushRecord record) =>
-            SecretOf(source, record) is not null && TokenOf(source, record) is not null;
+        bool CanUnseal(HubSubscriptionRecord record) =>
+            DecryptSecret(source, record) is not null && DecryptToken(source, record) is not null;
     }
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>
-    public static PushRecord Confirmed(PushRecord record, TimeSpan lease, DateTimeOffset now) =>
+    public static HubSubscriptionRecord RecordAfterConfirmation(HubSubscriptionRecord record, TimeSpan lease, DateTimeOffset now) =>
         record with
         {
             Until = now + lease,
@@ -59,7 +59,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         };
 
     /// <summary>The record after the hub has denied the subscription.</summary>
-    public static PushRecord Denied(PushRecord record, DateTimeOffset now) =>
+    public static HubSubscriptionRecord RecordAfterDenial(HubSubscriptionRecord record, DateTimeOffset now) =>
         record with
         {
             Until = null,
@@ -70,7 +70,7 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     /// <summary>The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.</summary>
     /// <param name="usual">The time without a hub.</param>
     /// <param name="push">The subscription.</param>
-    public static DateTimeOffset? When(DateTimeOffset? usual, PushRecord? push, DateTimeOffset now)
+    public static DateTimeOffset? NextPollTime(DateTimeOffset? usual, HubSubscriptionRecord? push, DateTimeOffset now)
     {
         if (usual is not { } next || push is not { IsProven: true, Until: { } until } || until <= now)
         {
@@ -87,50 +87,50 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     }
 
     /// <summary>The callback URL for a source's hub.</summary>
-    public string CallbackOf(SourceId source, PushRecord push) =>
-        new Uri(options.PublicAddress!, $"/websub/callbacks/{source}/{TokenOf(source, push)}").AbsoluteUri;
+    public string CallbackUrlOf(SourceId source, HubSubscriptionRecord push) =>
+        new Uri(options.InstallationUrl!, $"/websub/callbacks/{source}/{DecryptToken(source, push)}").AbsoluteUri;
 
     /// <summary>The secret that deliveries are signed with; null if it cannot be decrypted any more and needs a new subscription.</summary>
-    public string? SecretOf(SourceId source, PushRecord push) => secrets.TryOpen(push.Secret, PurposeOf(source));
+    public string? DecryptSecret(SourceId source, HubSubscriptionRecord push) => secrets.TryDecrypt(push.Secret, SecretEncryptionPurpose(source));
 
     /// <summary>The delivered document; null if its signature is invalid or it cannot be read.</summary>
-    public async Task<ReadOnlyMemory<byte>?> Open(
+    public async Task<ReadOnlyMemory<byte>?> VerifyAndDecompress(
         SourceId source,
-        PushRecord push,
+        HubSubscriptionRecord push,
         HubDelivery delivery,
         CancellationToken cancellation
     ) =>
-        SecretOf(source, push) is { } secret
-            ? await HubDocument.Open(delivery, secret, options.Largest, cancellation)
+        DecryptSecret(source, push) is { } secret
+            ? await HubDocument.VerifyAndDecompress(delivery, secret, options.MaxResponseBytes, cancellation)
             : null;
 
     /// <summary>The record after a request of the hub; null if this server did not subscribe.</summary>
-    public PushRecord? Answered(SourceId source, PushRecord? push, HubQuestion question, DateTimeOffset now)
+    public HubSubscriptionRecord? RecordAfterHubRequest(SourceId source, HubSubscriptionRecord? push, HubQuestion question, DateTimeOffset now)
     {
-        if (push is null || !IsOurs(source, push, question.Token) || push.Offer.Topic != question.Topic)
+        if (push is null || !IsValidToken(source, push, question.Token) || push.Offer.Topic != question.Topic)
         {
             return null;
         }
 
         return question.Mode switch
         {
-            "subscribe" => Confirmed(push, question.Lease, now),
-            "denied" => Denied(push, now),
+            "subscribe" => RecordAfterConfirmation(push, question.Lease, now),
+            "denied" => RecordAfterDenial(push, now),
             _ => null,
         };
     }
 
     /// <summary>True if the token is that of the subscription, compared in constant time.</summary>
-    public bool IsOurs(SourceId source, PushRecord push, string token) =>
-        TokenOf(source, push) is { } own
+    public bool IsValidToken(SourceId source, HubSubscriptionRecord push, string token) =>
+        DecryptToken(source, push) is { } own
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(token));
 
     /// <summary>The secret part of the callback URL; null if it cannot be decrypted any more.</summary>
-    private string? TokenOf(SourceId source, PushRecord push) => secrets.TryOpen(push.Token, AddressOf(source));
+    private string? DecryptToken(SourceId source, HubSubscriptionRecord push) => secrets.TryDecrypt(push.Token, TokenEncryptionPurpose(source));
 
     private static string NewToken() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
 
-    private static string PurposeOf(SourceId source) => $"source {source}";
+    private static string SecretEncryptionPurpose(SourceId source) => $"source {source}";
 
-    private static string AddressOf(SourceId source) => $"address for the hub of source {source}";
+    private static string TokenEncryptionPurpose(SourceId source) => $"address for the hub of source {source}";
 }

@@ -7,7 +7,7 @@ namespace NetworkBackend.Sources.Following;
 internal static class PushSignature
 {
     /// <summary>True if the body was signed with the secret; false without a signature.</summary>
-    public static bool Holds(string? signature, string secret, ReadOnlySpan<byte> body)
+    public static bool IsValid(string? signature, string secret, ReadOnlySpan<byte> body)
     {
         if (signature?.Trim().Split('=', 2) is not [var method, var given])
         {

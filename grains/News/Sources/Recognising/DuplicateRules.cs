@@ -8,7 +8,7 @@ namespace NetworkBackend.Sources.Recognising;
 /// <param name="Text">Its text as plain text; the title if it has none.</param>
 internal sealed record NewsText(string Title, string Text)
 {
-    public string Whole => $"{Title}\n{Text}";
+    public string TitleAndText => $"{Title}\n{Text}";
 }
 
 /// <summary>
@@ -45,76 +45,76 @@ internal static partial class DuplicateRules
     /// <param name="item">The keys of the item. None of its stronger keys belongs to the update.</param>
     /// <param name="from">The source of the update; null if it was written here.</param>
     /// <param name="update">The keys of the update.</param>
-    public static bool AreTwo(
+    public static bool AreDistinctByKeys(
         SourceId source,
         ImmutableArray<string> item,
         SourceId? from,
         ImmutableArray<string> update
     )
     {
-        var ids = KeyNames.IdsOf(source);
-        var areTwoPosts = Has(item, KeyNames.Post) && Has(update, KeyNames.Post);
+        var ids = StoredKeyPrefixes.IdPrefixOf(source);
+        var areTwoPosts = HasKeyWithPrefix(item, StoredKeyPrefixes.Post) && HasKeyWithPrefix(update, StoredKeyPrefixes.Post);
 
         // Imported before ids were stored by source.
-        var hasLegacyId = from == source && Has(update, KeyNames.Guid) && !Has(update, KeyNames.Id);
-        var haveTwoIds = Has(item, ids) && (Has(update, ids) || hasLegacyId);
+        var hasLegacyId = from == source && HasKeyWithPrefix(update, StoredKeyPrefixes.Guid) && !HasKeyWithPrefix(update, StoredKeyPrefixes.Id);
+        var haveTwoIds = HasKeyWithPrefix(item, ids) && (HasKeyWithPrefix(update, ids) || hasLegacyId);
 
         var shareAddress = item.Any(it =>
-            it.StartsWith(KeyNames.Address, StringComparison.Ordinal) && update.Contains(it)
+            it.StartsWith(StoredKeyPrefixes.Address, StringComparison.Ordinal) && update.Contains(it)
         );
-        var haveTwoAddresses = Has(item, KeyNames.Address) && Has(update, KeyNames.Address) && !shareAddress;
+        var haveTwoAddresses = HasKeyWithPrefix(item, StoredKeyPrefixes.Address) && HasKeyWithPrefix(update, StoredKeyPrefixes.Address) && !shareAddress;
         return areTwoPosts || haveTwoIds || (from == source && haveTwoAddresses);
     }
 
     /// <summary>True if two texts with their titles are the same news.</summary>
-    public static bool SayTheSame(NewsText one, NewsText other) =>
-        TextSimilarity.When(one.Whole).SetEquals(TextSimilarity.When(other.Whole))
-        && TextSimilarity.Of(one.Text, other.Text) >= TextSimilarity.Same
+    public static bool AreSameNews(NewsText one, NewsText other) =>
+        TextSimilarity.NumberAndDateWords(one.TitleAndText).SetEquals(TextSimilarity.NumberAndDateWords(other.TitleAndText))
+        && TextSimilarity.TrigramSimilarity(one.Text, other.Text) >= TextSimilarity.Same
         && TitlesAgree(one, other);
 
     /// <summary>True if two equal texts are close enough in time to be the same news.</summary>
     /// <param name="published">When one was published; null if it is unknown.</param>
     /// <param name="known">When the other was published.</param>
     /// <param name="isOfOneSource">True if both are from one source, which only repeats an item when its URL changes each time.</param>
-    public static bool AreNear(NewsText text, DateTimeOffset? published, DateTimeOffset known, bool isOfOneSource) =>
+    public static bool AreCloseInTime(NewsText text, DateTimeOffset? published, DateTimeOffset known, bool isOfOneSource) =>
         published is not { } at
-        || (at - known).Duration() <= (isOfOneSource || SaysToday().IsMatch(text.Whole) ? sameDay : Near);
+        || (at - known).Duration() <= (isOfOneSource || TodayPattern().IsMatch(text.TitleAndText) ? sameDay : Near);
 
     /// <summary>True unless two dates tell posts apart. One may lack its time of day, or its time zone.</summary>
-    public static bool HaveOneDate(DateTimeOffset? published, DateTimeOffset known) =>
+    public static bool MayHaveSameDate(DateTimeOffset? published, DateTimeOffset known) =>
         published is not { } at || (at - known).Duration() < TimeSpan.FromDays(1);
 
     /// <summary>True if a page without ids has a new item, such as next week's programme: another title, published days later.</summary>
-    public static bool IsNextOnPage(string title, DateTimeOffset? published, string knownTitle, DateTimeOffset known) =>
+    public static bool IsNewItemOnSamePage(string title, DateTimeOffset? published, string knownTitle, DateTimeOffset known) =>
         published is { } at
         && (at - known).Duration() > Near
-        && Fingerprint.Normal(title) != Fingerprint.Normal(knownTitle);
+        && Fingerprint.Normalise(title) != Fingerprint.Normalise(knownTitle);
 
     /// <summary>
     /// True if neither title adds anything that the other item does not contain. A title that is only the beginning of its own text was generated. It cannot be
     /// compared, and a long text does not need it.
     /// </summary>
     private static bool TitlesAgree(NewsText one, NewsText other) =>
-        ((IsBeginning(one) || IsBeginning(other)) && Fingerprint.Normal(one.Text).Length >= LongEnough)
-        || (IsSaidBy(one.Title, other) && IsSaidBy(other.Title, one));
+        ((IsTitleStartOfText(one) || IsTitleStartOfText(other)) && Fingerprint.Normalise(one.Text).Length >= LongEnough)
+        || (AreTitleWordsIn(one.Title, other) && AreTitleWordsIn(other.Title, one));
 
-    private static bool IsBeginning(NewsText text) =>
-        Fingerprint.Normal(text.Text).StartsWith(Fingerprint.Normal(text.Title), StringComparison.Ordinal);
+    private static bool IsTitleStartOfText(NewsText text) =>
+        Fingerprint.Normalise(text.Text).StartsWith(Fingerprint.Normalise(text.Title), StringComparison.Ordinal);
 
-    private static bool IsSaidBy(string title, NewsText other)
+    private static bool AreTitleWordsIn(string title, NewsText other)
     {
-        string[] words = [.. Fingerprint.Words(title)];
+        string[] words = [.. Fingerprint.SplitIntoWords(title)];
         string[] saying = [.. words.Where(it => !small.Contains(it))];
-        var otherWords = Fingerprint.Words(other.Whole).ToHashSet(StringComparer.Ordinal);
+        var otherWords = Fingerprint.SplitIntoWords(other.TitleAndText).ToHashSet(StringComparer.Ordinal);
         return (saying.Length > 0 ? saying : words).All(otherWords.Contains);
     }
 
-    private static bool Has(ImmutableArray<string> keys, string beginning) =>
+    private static bool HasKeyWithPrefix(ImmutableArray<string> keys, string beginning) =>
         keys.Any(it => it.StartsWith(beginning, StringComparison.Ordinal));
 
     [GeneratedRegex(
         @"\b(?:i\s+(?:dag|kveld|morgen|morgon|natt|ettermiddag)|today|tonight|tomorrow|odne|ihttin)\b",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex SaysToday();
+    private static partial Regex TodayPattern();
 }

@@ -7,8 +7,8 @@ using NetworkBackend.Sources.Cleaning;
 namespace NetworkBackend.Sources.Recognising;
 
 /// <summary>A key by which an item is recognised.</summary>
-/// <param name="Value">Its digest: 128 bits in lower-case hex.</param>
-internal sealed record ItemKey(KeyKind Kind, string Value);
+/// <param name="DigestHex">Its digest: 128 bits in lower-case hex.</param>
+internal sealed record ItemKey(KeyKind Kind, string DigestHex);
 
 /// <summary>The kinds of keys, the most reliable first.</summary>
 internal enum KeyKind
@@ -47,89 +47,89 @@ internal static partial class ItemKeys
     /// <summary>The keys of each item, the most reliable first.</summary>
     /// <param name="items">The items of a feed. An id or URL that several of them share is not used: some sites have all their news on one page.</param>
     /// <param name="scope">The scope of the feed's ids, which stays the same if its URL changes.</param>
-    public static ImmutableArray<ImmutableArray<ItemKey>> Of(ImmutableArray<CleanItem> items, string scope)
+    public static ImmutableArray<ImmutableArray<ItemKey>> Compute(ImmutableArray<CleanItem> items, string scope)
     {
         var twice = items
             .GroupBy(it => it.Id)
-            .Where(it => it.Select(one => one.Link ?? one.Title).Distinct().Count() > 1)
+            .Where(it => it.Select(one => one.Url ?? one.Title).Distinct().Count() > 1)
             .Select(it => it.Key)
             .OfType<string>()
             .ToHashSet();
-        var shared = Shared(items);
+        var shared = FindSharedAddresses(items);
         return
         [
             .. items.Select(item =>
-                Of(
+                Compute(
                     item,
                     scope,
                     item.Id is { } id && !twice.Contains(id),
-                    AddressOf(item.Link) is { } address && !shared.Contains(address) ? address : null
+                    IdentifyingAddressOf(item.Url) is { } address && !shared.Contains(address) ? address : null
                 )
             ),
         ];
     }
 
     /// <summary>The digest of the URL that each item shares with others; null for an item with its own.</summary>
-    public static ImmutableArray<string?> Pages(ImmutableArray<CleanItem> items)
+    public static ImmutableArray<string?> SharedPageDigests(ImmutableArray<CleanItem> items)
     {
-        var shared = Shared(items);
+        var shared = FindSharedAddresses(items);
         return
         [
             .. items.Select(it =>
-                AddressOf(it.Link) is { } address && shared.Contains(address) ? Digest.Of(address, 32) : null
+                IdentifyingAddressOf(it.Url) is { } address && shared.Contains(address) ? Digest.Of(address, 32) : null
             ),
         ];
     }
 
     /// <summary>The digest that an item with this URL has in its key; null if the URL identifies nothing.</summary>
     public static string? DigestOfAddress(string? link) =>
-        AddressOf(Links.Clean(link)) is { } address ? Digest.Of(address, 32) : null;
+        IdentifyingAddressOf(Links.RemoveTracking(link)) is { } address ? Digest.Of(address, 32) : null;
 
-    private static HashSet<string> Shared(ImmutableArray<CleanItem> items) =>
+    private static HashSet<string> FindSharedAddresses(ImmutableArray<CleanItem> items) =>
         [
             .. items
-                .GroupBy(it => AddressOf(it.Link))
-                .Where(it => it.Select(one => one.Id ?? $"{one.Title}\n{Said(one)}").Distinct().Count() > 1)
+                .GroupBy(it => IdentifyingAddressOf(it.Url))
+                .Where(it => it.Select(one => one.Id ?? $"{one.Title}\n{NormalisedTextOf(one)}").Distinct().Count() > 1)
                 .Select(it => it.Key)
                 .OfType<string>(),
         ];
 
-    private static ImmutableArray<ItemKey> Of(CleanItem item, string scope, bool hasId, string? address)
+    private static ImmutableArray<ItemKey> Compute(CleanItem item, string scope, bool hasId, string? address)
     {
-        var post = PostOf(item.Link) ?? PostOf(item.Id);
-        var wording = Said(item);
-        var guid = hasId && !IsMinted(item.Id!) ? $"{scope}\n{item.Id}" : null;
-        var isNamed = guid is not null && !IsMinted(item.Link ?? ""); // a program that invents URLs derives ids from them
+        var post = FacebookPostNumberOf(item.Url) ?? FacebookPostNumberOf(item.Id);
+        var wording = NormalisedTextOf(item);
+        var guid = hasId && !IsUnstableFacebookUrl(item.Id!) ? $"{scope}\n{item.Id}" : null;
+        var isNamed = guid is not null && !IsUnstableFacebookUrl(item.Url ?? ""); // a program that invents URLs derives ids from them
         var hasNoOtherKey = post is null && guid is null && address is null;
         var text = wording.Length switch
         {
             >= ShortestText => wording,
-            _ when hasNoOtherKey => $"{wording}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}",
+            _ when hasNoOtherKey => $"{wording}\n{item.Published:O}\n{string.Join('\n', item.PictureUrls)}",
             _ => null,
         };
         return
         [
-            .. Key(KeyKind.Post, post),
-            .. Key(KeyKind.Guid, guid),
-            .. Key(KeyKind.Id, isNamed ? guid : null),
-            .. Key(KeyKind.Address, address),
-            .. Key(
+            .. KeyIfPresent(KeyKind.Post, post),
+            .. KeyIfPresent(KeyKind.Guid, guid),
+            .. KeyIfPresent(KeyKind.Id, isNamed ? guid : null),
+            .. KeyIfPresent(KeyKind.Address, address),
+            .. KeyIfPresent(
                 KeyKind.Said,
                 isNamed || wording.Length == 0
                     ? null
-                    : $"{Fingerprint.Normal(item.Title)}\n{wording}\n{item.Published:O}"
+                    : $"{Fingerprint.Normalise(item.Title)}\n{wording}\n{item.Published:O}"
             ),
-            .. Key(KeyKind.Text, text),
+            .. KeyIfPresent(KeyKind.Text, text),
         ];
     }
 
-    private static string Said(CleanItem item) => Fingerprint.Normal(item.Plain.Length == 0 ? item.Title : item.Plain);
+    private static string NormalisedTextOf(CleanItem item) => Fingerprint.Normalise(item.PlainBody.Length == 0 ? item.Title : item.PlainBody);
 
-    private static ImmutableArray<ItemKey> Key(KeyKind kind, string? name) =>
+    private static ImmutableArray<ItemKey> KeyIfPresent(KeyKind kind, string? name) =>
         name is null ? [] : [new(kind, Digest.Of(name, 32))];
 
     /// <summary>The number of a Facebook post, from any of its URLs.</summary>
-    private static string? PostOf(string? address)
+    private static string? FacebookPostNumberOf(string? address)
     {
         if (!IsFacebook(address, out var uri))
         {
@@ -137,16 +137,16 @@ internal static partial class ItemKeys
         }
 
         var number = numbers
-            .Select(it => Links.Parameter(uri, it))
-            .FirstOrDefault(it => it is not null && Number().IsMatch(it))
-            ?? (PostPath().Match(uri.AbsolutePath) is { Success: true } match ? match.Groups[1].Value : null);
+            .Select(it => Links.QueryParameter(uri, it))
+            .FirstOrDefault(it => it is not null && PostNumberPattern().IsMatch(it))
+            ?? (PostPathPattern().Match(uri.AbsolutePath) is { Success: true } match ? match.Groups[1].Value : null);
         return number is null ? null : $"facebook:{number.TrimStart('0')}";
     }
 
     /// <summary>A URL that identifies an item; null for one that changes, and for the front page of a site.</summary>
-    private static string? AddressOf(string? link)
+    private static string? IdentifyingAddressOf(string? link)
     {
-        if (link is null || !Uri.TryCreate(link, UriKind.Absolute, out var uri) || IsMinted(link))
+        if (link is null || !Uri.TryCreate(link, UriKind.Absolute, out var uri) || IsUnstableFacebookUrl(link))
         {
             return null;
         }
@@ -165,7 +165,7 @@ internal static partial class ItemKeys
         return $"{host.ToLowerInvariant()}{path}{uri.Query}{hashbang}";
     }
 
-    private static bool IsMinted(string address) => address.Contains("pfbid", StringComparison.Ordinal);
+    private static bool IsUnstableFacebookUrl(string address) => address.Contains("pfbid", StringComparison.Ordinal);
 
     private static bool IsFacebook(string? address, out Uri uri) =>
         Uri.TryCreate(address, UriKind.Absolute, out uri!)
@@ -176,10 +176,10 @@ internal static partial class ItemKeys
         );
 
     [GeneratedRegex(@"^\d{1,25}$")]
-    private static partial Regex Number();
+    private static partial Regex PostNumberPattern();
 
     [GeneratedRegex(
         @"/(?:posts|videos|reel|reels|events|photos(?:/[^/]+)?|permalink|notes)/(?:[^/]*?[-/])??(\d{1,25})/?$"
     )]
-    private static partial Regex PostPath();
+    private static partial Regex PostPathPattern();
 }

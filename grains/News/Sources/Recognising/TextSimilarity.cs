@@ -42,22 +42,22 @@ internal static class TextSimilarity
     /// <summary>
     /// The share of common three-letter sequences, from 0 to 1. It is 0 for different numbers, days or months, and for short texts that are not equal.
     /// </summary>
-    public static double Of(string one, string other)
+    public static double TrigramSimilarity(string one, string other)
     {
-        var a = Fingerprint.Normal(one);
-        var b = Fingerprint.Normal(other);
+        var a = Fingerprint.Normalise(one);
+        var b = Fingerprint.Normalise(other);
         if (a == b)
         {
             return a.Length == 0 ? 0 : 1;
         }
 
-        if (Math.Min(a.Length, b.Length) < Shortest || !When(one).SetEquals(When(other)))
+        if (Math.Min(a.Length, b.Length) < Shortest || !NumberAndDateWords(one).SetEquals(NumberAndDateWords(other)))
         {
             return 0;
         }
 
-        var runs = Runs(a);
-        var others = Runs(b);
+        var runs = Trigrams(a);
+        var others = Trigrams(b);
         var common = runs.Count(others.Contains);
         return (double)common / (runs.Count + others.Count - common);
     }
@@ -66,21 +66,21 @@ internal static class TextSimilarity
     /// The share of the shorter text's rare words that the other one contains, from 0 to 1. It is high for two reports about one event. It is only a
     /// suggestion: a person decides.
     /// </summary>
-    public static double OfEvents(string one, string other)
+    public static double RareWordOverlap(string one, string other)
     {
-        var a = Rare(one);
-        var b = Rare(other);
+        var a = RareWords(one);
+        var b = RareWords(other);
         var common = a.Count(b.Contains);
         return common < FewestInCommon ? 0 : (double)common / Math.Min(a.Count, b.Count);
     }
 
     /// <summary>The numbers, days and months in a text.</summary>
-    public static HashSet<string> When(string text) =>
-        [.. Fingerprint.Words(text).Where(it => char.IsDigit(it[0]) || times.Contains(it))];
+    public static HashSet<string> NumberAndDateWords(string text) =>
+        [.. Fingerprint.SplitIntoWords(text).Where(it => char.IsDigit(it[0]) || times.Contains(it))];
 
-    private static HashSet<string> Rare(string text) =>
-        [.. Fingerprint.Words(text).Where(it => it.Length > 3 && !char.IsDigit(it[0]) && !everywhere.Contains(it))];
+    private static HashSet<string> RareWords(string text) =>
+        [.. Fingerprint.SplitIntoWords(text).Where(it => it.Length > 3 && !char.IsDigit(it[0]) && !everywhere.Contains(it))];
 
-    private static HashSet<(char, char, char)> Runs(string text) =>
+    private static HashSet<(char, char, char)> Trigrams(string text) =>
         [.. Enumerable.Range(0, text.Length - 2).Select(i => (text[i], text[i + 1], text[i + 2]))];
 }

@@ -5,19 +5,19 @@ using NetworkBackend.Sources.Reading;
 namespace NetworkBackend.Sources.Scheduling;
 
 /// <summary>The facts that decide about the next poll.</summary>
-/// <param name="Source">The source, which varies the time, so that similar sources are not polled together.</param>
-/// <param name="Failures">The number of failures in a row.</param>
+/// <param name="JitterSeed">The source, which varies the time, so that similar sources are not polled together.</param>
+/// <param name="ConsecutiveFailures">The number of failures in a row.</param>
 /// <param name="RetryAfter">The pause that the server asks for.</param>
-/// <param name="MayRest">How long the last response is fresh.</param>
+/// <param name="FreshFor">How long the last response is fresh.</param>
 /// <param name="Rhythm">How often the feed may be polled.</param>
-/// <param name="Usual">The usual interval between items.</param>
+/// <param name="UsualItemInterval">The usual interval between items.</param>
 internal sealed record PollContext(
-    string Source,
-    int Failures,
+    string JitterSeed,
+    int ConsecutiveFailures,
     TimeSpan? RetryAfter,
-    TimeSpan? MayRest,
+    TimeSpan? FreshFor,
     FeedRhythm Rhythm,
-    TimeSpan? Usual
+    TimeSpan? UsualItemInterval
 );
 
 /// <summary>Computes the time of the next poll. Pure: the same facts give the same time.</summary>
@@ -36,28 +36,28 @@ internal static class PollSchedule
     private const int AsksPerItem = 4;
 
     /// <summary>The time of the first poll.</summary>
-    public static DateTimeOffset First(string source, DateTimeOffset now) => now + (beginning * Share(source, 0));
+    public static DateTimeOffset FirstPollTime(string source, DateTimeOffset now) => now + (beginning * JitterFraction(source, 0));
 
     /// <summary>
     /// Between 5 minutes and a day from now: a quarter of the usual interval, but not before the feed, the response or the server allow it, with exponential
     /// backoff after failures. Jitter of a tenth spreads sources over time.
     /// </summary>
-    public static DateTimeOffset Next(PollContext facts, DateTimeOffset now)
+    public static DateTimeOffset NextPollTime(PollContext facts, DateTimeOffset now)
     {
         var wait =
-            facts.Failures > 0
-                ? AfterFailure(facts.Failures)
-                : Max(facts.Usual / AsksPerItem ?? ordinary, Max(facts.MayRest, facts.Rhythm.AtMostEvery));
+            facts.ConsecutiveFailures > 0
+                ? BackoffDelay(facts.ConsecutiveFailures)
+                : Max(facts.UsualItemInterval / AsksPerItem ?? ordinary, Max(facts.FreshFor, facts.Rhythm.AtMostEvery));
         var retryAfter = facts.RetryAfter is { } retry && retry > TimeSpan.Zero ? Min(retry, Longest) : TimeSpan.Zero;
-        var spread = Min(Max(wait, Shortest), Longest) * (1 - (0.1 * Share(facts.Source, now.UtcTicks)));
-        return Allowed(now + Min(Max(Max(spread, Shortest), retryAfter), Longest), facts.Rhythm, now);
+        var spread = Min(Max(wait, Shortest), Longest) * (1 - (0.1 * JitterFraction(facts.JitterSeed, now.UtcTicks)));
+        return NextAllowedTime(now + Min(Max(Max(spread, Shortest), retryAfter), Longest), facts.Rhythm, now);
     }
 
-    private static TimeSpan AfterFailure(int failures) =>
+    private static TimeSpan BackoffDelay(int failures) =>
         failures > 12 ? Longest : Min(Shortest * Math.Pow(2, failures - 1), Longest);
 
     /// <summary>The next hour in which the feed changes, if there is one within a day.</summary>
-    private static DateTimeOffset Allowed(DateTimeOffset next, FeedRhythm rhythm, DateTimeOffset now)
+    private static DateTimeOffset NextAllowedTime(DateTimeOffset next, FeedRhythm rhythm, DateTimeOffset now)
     {
         for (var at = next; at <= now + Longest; at = at.AddHours(1))
         {
@@ -72,7 +72,7 @@ internal static class PollSchedule
     }
 
     /// <summary>A pseudo-random number from 0 to 1, which is the same for the same arguments.</summary>
-    private static double Share(string source, long at) =>
+    private static double JitterFraction(string source, long at) =>
         BitConverter.ToUInt32(
             SHA256.HashData(
                 Encoding.UTF8.GetBytes(

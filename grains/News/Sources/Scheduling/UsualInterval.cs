@@ -11,7 +11,7 @@ internal static class UsualInterval
     private const int TimesTheUsual = 3;
 
     /// <summary>The median interval between items; null if there are too few. Items with the same time count as one.</summary>
-    public static TimeSpan? Of(IEnumerable<DateTimeOffset> times)
+    public static TimeSpan? MedianOf(IEnumerable<DateTimeOffset> times)
     {
         DateTimeOffset[] sorted = [.. times.Distinct().Order()];
         if (sorted.Length < FewestItems)
@@ -24,13 +24,13 @@ internal static class UsualInterval
     }
 
     /// <summary>True if nothing was published for more than three usual intervals and a week, without the holidays.</summary>
-    public static bool IsSilent(DateTimeOffset last, TimeSpan? usual, DateTimeOffset now) =>
+    public static bool IsUnusuallySilent(DateTimeOffset last, TimeSpan? usual, DateTimeOffset now) =>
         usual is { } interval
-        && Working(last, now)
+        && TimeExcludingHolidays(last, now)
             > Max(shortestSilence, interval < TimeSpan.FromDays(365) ? interval * TimesTheUsual : TimeSpan.MaxValue);
 
     /// <summary>The time between, without July and the days from 22 December to 2 January.</summary>
-    private static TimeSpan Working(DateTimeOffset from, DateTimeOffset to)
+    private static TimeSpan TimeExcludingHolidays(DateTimeOffset from, DateTimeOffset to)
     {
         var time = to - from;
         for (
@@ -39,13 +39,13 @@ internal static class UsualInterval
             day = day.AddDays(1)
         )
         {
-            time -= IsHoliday(day) ? TimeSpan.FromDays(1) : TimeSpan.Zero;
+            time -= IsInHolidaySeason(day) ? TimeSpan.FromDays(1) : TimeSpan.Zero;
         }
 
         return time;
     }
 
-    private static bool IsHoliday(DateTime day) =>
+    private static bool IsInHolidaySeason(DateTime day) =>
         day is { Month: 7 } or { Month: 12, Day: >= 22 } or { Month: 1, Day: <= 2 };
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;

@@ -102,7 +102,7 @@ internal static class DefaultHelpWords
     ];
 
     /// <summary>Adds the English texts to standard help that was stored without them. Help that a centre has reworded stays as it is.</summary>
-    public static HelpTarget Translated(HelpTarget stored)
+    public static HelpTarget WithEnglishTexts(HelpTarget stored)
     {
         var standard = All.SelectMany(it => it.LeadsTo).FirstOrDefault(it => (it.Title, it.Text) == (stored.Title, stored.Text));
         return string.IsNullOrEmpty(stored.TitleInEnglish)

@@ -12,22 +12,22 @@ internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
 {
     private const string Entries = "entries";
 
-    public Statement AddTask(HelpWordList state, RemovalContext context, string field) =>
-        RemovalRows.AddTask(organisation: null, RestoreTaskTypes.Texts, context.Stream, field);
+    public Statement AddEmptiedFieldTask(HelpWordList state, RemovalContext context, string field) =>
+        RemovalRows.AddStaffTask(organisation: null, RestoreTaskTypes.Texts, context.Stream, field);
 
-    public IEnumerable<string> Hashes(HelpWordList state) => state.Hash is { } hash ? [hash] : [];
+    public IEnumerable<string> TextHashesOf(HelpWordList state) => state.Hash is { } hash ? [hash] : [];
 
-    public IEnumerable<FieldText> Fields(
+    public IEnumerable<FieldText> FieldTextsOf(
         HelpWordList state,
         ImmutableDictionary<string, StoredText> texts,
         DateOnly today
     ) =>
-        from hash in Hashes(state).Where(texts.ContainsKey)
+        from hash in TextHashesOf(state).Where(texts.ContainsKey)
         from entry in JournalJson.Read<ImmutableArray<HelpEntry>>(texts[hash].Body)
         from text in HelpEntryFields.All.Values(entry)
         select new FieldText(Entries, text);
 
-    public (HelpWordsEvent Change, ImmutableArray<StoredText> Texts) Empty(
+    public (HelpWordsEvent Change, ImmutableArray<StoredText> Texts) EmptyField(
         HelpWordList state,
         ImmutableDictionary<string, StoredText> texts,
         string field,

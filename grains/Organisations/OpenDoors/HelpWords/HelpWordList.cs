@@ -33,11 +33,11 @@ internal sealed record HelpWordList
     public DateTimeOffset Changed { get; init; }
 
     /// <summary>Each centre that a word leads to must exist.</summary>
-    public static Refusal? CheckCentres(ImmutableArray<OrganisationId> unknown) =>
+    public static Refusal? CheckCentresExist(ImmutableArray<OrganisationId> unknown) =>
         unknown.IsEmpty ? null : HelpWordRefusals.NoSuchCentre;
 
     /// <summary>Replaces the list.</summary>
-    /// <remarks><see cref="CheckCentres"/> comes first, before the journal looks for a repeated command.</remarks>
+    /// <remarks><see cref="CheckCentresExist"/> comes first, before the journal looks for a repeated command.</remarks>
     /// <param name="editsForCentre">True if the caller is an editor or leader of a centre.</param>
     /// <param name="entries">The new list.</param>
     public Decision<HelpWordsEvent> Write(
@@ -53,7 +53,7 @@ internal sealed record HelpWordList
             return HelpWordRefusals.NotAnEditor;
         }
 
-        if (!entries.SelectMany(it => it.LeadsTo).All(LeadsSomewhere))
+        if (!entries.SelectMany(it => it.LeadsTo).All(HasValidDestination))
         {
             return HelpWordRefusals.Target;
         }
@@ -67,12 +67,12 @@ internal sealed record HelpWordList
     }
 
     /// <summary>True for a number that can be dialled, a path on this site, or an http or https URL.</summary>
-    private static bool LeadsSomewhere(HelpTarget target) =>
+    private static bool HasValidDestination(HelpTarget target) =>
         target.Kind switch
         {
             HelpKind.Telephone => target.Target.Any(char.IsAsciiDigit)
                 && target.Target.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '+'),
-            HelpKind.Page => IsLocalPath(target.Target) || HttpUrl.Is(target.Target),
+            HelpKind.Page => IsLocalPath(target.Target) || HttpUrl.IsValid(target.Target),
             _ => true,
         };
 

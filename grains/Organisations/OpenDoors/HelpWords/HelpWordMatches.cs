@@ -20,41 +20,41 @@ internal static class HelpWordMatches
     private static readonly ConditionalWeakTable<string, HelpWord[]> phrases = [];
 
     /// <summary>What a search leads to, most important first; the help numbers come first for words of crisis.</summary>
-    public static ImmutableArray<HelpTarget> Of(string typed, ImmutableArray<HelpEntry> entries)
+    public static ImmutableArray<HelpTarget> FindTargets(string typed, ImmutableArray<HelpEntry> entries)
     {
-        FoundWord[] found = [.. SearchWords.Of(typed).Take(MostWords)];
+        FoundWord[] found = [.. SearchWords.Split(typed).Take(MostWords)];
         var words = found
             .Select(it => it.Word)
-            .Append(string.Concat(found.Where(it => WordForms.IsNumber(it.Word)).Select(it => it.Word)))
+            .Append(string.Concat(found.Where(it => WordForms.HasNoLetters(it.Word)).Select(it => it.Word)))
             .Where(it => it.Length > 0)
             .Distinct()
-            .Select(it => new TypedWord(it, [.. WordForms.OfText(it)]))
+            .Select(it => new TypedWord(it, [.. WordForms.ForTextWord(it)]))
             .ToArray();
         return
         [
             .. entries
                 .Prepend(DefaultHelpWords.Crisis)
-                .Where(entry => entry.Words.Any(it => Has(words, it)))
+                .Where(entry => entry.Words.Any(it => ContainsPhrase(words, it)))
                 .SelectMany(it => it.LeadsTo)
                 .DistinctBy(it => (it.Kind, it.Target)),
         ];
     }
 
     /// <summary>True if all words of a phrase were typed, in any order.</summary>
-    private static bool Has(TypedWord[] typed, string phrase)
+    private static bool ContainsPhrase(TypedWord[] typed, string phrase)
     {
         var wanted = phrases.GetValue(phrase, text =>
-            [.. SearchWords.Of(text).Select(it => new HelpWord(it.Word, [.. WordForms.OfQuery(it.Word)]))]
+            [.. SearchWords.Split(text).Select(it => new HelpWord(it.Word, [.. WordForms.ForQueryWord(it.Word)]))]
         );
-        return wanted.Length > 0 && Array.TrueForAll(wanted, word => Array.Exists(typed, it => Means(it, word)));
+        return wanted.Length > 0 && Array.TrueForAll(wanted, word => Array.Exists(typed, it => MatchesHelpWord(it, word)));
     }
 
-    private static bool Means(TypedWord typed, HelpWord help) =>
+    private static bool MatchesHelpWord(TypedWord typed, HelpWord help) =>
         typed.Word == help.Word
         || help.Forms.Any(typed.Forms.Contains)
         || (
             help.Word.Length >= ShortestWithTypo
-            && !WordForms.IsNumber(help.Word)
+            && !WordForms.HasNoLetters(help.Word)
             && (typed.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typed.Word, help.Word))
         );
 

@@ -13,13 +13,13 @@ internal sealed class HelpWordQueries : Grain, IHelpWordQueries
         var entries = (await GrainFactory.HelpWords.Get(cancellation)).Value?.Entries ?? DefaultHelpWords.All;
         List<FoundHelp> help = [];
         foreach (
-            var target in HelpWordMatches.Of(
+            var target in HelpWordMatches.FindTargets(
                 typed,
                 language == "en" ? entries.AddRange(DefaultHelpWords.English) : entries
             )
         )
         {
-            var (title, text, written) = TextsOf(DefaultHelpWords.Translated(target), language);
+            var (title, text, written) = TextsInLanguage(DefaultHelpWords.WithEnglishTexts(target), language);
             if (title.Length == 0 && target.Kind == HelpKind.Centre)
             {
                 title = (await GrainFactory.Centre(new OrganisationId(target.Target)).Get(cancellation))
@@ -35,7 +35,7 @@ internal sealed class HelpWordQueries : Grain, IHelpWordQueries
         return [.. help];
     }
 
-    private static (string Title, string Text, string? Language) TextsOf(HelpTarget target, string language) =>
+    private static (string Title, string Text, string? Language) TextsInLanguage(HelpTarget target, string language) =>
         language switch
         {
             "nn" => (target.TitleInNynorsk ?? target.Title, target.TextInNynorsk ?? target.Text, null),

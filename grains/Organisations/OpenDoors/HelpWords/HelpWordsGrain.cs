@@ -27,7 +27,7 @@ internal sealed class HelpWordsGrain(
             .Select(it => new OrganisationId(it.Target))
             .Distinct();
         var unknown = await GrainFactory.CentreQueries.Missing([.. centres], cancellation);
-        if (HelpWordList.CheckCentres(unknown) is { } refusal)
+        if (HelpWordList.CheckCentresExist(unknown) is { } refusal)
         {
             return refusal;
         }
@@ -41,7 +41,7 @@ internal sealed class HelpWordsGrain(
             AppendExtras.None with
             {
                 Texts = [text],
-                ExtraStatements = [ErasedTexts.EraseOthers(Journal.Stream, [text.Hash])],
+                ExtraStatements = [ErasedTexts.EraseAllExcept(Journal.Stream, [text.Hash])],
             },
             cancellation
         );

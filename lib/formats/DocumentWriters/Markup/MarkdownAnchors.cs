@@ -9,13 +9,13 @@ namespace NetworkBackend.Shared.Exports.Markup;
 /// </summary>
 internal static class MarkdownAnchors
 {
-    public static IReadOnlyDictionary<Heading, string> Of(IEnumerable<Heading> headings)
+    public static IReadOnlyDictionary<Heading, string> AssignAnchors(IEnumerable<Heading> headings)
     {
         Dictionary<Heading, string> anchors = new(ReferenceEqualityComparer.Instance);
         Dictionary<string, int> taken = new(StringComparer.Ordinal);
         foreach (var heading in headings)
         {
-            var name = Name(PlainText.Of(heading.Words));
+            var name = Slugify(PlainText.Of(heading.Inlines));
             var times = taken.GetValueOrDefault(name);
             var anchor = name;
             while (taken.ContainsKey(anchor))
@@ -31,7 +31,7 @@ internal static class MarkdownAnchors
         return anchors;
     }
 
-    private static string Name(string title)
+    private static string Slugify(string title)
     {
         StringBuilder name = new(title.Length);
         foreach (var rune in title.EnumerateRunes())

@@ -7,19 +7,19 @@ namespace NetworkBackend.Shared.Exports.Markup;
 /// <summary>Renders blocks as lines of Markdown.</summary>
 internal static class MarkdownBlocks
 {
-    public static string Of(ImmutableArray<Block> blocks) =>
-        string.Concat(Lines(blocks, apart: true).Select(it => it + "\n"));
+    public static string Render(ImmutableArray<Block> blocks) =>
+        string.Concat(RenderLines(blocks, apart: true).Select(it => it + "\n"));
 
-    private static IEnumerable<string> Lines(ImmutableArray<Block> blocks, bool apart)
+    private static IEnumerable<string> RenderLines(ImmutableArray<Block> blocks, bool apart)
     {
-        Listing? last = null;
+        ItemListBlock? last = null;
         var other = false;
         for (var i = 0; i < blocks.Length; i++)
         {
             // Adjacent lists need different markers, or they would become one list.
-            other = blocks[i] is Listing list && last?.Ordered == list.Ordered && !other;
-            last = blocks[i] as Listing;
-            foreach (var line in Lines(blocks[i], other))
+            other = blocks[i] is ItemListBlock list && last?.IsOrdered == list.IsOrdered && !other;
+            last = blocks[i] as ItemListBlock;
+            foreach (var line in RenderLines(blocks[i], other))
             {
                 yield return line;
             }
@@ -36,46 +36,46 @@ internal static class MarkdownBlocks
         (first, second) switch
         {
             // An empty list item cannot interrupt a paragraph (CommonMark 5.2).
-            (Paragraph, Listing { Items: [{ IsEmpty: true }, ..] }) => true,
-            (Grid, _) or (_, Grid) => true,
+            (Paragraph, ItemListBlock { Items: [{ IsEmpty: true }, ..] }) => true,
+            (TableBlock, _) or (_, TableBlock) => true,
             _ => false,
         };
 
-    private static IEnumerable<string> Lines(Block block, bool other) =>
+    private static IEnumerable<string> RenderLines(Block block, bool other) =>
         block switch
         {
-            Heading heading => [$"{new string('#', heading.Level)} {MarkdownInlines.OnOneLine(heading.Words)}"],
-            Paragraph paragraph => MarkdownInlines.Lines(paragraph.Words),
-            Quote quote => Lines(quote.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
-            Listing listing => Items(listing, other),
-            CodeBlock codeBlock => Fenced(codeBlock.Text),
-            Grid grid => Table(grid),
+            Heading heading => [$"{new string('#', heading.Level)} {MarkdownInlines.RenderOnOneLine(heading.Inlines)}"],
+            Paragraph paragraph => MarkdownInlines.RenderLines(paragraph.Inlines),
+            Quote quote => RenderLines(quote.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
+            ItemListBlock listing => RenderListItems(listing, other),
+            CodeBlock codeBlock => RenderCodeBlock(codeBlock.Text),
+            TableBlock grid => RenderTable(grid),
             _ => ["___"],
         };
 
-    private static IEnumerable<string> Items(Listing list, bool other) =>
+    private static IEnumerable<string> RenderListItems(ItemListBlock list, bool other) =>
         list.Items.SelectMany(
             (item, index) =>
             {
-                var marker = Marker(list, index, other);
-                var lines = Lines(item, list.Loose)
+                var marker = ListItemMarker(list, index, other);
+                var lines = RenderLines(item, list.IsLoose)
                     .DefaultIfEmpty("")
-                    .Select((line, number) => Placed(line, marker, number == 0));
-                return list.Loose && index < list.Items.Length - 1 ? lines.Append("") : lines;
+                    .Select((line, number) => IndentUnderMarker(line, marker, number == 0));
+                return list.IsLoose && index < list.Items.Length - 1 ? lines.Append("") : lines;
             }
         );
 
-    private static string Marker(Listing list, int index, bool other)
+    private static string ListItemMarker(ItemListBlock list, int index, bool other)
     {
-        if (list.Ordered)
+        if (list.IsOrdered)
         {
-            return string.Create(CultureInfo.InvariantCulture, $"{list.Start + index}{(other ? ')' : '.')}");
+            return string.Create(CultureInfo.InvariantCulture, $"{list.StartNumber + index}{(other ? ')' : '.')}");
         }
 
         return other ? "*" : "-";
     }
 
-    private static string Placed(string line, string marker, bool first)
+    private static string IndentUnderMarker(string line, string marker, bool first)
     {
         if (first)
         {
@@ -85,18 +85,18 @@ internal static class MarkdownBlocks
         return line.Length == 0 ? "" : new string(' ', marker.Length + 1) + line;
     }
 
-    private static IEnumerable<string> Fenced(string text)
+    private static IEnumerable<string> RenderCodeBlock(string text)
     {
         var fence = new string('`', Math.Max(3, MarkdownInlines.LongestRunOfTicks(text) + 1));
         return [fence, .. text.Split('\n'), fence];
     }
 
-    private static IEnumerable<string> Table(Grid grid) =>
+    private static IEnumerable<string> RenderTable(TableBlock grid) =>
         [
-            Row(grid.Rows[0].Select(it => grid.HasHeader ? MarkdownInlines.InACell(it) : "")),
-            Row(grid.Rows[0].Select(_ => "---")),
-            .. grid.Body.Select(row => Row(row.Select(MarkdownInlines.InACell))),
+            RenderTableRow(grid.Rows[0].Select(it => grid.HasHeader ? MarkdownInlines.RenderInCell(it) : "")),
+            RenderTableRow(grid.Rows[0].Select(_ => "---")),
+            .. grid.BodyRows.Select(row => RenderTableRow(row.Select(MarkdownInlines.RenderInCell))),
         ];
 
-    private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
+    private static string RenderTableRow(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
 }

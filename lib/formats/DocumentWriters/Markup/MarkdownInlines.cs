@@ -10,82 +10,82 @@ namespace NetworkBackend.Shared.Exports.Markup;
 internal static partial class MarkdownInlines
 {
     /// <summary>The lines of a paragraph, escaped so that none starts another kind of block.</summary>
-    public static IEnumerable<string> Lines(ImmutableArray<Inline> words) => Apart(Faithful(words));
+    public static IEnumerable<string> RenderLines(ImmutableArray<Inline> words) => SplitAndEscapeLines(RenderWithRoundTripCheck(words));
 
     /// <summary>Removes line breaks before the round-trip check, because emphasis can be valid next to a line break but not next to a space.</summary>
-    public static string OnOneLine(ImmutableArray<Inline> words) =>
-        Faithful(WithoutBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
+    public static string RenderOnOneLine(ImmutableArray<Inline> words) =>
+        RenderWithRoundTripCheck(WithoutLineBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
 
-    public static string InACell(ImmutableArray<Inline> words) => OnOneLine(WithoutPipesInCode(words));
+    public static string RenderInCell(ImmutableArray<Inline> words) => RenderOnOneLine(WithoutPipesInCode(words));
 
     public static int LongestRunOfTicks(string text) =>
-        Ticks().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
+        BacktickRunPattern().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
 
     /// <summary>
     /// Checks by a round trip that emphasis is parsed correctly. Some combinations of markers and letters are not; then the text is written without emphasis.
     /// </summary>
-    private static string Faithful(ImmutableArray<Inline> words)
+    private static string RenderWithRoundTripCheck(ImmutableArray<Inline> words)
     {
-        var written = Written(words);
-        return !words.Any(PlainInlines.HasMarks) || ReadsBack(written, words)
+        var written = Render(words);
+        return !words.Any(PlainInlines.HasEmphasis) || SurvivesRoundTrip(written, words)
             ? written
-            : Written(Line.Trimmed(PlainInlines.Of(words)));
+            : Render(InlineConverter.TrimBlankEnds(PlainInlines.RemoveEmphasis(words)));
     }
 
-    private static bool ReadsBack(string written, ImmutableArray<Inline> words) =>
-        Passage.Of(string.Join('\n', Apart(written)), 2, "") is [Paragraph read]
-        && PlainText.Of(read.Words) == PlainText.Of(words);
+    private static bool SurvivesRoundTrip(string written, ImmutableArray<Inline> words) =>
+        PassageParser.Parse(string.Join('\n', SplitAndEscapeLines(written)), 2, "") is [Paragraph read]
+        && PlainText.Of(read.Inlines) == PlainText.Of(words);
 
-    private static IEnumerable<string> Apart(string written) =>
+    private static IEnumerable<string> SplitAndEscapeLines(string written) =>
         written
             .Split('\n')
             .Select(it => it.Trim(' ', '\t'))
             .Where(it => it.Length > 0)
-            .Select(it => Beginning().Replace(it, @"${before}\${mark}", 1));
+            .Select(it => BlockStartPattern().Replace(it, @"${before}\${mark}", 1));
 
-    private static string Written(ImmutableArray<Inline> words) =>
-        string.Concat(words.Select((it, index) => Written(it, index < words.Length - 1 ? words[index + 1] : null)));
+    private static string Render(ImmutableArray<Inline> words) =>
+        string.Concat(words.Select((it, index) => Render(it, index < words.Length - 1 ? words[index + 1] : null)));
 
-    private static string Written(Inline inline, Inline? next) =>
+    private static string Render(Inline inline, Inline? next) =>
         inline switch
         {
-            Words words when next is Link && words.Text.EndsWith('!') => $@"{MarkdownEscapes.Of(words.Text[..^1])}\!",
+            TextInline words when next is Link && words.Text.EndsWith('!') => $@"{MarkdownEscapes.Escape(words.Text[..^1])}\!",
 
             // A backtick directly before code would count as part of its opening run, even if it is escaped.
-            Words words when next is Code && words.Text.EndsWith('`') => $"{MarkdownEscapes.Of(words.Text[..^1])}&#96;",
-            Code code when next is Code => Written(new Words(code.Text), next),
-            Words words => MarkdownEscapes.Of(words.Text),
-            Code code => Ticked(code.Text),
-            Link link => link.Words is [Words { Text: var text }]
-            && (text == link.Address || IsMailbox(text, link.Address))
+            TextInline words when next is Code && words.Text.EndsWith('`') => $"{MarkdownEscapes.Escape(words.Text[..^1])}&#96;",
+            Code code when next is Code => Render(new TextInline(code.Text), next),
+            TextInline words => MarkdownEscapes.Escape(words.Text),
+            Code code => RenderCodeSpan(code.Text),
+            Link link => link.Inlines is [TextInline { Text: var text }]
+            && (text == link.Url || IsEmailAutolink(text, link.Url))
                 ? $"<{text}>"
-                : $"[{Written(link.Words)}]({Address(link.Address)})",
-            Marked marked => Marked(marked),
+                : $"[{Render(link.Inlines)}]({EscapeLinkDestination(link.Url)})",
+            EmphasisedInline marked => RenderEmphasis(marked),
             _ => "\\\n",
         };
 
-    private static bool IsMailbox(string text, string address) =>
+    private static bool IsEmailAutolink(string text, string address) =>
         address == $"mailto:{text}"
         && Ascii.IsValid(text)
-        && EmailAddressFinder.In(text).SequenceEqual([(0, text.Length)]);
+        && EmailAddressFinder.FindIn(text).SequenceEqual([(0, text.Length)]);
 
-    private static string Marked(Marked marked)
+    private static string RenderEmphasis(EmphasisedInline marked)
     {
-        var mark = marked.Mark switch
+        var mark = marked.Emphasis switch
         {
-            Mark.Emphasis => "*",
-            Mark.Strong => "**",
-            Mark.Deleted => "~~",
-            Mark.Inserted => "++",
-            Mark.Highlighted => "==",
-            Mark.Subscript => "~",
+            EmphasisKind.Emphasis => "*",
+            EmphasisKind.Strong => "**",
+            EmphasisKind.Deleted => "~~",
+            EmphasisKind.Inserted => "++",
+            EmphasisKind.Highlighted => "==",
+            EmphasisKind.Subscript => "~",
             _ => "^",
         };
-        return $"{mark}{Written(marked.Words)}{mark}";
+        return $"{mark}{Render(marked.Inlines)}{mark}";
     }
 
     /// <summary>Uses more backticks than any run in the code, and a space where the code itself begins or ends with one.</summary>
-    private static string Ticked(string text)
+    private static string RenderCodeSpan(string text)
     {
         var fence = new string('`', LongestRunOfTicks(text) + 1);
         var room =
@@ -97,7 +97,7 @@ internal static partial class MarkdownInlines
         return $"{fence}{room}{text}{room}{fence}";
     }
 
-    private static string Address(string address)
+    private static string EscapeLinkDestination(string address)
     {
         var safe = address
             .Replace(@"\", @"\\", StringComparison.Ordinal)
@@ -105,14 +105,14 @@ internal static partial class MarkdownInlines
         return safe.AsSpan().ContainsAny("() ") ? $"<{safe}>" : safe;
     }
 
-    private static ImmutableArray<Inline> WithoutBreaks(ImmutableArray<Inline> words) =>
+    private static ImmutableArray<Inline> WithoutLineBreaks(ImmutableArray<Inline> words) =>
         [
             .. words.Select(inline =>
                 inline switch
                 {
-                    LineBreak => new Words(" "),
-                    Marked marked => marked with { Words = WithoutBreaks(marked.Words) },
-                    Link link => link with { Words = WithoutBreaks(link.Words) },
+                    LineBreak => new TextInline(" "),
+                    EmphasisedInline marked => marked with { Inlines = WithoutLineBreaks(marked.Inlines) },
+                    Link link => link with { Inlines = WithoutLineBreaks(link.Inlines) },
                     _ => inline,
                 }
             ),
@@ -124,9 +124,9 @@ internal static partial class MarkdownInlines
             .. words.Select(inline =>
                 inline switch
                 {
-                    Code { Text: var text } when text.Contains('|', StringComparison.Ordinal) => new Words(text),
-                    Marked marked => marked with { Words = WithoutPipesInCode(marked.Words) },
-                    Link link => link with { Words = WithoutPipesInCode(link.Words) },
+                    Code { Text: var text } when text.Contains('|', StringComparison.Ordinal) => new TextInline(text),
+                    EmphasisedInline marked => marked with { Inlines = WithoutPipesInCode(marked.Inlines) },
+                    Link link => link with { Inlines = WithoutPipesInCode(link.Inlines) },
                     _ => inline,
                 }
             ),
@@ -137,8 +137,8 @@ internal static partial class MarkdownInlines
         @"^(?<before>\s*)(?<mark>#{1,6}(?=\s|$)|[-+](?=\s|$)|-[- \t]*$|=+[ \t]*$|>)|^(?<before>\s*[0-9]{1,9})(?<mark>[.)])(?=\s|$)",
         RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Beginning();
+    private static partial Regex BlockStartPattern();
 
     [GeneratedRegex("`+")]
-    private static partial Regex Ticks();
+    private static partial Regex BacktickRunPattern();
 }

@@ -6,16 +6,16 @@ namespace NetworkBackend.Shared.Exports.Markup;
 /// <summary>Removes emphasis from inline content. Links and code stay.</summary>
 internal static class PlainInlines
 {
-    public static bool HasMarks(Inline inline) => inline is Marked || (inline is Link link && link.Words.Any(HasMarks));
+    public static bool HasEmphasis(Inline inline) => inline is EmphasisedInline || (inline is Link link && link.Inlines.Any(HasEmphasis));
 
-    public static ImmutableArray<Inline> Of(ImmutableArray<Inline> words)
+    public static ImmutableArray<Inline> RemoveEmphasis(ImmutableArray<Inline> words)
     {
         List<Inline> unmarked = [];
-        foreach (var inline in words.SelectMany(Parts))
+        foreach (var inline in words.SelectMany(UnwrapEmphasis))
         {
-            if (inline is Words next && unmarked is [.., Words last])
+            if (inline is TextInline next && unmarked is [.., TextInline last])
             {
-                unmarked[^1] = new Words(last.Text + next.Text);
+                unmarked[^1] = new TextInline(last.Text + next.Text);
             }
             else
             {
@@ -26,11 +26,11 @@ internal static class PlainInlines
         return [.. unmarked];
     }
 
-    private static IEnumerable<Inline> Parts(Inline inline) =>
+    private static IEnumerable<Inline> UnwrapEmphasis(Inline inline) =>
         inline switch
         {
-            Marked marked => marked.Words.SelectMany(Parts),
-            Link link => [link with { Words = Of(link.Words) }],
+            EmphasisedInline marked => marked.Inlines.SelectMany(UnwrapEmphasis),
+            Link link => [link with { Inlines = RemoveEmphasis(link.Inlines) }],
             _ => [inline],
         };
 }

@@ -14,7 +14,7 @@ internal static class CoreProperties
 
     public static void Write(CoreFilePropertiesPart part, DocumentModel model)
     {
-        var at = model.At.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+        var at = model.DocumentDate.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
         XElement properties = new(
             core + "coreProperties",
             [
@@ -23,11 +23,11 @@ internal static class CoreProperties
                 new XAttribute(XNamespace.Xmlns + "dcterms", terms),
                 new XAttribute(XNamespace.Xmlns + "xsi", schema),
                 new XElement(dublin + "title", model.Title),
-                .. Of(dublin + "creator", model.Author),
-                new XElement(dublin + "language", model.Wording.Region),
-                .. Of(core + "lastModifiedBy", model.Author),
-                Time("created", at),
-                Time("modified", at),
+                .. OptionalElement(dublin + "creator", model.Author),
+                new XElement(dublin + "language", model.Wording.LanguageTag),
+                .. OptionalElement(core + "lastModifiedBy", model.Author),
+                TimeElement("created", at),
+                TimeElement("modified", at),
             ]
         );
         using var stream = part.GetStream(FileMode.Create);
@@ -38,9 +38,9 @@ internal static class CoreProperties
         properties.Save(writer);
     }
 
-    private static IEnumerable<XElement> Of(XName name, string value) =>
+    private static IEnumerable<XElement> OptionalElement(XName name, string value) =>
         value.Length == 0 ? [] : [new XElement(name, value)];
 
-    private static XElement Time(string name, string at) =>
+    private static XElement TimeElement(string name, string at) =>
         new(terms + name, new XAttribute(schema + "type", "dcterms:W3CDTF"), at);
 }

@@ -10,19 +10,19 @@ internal static class DeterministicPackage
 {
     private const string Types = "[Content_Types].xml";
 
-    public static byte[] Of(Stream package)
+    public static byte[] Rewrite(Stream package)
     {
         package.Position = 0;
         using ZipArchive archive = new(package, ZipArchiveMode.Read);
-        return StoredZip.Of(
+        return StoredZip.Create(
             archive
                 .Entries.OrderBy(it => it.FullName != Types)
                 .ThenBy(it => it.FullName, StringComparer.Ordinal)
-                .Select(it => (it.FullName, Content(it)))
+                .Select(it => (it.FullName, ReadEntryBytes(it)))
         );
     }
 
-    private static byte[] Content(ZipArchiveEntry entry)
+    private static byte[] ReadEntryBytes(ZipArchiveEntry entry)
     {
         using var content = entry.Open();
         using MemoryStream bytes = new();

@@ -13,82 +13,82 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
     private readonly OfficeInlines _words = new(links);
     private int _bookmarks;
 
-    public IEnumerable<OpenXmlElement> Of(ImmutableArray<Block> blocks) => Of(blocks, BlockLayout.Outside);
+    public IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks) => Render(blocks, BlockLayout.TopLevel);
 
     /// <summary>Only the first block of a list item has its number. If that block cannot have one, an empty paragraph gets it.</summary>
-    private IEnumerable<OpenXmlElement> Of(ImmutableArray<Block> blocks, BlockLayout layout)
+    private IEnumerable<OpenXmlElement> Render(ImmutableArray<Block> blocks, BlockLayout layout)
     {
         var here = layout;
-        if (layout.Number is not null && blocks is not [Passages.Paragraph, ..])
+        if (layout.ListNumber is not null && blocks is not [Passages.Paragraph, ..])
         {
-            yield return new Paragraph(ParagraphFormatter.Properties(layout, null));
-            here = layout with { Number = null };
+            yield return new Paragraph(ParagraphFormatter.PropertiesFor(layout, null));
+            here = layout with { ListNumber = null };
         }
 
         foreach (var block in blocks)
         {
-            foreach (var element in Of(block, here))
+            foreach (var element in Render(block, here))
             {
                 yield return element;
             }
 
-            here = here with { Number = null };
+            here = here with { ListNumber = null };
         }
     }
 
-    private IEnumerable<OpenXmlElement> Of(Block block, BlockLayout layout) =>
+    private IEnumerable<OpenXmlElement> Render(Block block, BlockLayout layout) =>
         block switch
         {
-            Heading heading => [Headed(heading, layout)],
+            Heading heading => [RenderHeading(heading, layout)],
             Passages.Paragraph paragraph =>
             [
-                new Paragraph([ParagraphFormatter.Properties(layout, null), .. _words.Of(paragraph.Words)]),
+                new Paragraph([ParagraphFormatter.PropertiesFor(layout, null), .. _words.Render(paragraph.Inlines)]),
             ],
-            Quote quote => Of(quote.Blocks, layout.InQuote()),
-            Listing listing => Items(listing, layout),
+            Quote quote => Render(quote.Blocks, layout.InQuote()),
+            ItemListBlock listing => RenderListItems(listing, layout),
             CodeBlock codeBlock =>
             [
-                new Paragraph([ParagraphFormatter.Properties(layout, "CodeBlock"), .. Lines(codeBlock.Text)]),
+                new Paragraph([ParagraphFormatter.PropertiesFor(layout, "CodeBlock"), .. RenderCodeLines(codeBlock.Text)]),
             ],
-            Grid grid => new OfficeTable(_words).Of(grid, layout),
-            _ => [new Paragraph(ParagraphFormatter.Properties(layout, "Rule"))],
+            TableBlock grid => new OfficeTable(_words).Render(grid, layout),
+            _ => [new Paragraph(ParagraphFormatter.PropertiesFor(layout, "Rule"))],
         };
 
-    private Paragraph Headed(Heading heading, BlockLayout layout)
+    private Paragraph RenderHeading(Heading heading, BlockLayout layout)
     {
         var number = (++_bookmarks).ToString(CultureInfo.InvariantCulture);
         return new([
-            ParagraphFormatter.Properties(
+            ParagraphFormatter.PropertiesFor(
                 layout with
                 {
-                    Number = null,
+                    ListNumber = null,
                 },
                 string.Create(CultureInfo.InvariantCulture, $"Heading{heading.Level - 1}")
             ),
-            new BookmarkStart { Id = number, Name = OfficeContents.BookmarkOf(heading) },
-            .. _words.Of(heading.Words),
+            new BookmarkStart { Id = number, Name = OfficeContents.BookmarkNameOf(heading) },
+            .. _words.Render(heading.Inlines),
             new BookmarkEnd { Id = number },
         ]);
     }
 
-    private IEnumerable<OpenXmlElement> Items(Listing list, BlockLayout layout)
+    private IEnumerable<OpenXmlElement> RenderListItems(ItemListBlock list, BlockLayout layout)
     {
-        var inside = layout.Further(OfficeLists.Step) with
+        var inside = layout.IndentedBy(OfficeLists.Step) with
         {
-            Depth = layout.Depth + 1,
-            Ordered = list.Ordered,
-            Tight = !list.Loose,
-            Number = lists.Add(list.Ordered, list.Start, Math.Min(layout.Depth, OfficeLists.Deepest)),
+            ListDepth = layout.ListDepth + 1,
+            IsOrdered = list.IsOrdered,
+            IsTight = !list.IsLoose,
+            ListNumber = lists.Add(list.IsOrdered, list.StartNumber, Math.Min(layout.ListDepth, OfficeLists.Deepest)),
         };
-        return list.Items.SelectMany(it => Of(it, inside));
+        return list.Items.SelectMany(it => Render(it, inside));
     }
 
-    private static IEnumerable<OpenXmlElement> Lines(string text) =>
+    private static IEnumerable<OpenXmlElement> RenderCodeLines(string text) =>
         text.Split('\n')
             .SelectMany(
                 (line, index) =>
                     index == 0
-                        ? new OpenXmlElement[] { OfficeParagraphs.Run(line.Replace('\t', ' ')) }
-                        : [new Run(new Break()), OfficeParagraphs.Run(line.Replace('\t', ' '))]
+                        ? new OpenXmlElement[] { OfficeParagraphs.CreateRun(line.Replace('\t', ' ')) }
+                        : [new Run(new Break()), OfficeParagraphs.CreateRun(line.Replace('\t', ' '))]
             );
 }

@@ -14,9 +14,9 @@ internal static class OfficeContents
 {
     private const string Instruction = """ TOC \o "1-2" \n \h \z \u """;
 
-    public static IEnumerable<OpenXmlElement> Of(DocumentModel model)
+    public static IEnumerable<OpenXmlElement> Render(DocumentModel model)
     {
-        if (model.Contents.IsEmpty)
+        if (model.ContentsHeadings.IsEmpty)
         {
             return [];
         }
@@ -25,35 +25,35 @@ internal static class OfficeContents
             new SdtContentDocPartObject(new DocPartGallery { Val = "Table of Contents" }, new DocPartUnique())
         );
         var content = new SdtContentBlock([
-            OfficeParagraphs.Of("TOCHeading", model.Wording.Contents),
-            .. Entries(model.Contents),
+            OfficeParagraphs.CreateStyled("TOCHeading", model.Wording.ContentsHeading),
+            .. RenderEntries(model.ContentsHeadings),
         ]);
         return [new SdtBlock(properties, content)];
     }
 
-    private static IEnumerable<Paragraph> Entries(ImmutableArray<Heading> headings) =>
+    private static IEnumerable<Paragraph> RenderEntries(ImmutableArray<Heading> headings) =>
         headings.Select(
             (heading, index) =>
-                Entry(
+                RenderEntry(
                     heading,
-                    index == 0 ? Beginning() : [],
+                    index == 0 ? FieldStartRuns() : [],
                     index == headings.Length - 1 ? [new Run(new FieldChar { FieldCharType = FieldCharValues.End })] : []
                 )
         );
 
-    private static Paragraph Entry(Heading heading, IEnumerable<Run> before, IEnumerable<Run> after) =>
+    private static Paragraph RenderEntry(Heading heading, IEnumerable<Run> before, IEnumerable<Run> after) =>
         new([
             new ParagraphProperties(new ParagraphStyleId { Val = heading.Level == 2 ? "TOC1" : "TOC2" }),
             .. before,
-            new Hyperlink(OfficeParagraphs.Run(PlainText.Of(heading.Words)))
+            new Hyperlink(OfficeParagraphs.CreateRun(PlainText.Of(heading.Inlines)))
             {
-                Anchor = BookmarkOf(heading),
+                Anchor = BookmarkNameOf(heading),
                 History = true,
             },
             .. after,
         ]);
 
-    private static IEnumerable<Run> Beginning() =>
+    private static IEnumerable<Run> FieldStartRuns() =>
         [
             new Run(new FieldChar { FieldCharType = FieldCharValues.Begin }),
             new Run(new FieldCode(Instruction) { Space = SpaceProcessingModeValues.Preserve }),
@@ -61,5 +61,5 @@ internal static class OfficeContents
         ];
 
     /// <summary>Bookmark names cannot contain hyphens. The leading underscore hides them in the user interface.</summary>
-    public static string BookmarkOf(Heading heading) => $"_{heading.Anchor.Replace('-', '_')}";
+    public static string BookmarkNameOf(Heading heading) => $"_{heading.Anchor.Replace('-', '_')}";
 }

@@ -6,19 +6,19 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>The page size, and a footer with the page number and the number of pages.</summary>
 internal static class OfficeFooter
 {
-    public static Footer In(Wording wording) =>
+    public static Footer CreateFooter(Wording wording) =>
         new(
             new Paragraph([
                 new ParagraphProperties(new ParagraphStyleId { Val = "Footer" }),
-                OfficeParagraphs.Run($"{wording.Page} "),
-                .. Field("PAGE"),
-                OfficeParagraphs.Run($" {wording.PageOf} "),
-                .. Field("NUMPAGES"),
+                OfficeParagraphs.CreateRun($"{wording.PageLabel} "),
+                .. FieldRuns("PAGE"),
+                OfficeParagraphs.CreateRun($" {wording.PageCountSeparator} "),
+                .. FieldRuns("NUMPAGES"),
             ])
         );
 
     /// <summary>An A4 page with margins of 2.5 cm.</summary>
-    public static SectionProperties PageWith(string footer) =>
+    public static SectionProperties PageLayoutWithFooter(string footer) =>
         new(
             new FooterReference { Type = HeaderFooterValues.Default, Id = footer },
             new PageSize { Width = 11906, Height = 16838 },
@@ -34,12 +34,12 @@ internal static class OfficeFooter
             }
         );
 
-    private static IEnumerable<OpenXmlElement> Field(string name) =>
+    private static IEnumerable<OpenXmlElement> FieldRuns(string name) =>
         [
             new Run(new FieldChar { FieldCharType = FieldCharValues.Begin }),
             new Run(new FieldCode($" {name} ") { Space = SpaceProcessingModeValues.Preserve }),
             new Run(new FieldChar { FieldCharType = FieldCharValues.Separate }),
-            OfficeParagraphs.Run("1"),
+            OfficeParagraphs.CreateRun("1"),
             new Run(new FieldChar { FieldCharType = FieldCharValues.End }),
         ];
 }

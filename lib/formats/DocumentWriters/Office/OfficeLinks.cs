@@ -9,7 +9,7 @@ internal sealed class OfficeLinks(MainDocumentPart main)
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
 
     /// <summary>The relationship id of a URL.</summary>
-    public string NameOf(string address)
+    public string RelationshipIdOf(string address)
     {
         if (!_names.TryGetValue(address, out var name))
         {

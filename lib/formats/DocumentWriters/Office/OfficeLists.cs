@@ -25,10 +25,10 @@ internal sealed class OfficeLists
         new(new AbstractNumId { Val = Numbers }) { NumberID = OfficeStyles.NumberList },
     ];
 
-    public Numbering Definitions =>
+    public Numbering NumberingDefinitions =>
         new([
-            Kind(Bullets, level => Level(level, NumberFormatValues.Bullet, level % 2 == 0 ? "•" : "–", "ListBullet")),
-            Kind(Numbers, level => Level(level, NumberFormatValues.Decimal, $"%{Text(level + 1)}.", "ListNumber")),
+            CreateAbstractNumbering(Bullets, level => CreateLevel(level, NumberFormatValues.Bullet, level % 2 == 0 ? "•" : "–", "ListBullet")),
+            CreateAbstractNumbering(Numbers, level => CreateLevel(level, NumberFormatValues.Decimal, $"%{FormatNumber(level + 1)}.", "ListNumber")),
             .. _instances,
         ]);
 
@@ -48,7 +48,7 @@ internal sealed class OfficeLists
         return number;
     }
 
-    private static AbstractNum Kind(int kind, Func<int, Level> level) =>
+    private static AbstractNum CreateAbstractNumbering(int kind, Func<int, Level> level) =>
         new([
             new MultiLevelType { Val = MultiLevelValues.HybridMultilevel },
             .. Enumerable.Range(0, Deepest + 1).Select(level),
@@ -57,18 +57,18 @@ internal sealed class OfficeLists
             AbstractNumberId = kind,
         };
 
-    private static Level Level(int level, NumberFormatValues format, string text, string style) =>
+    private static Level CreateLevel(int level, NumberFormatValues format, string text, string style) =>
         new([
             new StartNumberingValue { Val = 1 },
             new NumberingFormat { Val = format },
             .. level == 0 ? new OpenXmlElement[] { new ParagraphStyleIdInLevel { Val = style } } : [],
             new LevelText { Val = text },
             new LevelJustification { Val = LevelJustificationValues.Left },
-            new PreviousParagraphProperties(new Indentation { Left = Text(Step * (level + 1)), Hanging = Text(Step) }),
+            new PreviousParagraphProperties(new Indentation { Left = FormatNumber(Step * (level + 1)), Hanging = FormatNumber(Step) }),
         ])
         {
             LevelIndex = level,
         };
 
-    private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

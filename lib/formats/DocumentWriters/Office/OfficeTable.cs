@@ -17,38 +17,38 @@ internal sealed class OfficeTable(OfficeInlines words)
     private const int MostColumns = 63;
 
     /// <summary>The table, and an empty paragraph that separates it from a following table.</summary>
-    public IEnumerable<OpenXmlElement> Of(Grid grid, BlockLayout layout)
+    public IEnumerable<OpenXmlElement> Render(TableBlock grid, BlockLayout layout)
     {
         var columns = Math.Min(grid.Rows[0].Length, MostColumns);
-        var widths = Widths(grid.Caption is not null, columns, TextWidth - layout.Right);
+        var widths = ColumnWidths(grid.Caption is not null, columns, TextWidth - layout.Indent);
         return
         [
             new Table([
-                Properties(grid.Caption, grid.HasHeader, layout.Right, widths.Sum()),
-                new TableGrid(widths.Select(it => new GridColumn { Width = Text(it) })),
-                .. grid.Rows.Select((row, index) => Row(Fitted(row), widths, grid.HasHeader && index == 0)),
+                TablePropertiesFor(grid.Caption, grid.HasHeader, layout.Indent, widths.Sum()),
+                new TableGrid(widths.Select(it => new GridColumn { Width = FormatNumber(it) })),
+                .. grid.Rows.Select((row, index) => RenderRow(MergeExcessColumns(row), widths, grid.HasHeader && index == 0)),
             ]),
-            OfficeParagraphs.Of("AfterTable", ""),
+            OfficeParagraphs.CreateStyled("AfterTable", ""),
         ];
     }
 
     /// <summary>In tables of verdicts, names and positions are wider than the date, which just fits on one line.</summary>
-    private static ImmutableArray<int> Widths(bool named, int columns, int all) =>
+    private static ImmutableArray<int> ColumnWidths(bool named, int columns, int all) =>
         named && columns == 3
             ? [all * 40 / 100, all * 32 / 100, all * 28 / 100]
             : [.. Enumerable.Repeat(all / columns, columns)];
 
-    private static ImmutableArray<ImmutableArray<Inline>> Fitted(ImmutableArray<ImmutableArray<Inline>> row) =>
+    private static ImmutableArray<ImmutableArray<Inline>> MergeExcessColumns(ImmutableArray<ImmutableArray<Inline>> row) =>
         row.Length <= MostColumns
             ? row
-            : [.. row.Take(MostColumns - 1), [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new Words(" ")))]];
+            : [.. row.Take(MostColumns - 1), [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new TextInline(" ")))]];
 
-    private static TableProperties Properties(string? caption, bool hasHeader, int right, int width) =>
+    private static TableProperties TablePropertiesFor(string? caption, bool hasHeader, int right, int width) =>
         new(
             new OpenXmlElement?[]
             {
                 new TableStyle { Val = "ResponseTable" },
-                new TableWidth { Width = Text(width), Type = TableWidthUnitValues.Dxa },
+                new TableWidth { Width = FormatNumber(width), Type = TableWidthUnitValues.Dxa },
                 right > 0
                     ? new TableIndentation { Width = right, Type = TableWidthUnitValues.Dxa }
                     : null,
@@ -69,7 +69,7 @@ internal sealed class OfficeTable(OfficeInlines words)
             }.OfType<OpenXmlElement>()
         );
 
-    private TableRow Row(ImmutableArray<ImmutableArray<Inline>> cells, ImmutableArray<int> widths, bool header) =>
+    private TableRow RenderRow(ImmutableArray<ImmutableArray<Inline>> cells, ImmutableArray<int> widths, bool header) =>
         new([
             header
                 ? new TableRowProperties(new CantSplit(), new TableHeader())
@@ -78,17 +78,17 @@ internal sealed class OfficeTable(OfficeInlines words)
                 (cell, column) =>
                     new TableCell(
                         new TableCellProperties(
-                            new TableCellWidth { Width = Text(widths[column]), Type = TableWidthUnitValues.Dxa }
+                            new TableCellWidth { Width = FormatNumber(widths[column]), Type = TableWidthUnitValues.Dxa }
                         ),
                         new Paragraph([
                             new ParagraphProperties(
                                 new ParagraphStyleId { Val = header ? "TableHeading" : "TableText" }
                             ),
-                            .. words.Of(cell),
+                            .. words.Render(cell),
                         ])
                     )
             ),
         ]);
 
-    private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -7,29 +7,29 @@ namespace NetworkBackend.Shared.Exports.Office;
 /// <summary>Derives a paragraph's properties from its position.</summary>
 internal static class ParagraphFormatter
 {
-    public static ParagraphProperties Properties(BlockLayout layout, string? style)
+    public static ParagraphProperties PropertiesFor(BlockLayout layout, string? style)
     {
         IEnumerable<OpenXmlElement?> properties =
         [
-            new ParagraphStyleId { Val = style ?? StyleOf(layout) },
-            layout.Number is { } number ? ListNumbering(layout, number) : null,
-            layout.Quoted is { } quotation && style != "Rule" ? new ParagraphBorders(Bar(layout, quotation)) : null,
-            layout.Right > 0 ? Indented(layout) : null,
-            layout.Tight && style is null ? new ContextualSpacing() : null,
+            new ParagraphStyleId { Val = style ?? StyleIdOf(layout) },
+            layout.ListNumber is { } number ? ListNumbering(layout, number) : null,
+            layout.QuoteIndent is { } quotation && style != "Rule" ? new ParagraphBorders(QuotationBar(layout, quotation)) : null,
+            layout.Indent > 0 ? IndentationFor(layout) : null,
+            layout.IsTight && style is null ? new ContextualSpacing() : null,
         ];
         return new ParagraphProperties(properties.OfType<OpenXmlElement>());
     }
 
     private static NumberingProperties ListNumbering(BlockLayout layout, int number) =>
         new(
-            new NumberingLevelReference { Val = Math.Min(layout.Depth - 1, OfficeLists.Deepest) },
+            new NumberingLevelReference { Val = Math.Min(layout.ListDepth - 1, OfficeLists.Deepest) },
             new NumberingId { Val = number }
         );
 
-    private static Indentation Indented(BlockLayout layout)
+    private static Indentation IndentationFor(BlockLayout layout)
     {
-        Indentation indentation = new() { Left = layout.Right.ToString(CultureInfo.InvariantCulture) };
-        if (layout.Number is not null)
+        Indentation indentation = new() { Left = layout.Indent.ToString(CultureInfo.InvariantCulture) };
+        if (layout.ListNumber is not null)
         {
             indentation.Hanging = OfficeLists.Step.ToString(CultureInfo.InvariantCulture);
         }
@@ -38,23 +38,23 @@ internal static class ParagraphFormatter
     }
 
     /// <summary>The bar beside a quotation. It stays in line for indented content, up to the format's maximum of 31 points.</summary>
-    private static LeftBorder Bar(BlockLayout layout, int quotation) =>
+    private static LeftBorder QuotationBar(BlockLayout layout, int quotation) =>
         new()
         {
             Val = BorderValues.Single,
             Size = 18,
             Color = "52606D",
             Space = (uint)
-                Math.Min(31, 10 + ((layout.Right - (layout.Number is null ? 0 : OfficeLists.Step) - quotation) / 20)),
+                Math.Min(31, 10 + ((layout.Indent - (layout.ListNumber is null ? 0 : OfficeLists.Step) - quotation) / 20)),
         };
 
-    private static string StyleOf(BlockLayout layout) =>
+    private static string StyleIdOf(BlockLayout layout) =>
         layout switch
         {
-            { Number: not null, Ordered: true } => "ListNumber",
-            { Number: not null } => "ListBullet",
-            { Quoted: not null } => "Quote",
-            { Depth: > 0 } => "ListContinue",
+            { ListNumber: not null, IsOrdered: true } => "ListNumber",
+            { ListNumber: not null } => "ListBullet",
+            { QuoteIndent: not null } => "Quote",
+            { ListDepth: > 0 } => "ListContinue",
             _ => "BodyText",
         };
 }

@@ -29,7 +29,7 @@ internal static class StoredZip
             }),
     ];
 
-    public static byte[] Of(IEnumerable<(string Name, byte[] Content)> entries)
+    public static byte[] Create(IEnumerable<(string Name, byte[] Content)> entries)
     {
         using MemoryStream zip = new();
         using MemoryStream directory = new();
@@ -38,31 +38,31 @@ internal static class StoredZip
         ushort count = 0;
         foreach (var (name, content) in entries)
         {
-            List(list, name, content, (uint)zip.Length);
-            Store(file, name, content);
+            WriteDirectoryEntry(list, name, content, (uint)zip.Length);
+            WriteLocalEntry(file, name, content);
             count++;
         }
 
         var start = (uint)zip.Length;
         file.Write(directory.ToArray());
-        End(file, count, start, (uint)directory.Length);
+        WriteEndOfDirectory(file, count, start, (uint)directory.Length);
         return zip.ToArray();
     }
 
-    private static void Store(BinaryWriter file, string name, byte[] content)
+    private static void WriteLocalEntry(BinaryWriter file, string name, byte[] content)
     {
         file.Write(0x04034b50u);
-        Describe(file, name, content);
+        WriteCommonHeaderFields(file, name, content);
         file.Write(Encoding.UTF8.GetBytes(name));
         file.Write(content);
         file.Flush();
     }
 
-    private static void List(BinaryWriter list, string name, byte[] content, uint at)
+    private static void WriteDirectoryEntry(BinaryWriter list, string name, byte[] content, uint at)
     {
         list.Write(0x02014b50u);
         list.Write(Version);
-        Describe(list, name, content);
+        WriteCommonHeaderFields(list, name, content);
         list.Write((ushort)0); // comment
         list.Write((ushort)0); // disk
         list.Write((ushort)0); // internal attributes
@@ -72,7 +72,7 @@ internal static class StoredZip
         list.Flush();
     }
 
-    private static void End(BinaryWriter file, ushort count, uint start, uint length)
+    private static void WriteEndOfDirectory(BinaryWriter file, ushort count, uint start, uint length)
     {
         file.Write(0x06054b50u);
         file.Write(0u); // this disk, and the directory's
@@ -84,14 +84,14 @@ internal static class StoredZip
         file.Flush();
     }
 
-    private static void Describe(BinaryWriter writer, string name, byte[] content)
+    private static void WriteCommonHeaderFields(BinaryWriter writer, string name, byte[] content)
     {
         writer.Write(Version);
         writer.Write(NamesAreUtf8);
         writer.Write((ushort)0); // stored
         writer.Write((ushort)0); // midnight
         writer.Write(FirstDay);
-        writer.Write(Checksum(content));
+        writer.Write(Crc32Of(content));
         writer.Write((uint)content.Length);
         writer.Write((uint)content.Length);
         writer.Write((ushort)Encoding.UTF8.GetByteCount(name));
@@ -99,7 +99,7 @@ internal static class StoredZip
     }
 
     /// <summary>The CRC-32 checksum, as defined for ZIP files.</summary>
-    private static uint Checksum(byte[] content)
+    private static uint Crc32Of(byte[] content)
     {
         var sum = uint.MaxValue;
         foreach (var one in content)

@@ -16,7 +16,7 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
         foreach (var block in blocks)
         {
             Write(block);
-            page.Text("\n");
+            page.WriteText("\n");
         }
     }
 
@@ -25,71 +25,71 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
         switch (block)
         {
             case Heading heading:
-                Line(
+                WriteElement(
                     string.Create(CultureInfo.InvariantCulture, $"h{heading.Level}"),
                     [("id", heading.Anchor)],
-                    heading.Words
+                    heading.Inlines
                 );
                 break;
             case Paragraph paragraph:
-                Line("p", none, paragraph.Words);
+                WriteElement("p", none, paragraph.Inlines);
                 break;
             case Quote quote:
-                page.Open("blockquote", none);
+                page.OpenElement("blockquote", none);
                 Write(quote.Blocks);
-                page.Close("blockquote");
+                page.CloseElement("blockquote");
                 break;
-            case Listing listing:
+            case ItemListBlock listing:
                 Write(listing);
                 break;
             case CodeBlock codeBlock:
-                Line("pre", none, [new Code(codeBlock.Text)]);
+                WriteElement("pre", none, [new Code(codeBlock.Text)]);
                 break;
-            case Grid grid:
+            case TableBlock grid:
                 Write(grid);
                 break;
             default:
-                page.Open("hr", none);
+                page.OpenElement("hr", none);
                 break;
         }
     }
 
-    private void Write(Listing list)
+    private void Write(ItemListBlock list)
     {
-        var name = list.Ordered ? "ol" : "ul";
-        page.Open(
+        var name = list.IsOrdered ? "ol" : "ul";
+        page.OpenElement(
             name,
-            list is { Ordered: true, Start: not 1 }
-                ? [("start", list.Start.ToString(CultureInfo.InvariantCulture))]
+            list is { IsOrdered: true, StartNumber: not 1 }
+                ? [("start", list.StartNumber.ToString(CultureInfo.InvariantCulture))]
                 : none
         );
-        page.Text("\n");
+        page.WriteText("\n");
         foreach (var item in list.Items)
         {
-            page.Open("li", none);
-            if (list.Loose)
+            page.OpenElement("li", none);
+            if (list.IsLoose)
             {
                 Write(item);
             }
             else
             {
-                WriteTight(item);
+                WriteTightListItem(item);
             }
 
-            page.Close("li");
-            page.Text("\n");
+            page.CloseElement("li");
+            page.WriteText("\n");
         }
 
-        page.Close(name);
+        page.CloseElement(name);
     }
 
-    private void WriteTight(ImmutableArray<Block> item)
+    private void WriteTightListItem(ImmutableArray<Block> item)
     {
         foreach (var block in item)
         {
             if (block is Paragraph paragraph)
             {
-                _words.Write(paragraph.Words);
+                _words.Write(paragraph.Inlines);
             }
             else
             {
@@ -98,56 +98,56 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
         }
     }
 
-    private void Write(Grid grid)
+    private void Write(TableBlock grid)
     {
-        page.Open("table", none);
-        page.Text("\n");
+        page.OpenElement("table", none);
+        page.WriteText("\n");
         if (grid.Caption is { } caption)
         {
-            Line("caption", none, [new Words(caption)]);
+            WriteElement("caption", none, [new TextInline(caption)]);
         }
 
         if (grid.HasHeader)
         {
-            page.Open("thead", none);
-            Row(grid.Rows[0].Select(it => ("th", "col", it)));
-            page.Close("thead");
+            page.OpenElement("thead", none);
+            WriteTableRow(grid.Rows[0].Select(it => ("th", "col", it)));
+            page.CloseElement("thead");
         }
 
-        if (!grid.Body.IsEmpty)
+        if (!grid.BodyRows.IsEmpty)
         {
-            page.Open("tbody", none);
-            foreach (var row in grid.Body)
+            page.OpenElement("tbody", none);
+            foreach (var row in grid.BodyRows)
             {
-                Row(
+                WriteTableRow(
                     row.Select(
                         (it, column) => grid.Caption is not null && column == 0 ? ("th", "row", it) : ("td", "", it)
                     )
                 );
             }
 
-            page.Close("tbody");
+            page.CloseElement("tbody");
         }
 
-        page.Close("table");
+        page.CloseElement("table");
     }
 
-    private void Row(IEnumerable<(string Name, string Scope, ImmutableArray<Inline> Words)> cells)
+    private void WriteTableRow(IEnumerable<(string Name, string Scope, ImmutableArray<Inline> Words)> cells)
     {
-        page.Open("tr", none);
+        page.OpenElement("tr", none);
         foreach (var (name, scope, words) in cells)
         {
-            Line(words.IsEmpty ? "td" : name, words.IsEmpty || scope.Length == 0 ? none : [("scope", scope)], words);
+            WriteElement(words.IsEmpty ? "td" : name, words.IsEmpty || scope.Length == 0 ? none : [("scope", scope)], words);
         }
 
-        page.Close("tr");
-        page.Text("\n");
+        page.CloseElement("tr");
+        page.WriteText("\n");
     }
 
-    private void Line(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> words)
+    private void WriteElement(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> words)
     {
-        page.Open(name, attributes);
+        page.OpenElement(name, attributes);
         _words.Write(words);
-        page.Close(name);
+        page.CloseElement(name);
     }
 }

@@ -19,40 +19,40 @@ internal sealed class HtmlInlines(SanitizedHtmlWriter page)
     {
         switch (inline)
         {
-            case Words words:
-                page.Text(words.Text);
+            case TextInline words:
+                page.WriteText(words.Text);
                 break;
             case Code code:
-                Within("code", [], [new Words(code.Text)]);
+                WriteElement("code", [], [new TextInline(code.Text)]);
                 break;
             case Link link:
-                Within("a", [("href", link.Address)], link.Words);
+                WriteElement("a", [("href", link.Url)], link.Inlines);
                 break;
-            case Marked marked:
-                Within(NameOf(marked.Mark), [], marked.Words);
+            case EmphasisedInline marked:
+                WriteElement(TagNameOf(marked.Emphasis), [], marked.Inlines);
                 break;
             default:
-                page.Open("br", []);
+                page.OpenElement("br", []);
                 break;
         }
     }
 
-    private void Within(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> words)
+    private void WriteElement(string name, (string Name, string Value)[] attributes, ImmutableArray<Inline> words)
     {
-        page.Open(name, attributes);
+        page.OpenElement(name, attributes);
         Write(words);
-        page.Close(name);
+        page.CloseElement(name);
     }
 
-    private static string NameOf(Mark mark) =>
+    private static string TagNameOf(EmphasisKind mark) =>
         mark switch
         {
-            Mark.Emphasis => "em",
-            Mark.Strong => "strong",
-            Mark.Deleted => "del",
-            Mark.Inserted => "ins",
-            Mark.Highlighted => "mark",
-            Mark.Subscript => "sub",
+            EmphasisKind.Emphasis => "em",
+            EmphasisKind.Strong => "strong",
+            EmphasisKind.Deleted => "del",
+            EmphasisKind.Inserted => "ins",
+            EmphasisKind.Highlighted => "mark",
+            EmphasisKind.Subscript => "sub",
             _ => "sup",
         };
 }

@@ -5,44 +5,44 @@ namespace NetworkBackend.Shared.Exports.Passages;
 /// <summary>A block of a text, independent of the file format.</summary>
 internal abstract record Block;
 
-internal sealed record Paragraph(ImmutableArray<Inline> Words) : Block;
+internal sealed record Paragraph(ImmutableArray<Inline> Inlines) : Block;
 
 /// <summary>A heading; the document's title has level 1. The anchor is unique within the document.</summary>
-internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> Words) : Block;
+internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> Inlines) : Block;
 
 internal sealed record Quote(ImmutableArray<Block> Blocks) : Block;
 
 /// <summary>A list. A loose one has space between its paragraphs.</summary>
-internal sealed record Listing(bool Ordered, int Start, bool Loose, ImmutableArray<ImmutableArray<Block>> Items)
+internal sealed record ItemListBlock(bool IsOrdered, int StartNumber, bool IsLoose, ImmutableArray<ImmutableArray<Block>> Items)
     : Block;
 
 internal sealed record CodeBlock(string Text) : Block;
 
 /// <summary>A table. With a caption, the first cell of each row is a row header.</summary>
-internal sealed record Grid(string? Caption, ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> Rows) : Block
+internal sealed record TableBlock(string? Caption, ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> Rows) : Block
 {
     /// <summary>True if the first row is the header.</summary>
     public bool HasHeader { get; init; } = true;
 
-    public ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> Body => HasHeader ? Rows[1..] : Rows;
+    public ImmutableArray<ImmutableArray<ImmutableArray<Inline>>> BodyRows => HasHeader ? Rows[1..] : Rows;
 }
 
-internal sealed record Rule : Block;
+internal sealed record HorizontalRule : Block;
 
 /// <summary>Inline content of a block.</summary>
 internal abstract record Inline;
 
-internal sealed record Words(string Text) : Inline;
+internal sealed record TextInline(string Text) : Inline;
 
-internal sealed record Marked(Mark Mark, ImmutableArray<Inline> Words) : Inline;
+internal sealed record EmphasisedInline(EmphasisKind Emphasis, ImmutableArray<Inline> Inlines) : Inline;
 
-internal sealed record Link(string Address, ImmutableArray<Inline> Words) : Inline;
+internal sealed record Link(string Url, ImmutableArray<Inline> Inlines) : Inline;
 
 internal sealed record Code(string Text) : Inline;
 
 internal sealed record LineBreak : Inline;
 
-internal enum Mark
+internal enum EmphasisKind
 {
     Emphasis,
     Strong,

@@ -6,7 +6,7 @@ namespace NetworkBackend.Shared.Exports.Passages;
 internal static class ContentsList
 {
     /// <summary>The list; null if there are no headings.</summary>
-    public static Listing? Of(ImmutableArray<Heading> headings, Func<Heading, ImmutableArray<Inline>> entry)
+    public static ItemListBlock? Of(ImmutableArray<Heading> headings, Func<Heading, ImmutableArray<Inline>> entry)
     {
         var items = ImmutableArray.CreateBuilder<ImmutableArray<Block>>();
         for (var i = 0; i < headings.Length; )
@@ -19,6 +19,6 @@ internal static class ContentsList
             i += 1 + below.Length;
         }
 
-        return items.Count == 0 ? null : new Listing(Ordered: false, 1, Loose: false, items.ToImmutable());
+        return items.Count == 0 ? null : new ItemListBlock(IsOrdered: false, 1, IsLoose: false, items.ToImmutable());
     }
 }

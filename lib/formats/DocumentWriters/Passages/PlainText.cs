@@ -9,16 +9,16 @@ namespace NetworkBackend.Shared.Exports.Passages;
 internal static class PlainText
 {
     /// <summary>A name or title as one line, without invisible characters and without marks that change the direction of text.</summary>
-    public static string OfName(string name)
+    public static string CleanName(string name)
     {
         StringBuilder line = new(name.Length);
-        foreach (var rune in OlderCharacters.Replaced(name).EnumerateRunes())
+        foreach (var rune in PastedControlCharacters.Replace(name).EnumerateRunes())
         {
             if (Rune.IsWhiteSpace(rune) || Rune.GetUnicodeCategory(rune) is UnicodeCategory.Control)
             {
                 line.Append(line.Length == 0 || line[^1] == ' ' ? "" : " ");
             }
-            else if (IsWritable(rune) && !TurnsDirection(rune))
+            else if (IsAllowedInXml(rune) && !IsBidiControl(rune))
             {
                 line.Append(rune);
             }
@@ -28,10 +28,10 @@ internal static class PlainText
     }
 
     /// <summary>A text with LF line endings, without characters that documents cannot contain.</summary>
-    public static string OfText(string text)
+    public static string CleanMultilineText(string text)
     {
         StringBuilder clean = new(text.Length);
-        foreach (var rune in OlderCharacters.Replaced(text).ReplaceLineEndings("\n").EnumerateRunes().Where(IsWritable))
+        foreach (var rune in PastedControlCharacters.Replace(text).ReplaceLineEndings("\n").EnumerateRunes().Where(IsAllowedInXml))
         {
             clean.Append(rune);
         }
@@ -44,17 +44,17 @@ internal static class PlainText
     private static string Of(Inline inline) =>
         inline switch
         {
-            Words words => words.Text.Replace('\n', ' '),
+            TextInline words => words.Text.Replace('\n', ' '),
             Code code => code.Text,
-            Marked marked => Of(marked.Words),
-            Link link => Of(link.Words),
+            EmphasisedInline marked => Of(marked.Inlines),
+            Link link => Of(link.Inlines),
             _ => " ",
         };
 
     /// <summary>True if XML 1.0 allows the character. Unpaired surrogates arrive as U+FFFD, which is allowed.</summary>
-    private static bool IsWritable(Rune rune) =>
+    private static bool IsAllowedInXml(Rune rune) =>
         rune.Value is '\t' or '\n' or (>= 0x20 and not (>= 0x7F and <= 0x9F) and not (0xFFFE or 0xFFFF));
 
-    private static bool TurnsDirection(Rune rune) =>
+    private static bool IsBidiControl(Rune rune) =>
         rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0x200E or 0x200F;
 }

@@ -19,17 +19,17 @@ internal static partial class Boilerplate
     private const int LongestEnd = 700;
 
     /// <summary>Removes FetchRSS's footer: a text in brackets, in any language, with a link to FetchRSS.</summary>
-    public static void RemoveFooter(INode body)
+    public static void RemoveFetchRssFooter(INode body)
     {
         var footer = body.Descendants<IElement>()
-            .LastOrDefault(it => it.LocalName == "a" && IsOfFetchRss(it.GetAttribute("href")));
+            .LastOrDefault(it => it.LocalName == "a" && IsFetchRssLink(it.GetAttribute("href")));
         if (footer is null)
         {
             return;
         }
 
         var after = TextAfter(footer, body).Trim();
-        if (!AfterLink().IsMatch(after) || footer.PreviousSibling is not IText before)
+        if (!FooterTailPattern().IsMatch(after) || footer.PreviousSibling is not IText before)
         {
             return;
         }
@@ -41,7 +41,7 @@ internal static partial class Boilerplate
         }
 
         before.Data = before.Data[..open];
-        foreach (var text in Following(footer, body).OfType<IText>().ToArray())
+        foreach (var text in NodesAfter(footer, body).OfType<IText>().ToArray())
         {
             text.Data = "";
         }
@@ -52,7 +52,7 @@ internal static partial class Boilerplate
     /// <summary>Removes the ending of an excerpt, such as "Read more" and "appeared first on".</summary>
     /// <param name="body">The text.</param>
     /// <param name="item">The URL of the whole text. Links to other URLs were written by people and stay.</param>
-    public static void RemoveEnd(INode body, string? item)
+    public static void RemoveExcerptEnding(INode body, string? item)
     {
         for (var i = 0; i < MostEnds; i++)
         {
@@ -63,15 +63,15 @@ internal static partial class Boilerplate
             }
 
             var link = last.Ancestors<IElement>().FirstOrDefault(it => it.LocalName == "a");
-            if (FirstOn(last, item) is { } whole)
+            if (FindAppearedFirstParagraph(last, item) is { } whole)
             {
                 whole.Remove();
             }
-            else if (link is not null && IsOf(link, item) && IsReadMore(link, body))
+            else if (link is not null && LinksToItem(link, item) && IsReadMore(link, body))
             {
                 link.Remove();
             }
-            else if (link is null && TextEnd(last, body) is { } end)
+            else if (link is null && FindAdditionStart(last, body) is { } end)
             {
                 last.Data = last.Data[..end];
             }
@@ -83,17 +83,17 @@ internal static partial class Boilerplate
     }
 
     /// <summary>True for a text that only says that the content is not available.</summary>
-    public static bool IsPlaceholder(string plain) => plain.Length < LongestPlaceholder && Placeholder().IsMatch(plain);
+    public static bool IsUnavailableContentNotice(string plain) => plain.Length < LongestPlaceholder && PlaceholderPattern().IsMatch(plain);
 
-    private static bool IsOfFetchRss(string? href) =>
+    private static bool IsFetchRssLink(string? href) =>
         Uri.TryCreate(href, UriKind.Absolute, out var uri)
         && (uri.Host == "fetchrss.com" || uri.Host.EndsWith(".fetchrss.com", StringComparison.Ordinal));
 
     private static string TextAfter(INode node, INode body) =>
-        string.Concat(Following(node, body).OfType<IText>().Select(it => it.Data));
+        string.Concat(NodesAfter(node, body).OfType<IText>().Select(it => it.Data));
 
     /// <summary>All nodes after a node and outside of it.</summary>
-    private static IEnumerable<INode> Following(INode node, INode body)
+    private static IEnumerable<INode> NodesAfter(INode node, INode body)
     {
         for (var current = node; current is not null && current != body; current = current.Parent)
         {
@@ -109,60 +109,60 @@ internal static partial class Boilerplate
     }
 
     /// <summary>The paragraph that names the original site and links to the item.</summary>
-    private static IElement? FirstOn(IText last, string? item)
+    private static IElement? FindAppearedFirstParagraph(IText last, string? item)
     {
         var paragraph = last.Ancestors<IElement>().FirstOrDefault(it => it.LocalName is "p" or "div");
         return
             paragraph is not null
-            && FirstAppeared().IsMatch(paragraph.TextContent)
-            && paragraph.QuerySelectorAll("a").Any(it => IsOf(it, item))
+            && AppearedFirstPattern().IsMatch(paragraph.TextContent)
+            && paragraph.QuerySelectorAll("a").Any(it => LinksToItem(it, item))
             ? paragraph
             : null;
     }
 
     /// <summary>Where the program's addition to a text begins; null if there is none.</summary>
-    private static int? TextEnd(IText last, INode body)
+    private static int? FindAdditionStart(IText last, INode body)
     {
         var from = Math.Max(0, last.Data.Length - LongestEnd); // avoids searching long texts
         var end = last.Data[from..];
-        if (Alone().Match(end) is { Success: true } alone)
+        if (GeneratedPhrasePattern().Match(end) is { Success: true } alone)
         {
             return from + alone.Index;
         }
 
-        if (Shortly().Match(end) is not { Success: true } words)
+        if (ReadMorePattern().Match(end) is not { Success: true } words)
         {
             return null;
         }
 
         var isOwnSentence =
-            EndsSentence().IsMatch(end[..words.Index]) || (words.Index == 0 && from == 0 && BeginsSentence(last, body));
+            SentenceEndPattern().IsMatch(end[..words.Index]) || (words.Index == 0 && from == 0 && BeginsSentence(last, body));
         return isOwnSentence ? from + words.Index : null;
     }
 
     private static bool IsReadMore(IElement link, INode body) =>
-        WithTitle().IsMatch(link.TextContent) || (Shortly().IsMatch(link.TextContent) && BeginsSentence(link, body));
+        ContinueReadingPattern().IsMatch(link.TextContent) || (ReadMorePattern().IsMatch(link.TextContent) && BeginsSentence(link, body));
 
     /// <summary>True for a link to the item itself, or without a valid target.</summary>
-    private static bool IsOf(IElement link, string? item)
+    private static bool LinksToItem(IElement link, string? item)
     {
         if (item is null)
         {
             return false;
         }
 
-        var target = Links.Target(link.GetAttribute("href"), new(item));
-        return target is null || SamePage(target) == SamePage(Links.Clean(item));
+        var target = Links.ResolveTarget(link.GetAttribute("href"), new(item));
+        return target is null || NormalisePageUrl(target) == NormalisePageUrl(Links.RemoveTracking(item));
     }
 
-    private static string? SamePage(string? address) =>
+    private static string? NormalisePageUrl(string? address) =>
         address
             ?.Split('#')[0]
             .TrimEnd('/')
             .Replace("://www.", "://", StringComparison.OrdinalIgnoreCase)
             .Replace("http://", "https://", StringComparison.OrdinalIgnoreCase);
 
-    private static bool EndsLine(string tag) =>
+    private static bool IsLineEndingTag(string tag) =>
         tag is "br" or "hr" or "p" or "div" or "ul" or "ol" or "table" or "blockquote" or "figure"
         || tag is ['h', >= '1' and <= '6'];
 
@@ -173,14 +173,14 @@ internal static partial class Boilerplate
         {
             for (var before = current.PreviousSibling; before is not null; before = before.PreviousSibling)
             {
-                if (before is IElement element && EndsLine(element.LocalName))
+                if (before is IElement element && IsLineEndingTag(element.LocalName))
                 {
                     return true;
                 }
 
                 if (!string.IsNullOrWhiteSpace(before.TextContent))
                 {
-                    return EndsSentence().IsMatch(before.TextContent);
+                    return SentenceEndPattern().IsMatch(before.TextContent);
                 }
             }
 
@@ -195,7 +195,7 @@ internal static partial class Boilerplate
 
     /// <summary>Allows for an inflected ending after the name.</summary>
     [GeneratedRegex(@"^[-\p{L}]{0,12}\s?\)\.?$")]
-    private static partial Regex AfterLink();
+    private static partial Regex FooterTailPattern();
 
     /// <summary>Phrases that only programs write.</summary>
     [GeneratedRegex(
@@ -206,7 +206,7 @@ internal static partial class Boilerplate
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace,
         1000
     )]
-    private static partial Regex Alone();
+    private static partial Regex GeneratedPhrasePattern();
 
     /// <summary>Phrases that lead to the whole text, but can also end a person's sentence.</summary>
     [GeneratedRegex(
@@ -214,7 +214,7 @@ internal static partial class Boilerplate
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
         1000
     )]
-    private static partial Regex Shortly();
+    private static partial Regex ReadMorePattern();
 
     /// <summary>The text of a link that may contain the item's title.</summary>
     [GeneratedRegex(
@@ -222,22 +222,22 @@ internal static partial class Boilerplate
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
         1000
     )]
-    private static partial Regex WithTitle();
+    private static partial Regex ContinueReadingPattern();
 
     [GeneratedRegex(
         @"^\s*(?:The\s+post|Innlegget)\s.{1,400}\s(?:appeared\s+first\s+on|dukket\s+først\s+opp\s+på|ble\s+først\s+publisert\s+på|dukka\s+først\s+opp\s+på)\s.{1,200}$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline,
         1000
     )]
-    private static partial Regex FirstAppeared();
+    private static partial Regex AppearedFirstPattern();
 
     [GeneratedRegex(@"(?:^|[.!?…:;»""”)\]\uD800-\uDFFF]|\.\.\.)\s*$")]
-    private static partial Regex EndsSentence();
+    private static partial Regex SentenceEndPattern();
 
     [GeneratedRegex(
         "it's\\s+usually\\s+because\\s+the\\s+owner\\s+only\\s+shared\\s+it\\s+with\\s+a\\s+small\\s+group|^(?:This\\s+content\\s+isn't\\s+available|Dette\\s+innholdet\\s+er\\s+ikke\\s+tilgjengelig|Dette\\s+innhaldet\\s+er\\s+ikkje\\s+tilgjengeleg)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
         1000
     )]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderPattern();
 }

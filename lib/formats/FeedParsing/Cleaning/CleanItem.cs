@@ -6,35 +6,35 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <summary>An item that is safe to display: without scripts, trackers and additions of programs.</summary>
 /// <param name="Id">The id in the feed.</param>
 /// <param name="Title">Plain text in one line. A generated title has at most <see cref="Titles.Longest"/> characters.</param>
-/// <param name="Body">Markdown; empty for an item with only a title.</param>
-/// <param name="Plain">The body as plain text.</param>
-/// <param name="Link">Its URL without tracking parameters.</param>
+/// <param name="MarkdownBody">Markdown; empty for an item with only a title.</param>
+/// <param name="PlainBody">The body as plain text.</param>
+/// <param name="Url">Its URL without tracking parameters.</param>
 /// <param name="Published">The publication time; null if it is missing or implausible.</param>
 /// <param name="Language">The primary language subtag; null if it is unknown.</param>
-/// <param name="Authors">Names.</param>
-/// <param name="Pictures">The URLs of its pictures. The text contains none.</param>
-/// <param name="Digest">A digest of the original item, which changes with any part of it.</param>
+/// <param name="AuthorNames">Names.</param>
+/// <param name="PictureUrls">The URLs of its pictures. The text contains none.</param>
+/// <param name="OriginalItemDigest">A digest of the original item, which changes with any part of it.</param>
 internal sealed record CleanItem(
     string? Id,
     string Title,
-    string Body,
-    string Plain,
-    string? Link,
+    string MarkdownBody,
+    string PlainBody,
+    string? Url,
     DateTimeOffset? Published,
     string? Language,
-    ImmutableArray<string> Authors,
-    ImmutableArray<string> Pictures,
-    string Digest = ""
+    ImmutableArray<string> AuthorNames,
+    ImmutableArray<string> PictureUrls,
+    string OriginalItemDigest = ""
 )
 {
     /// <summary>Its sound and films, as in podcasts.</summary>
-    public ImmutableArray<MediaLink> Media { get; init; } = [];
+    public ImmutableArray<MediaLink> MediaLinks { get; init; } = [];
 }
 
 /// <summary>An item that is not imported.</summary>
 /// <param name="Link">Its URL, if it has one.</param>
 /// <param name="Code">One of <see cref="DropCodes"/>.</param>
-internal sealed record Dropped(string? Link, string Code);
+internal sealed record DroppedFeedItem(string? Link, string Code);
 
 /// <summary>Why an item is not imported. The codes are public and never change.</summary>
 internal static class DropCodes
@@ -59,6 +59,6 @@ internal static class DropCodes
 
 /// <summary>The result of cleaning a feed.</summary>
 /// <param name="Items">In the order of the feed.</param>
-/// <param name="Dropped">The items that are not imported.</param>
-/// <param name="DatesShared">True if all items have the same date, which is then ignored.</param>
-internal sealed record CleanFeed(ImmutableArray<CleanItem> Items, ImmutableArray<Dropped> Dropped, bool DatesShared);
+/// <param name="DroppedItems">The items that are not imported.</param>
+/// <param name="HasSharedDates">True if all items have the same date, which is then ignored.</param>
+internal sealed record CleanFeed(ImmutableArray<CleanItem> Items, ImmutableArray<DroppedFeedItem> DroppedItems, bool HasSharedDates);

@@ -11,16 +11,16 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <summary>A cleaned text.</summary>
 /// <param name="Markdown">The text for display.</param>
 /// <param name="Plain">The text for comparisons.</param>
-/// <param name="Pictures">The URLs of its pictures.</param>
-/// <param name="Descriptions">The alternative texts of its pictures, which are in neither of the other texts.</param>
+/// <param name="PictureUrls">The URLs of its pictures.</param>
+/// <param name="PictureDescriptions">The alternative texts of its pictures, which are in neither of the other texts.</param>
 internal sealed record CleanText(
     string Markdown,
     string Plain,
-    ImmutableArray<string> Pictures,
-    ImmutableArray<TextBlock> Descriptions
+    ImmutableArray<string> PictureUrls,
+    ImmutableArray<TextBlock> PictureDescriptions
 )
 {
-    private static readonly CleanText nothing = new("", "", Pictures: [], Descriptions: []);
+    private static readonly CleanText nothing = new("", "", PictureUrls: [], PictureDescriptions: []);
 
     /// <summary>In characters of HTML. The rest of a longer text is ignored.</summary>
     private const int Longest = 400_000;
@@ -31,55 +31,55 @@ internal sealed record CleanText(
     public bool IsEmpty => Plain.Length == 0;
 
     /// <summary>True if the end of the text is missing, because it was too long.</summary>
-    public bool IsCut { get; private init; }
+    public bool IsTruncated { get; private init; }
 
     /// <summary>The sound and films that played within it.</summary>
-    public ImmutableArray<FeedMedia> Players { get; init; } = [];
+    public ImmutableArray<FeedMedia> EmbeddedMedia { get; init; } = [];
 
     /// <summary>Converts HTML to Markdown. What Markdown cannot express is lost, which keeps the result safe.</summary>
     /// <param name="at">The base URL of relative links.</param>
     /// <param name="item">The URL of the item that the text belongs to.</param>
-    public static CleanText Of(string? html, Uri? at, string? item)
+    public static CleanText FromHtml(string? html, Uri? at, string? item)
     {
         if (string.IsNullOrWhiteSpace(html))
         {
             return nothing;
         }
 
-        var body = Body(html.Length > Longest ? html[..Longest] : html);
+        var body = ParseBody(html.Length > Longest ? html[..Longest] : html);
 
-        var players = Enclosures.PlayersIn(body, at);
-        Boilerplate.RemoveFooter(body);
-        Boilerplate.RemoveEnd(body, item);
+        var players = Enclosures.FindEmbeddedMedia(body, at);
+        Boilerplate.RemoveFetchRssFooter(body);
+        Boilerplate.RemoveExcerptEnding(body, item);
         MarkdownText markdown = new(at);
-        markdown.Write(body);
+        markdown.ConvertToBlocks(body);
         var blocks = markdown.Blocks;
         var text = string.Join("\n\n", blocks.Select(it => it.Markdown));
         if (text.Length > LongestBody)
         {
-            return Cut(blocks, markdown) with { Players = players };
+            return TruncateToFit(blocks, markdown) with { EmbeddedMedia = players };
         }
 
         var plain = string.Join('\n', blocks.Select(it => it.Plain));
-        return new(text, plain, markdown.Pictures, markdown.Descriptions)
+        return new(text, plain, markdown.PictureUrls, markdown.PictureDescriptions)
         {
-            IsCut = html.Length > Longest,
-            Players = players,
+            IsTruncated = html.Length > Longest,
+            EmbeddedMedia = players,
         };
     }
 
     /// <summary>True if another text is part of this one.</summary>
-    public bool Has(CleanText other) =>
-        Fingerprint.Normal(Plain).Contains(Fingerprint.Normal(other.Plain), StringComparison.Ordinal);
+    public bool ContainsText(CleanText other) =>
+        Fingerprint.Normalise(Plain).Contains(Fingerprint.Normalise(other.Plain), StringComparison.Ordinal);
 
     /// <summary>The text with the alternative texts of its pictures, except those that repeat the title or the text.</summary>
-    public string WithDescriptions(string title)
+    public string WithPictureDescriptions(string title)
     {
-        var normalText = Fingerprint.Normal($"{title}\n{Plain}");
+        var normalText = Fingerprint.Normalise($"{title}\n{Plain}");
         List<string> all = [Markdown];
-        foreach (var block in Descriptions)
+        foreach (var block in PictureDescriptions)
         {
-            var normal = Fingerprint.Normal(block.Plain);
+            var normal = Fingerprint.Normalise(block.Plain);
             if (
                 !normalText.Contains(normal, StringComparison.Ordinal)
                 && all.Sum(text => text.Length + 2) + block.Markdown.Length <= LongestBody
@@ -93,13 +93,13 @@ internal sealed record CleanText(
     }
 
     /// <summary>Parses HTML like a browser. Extremely nested HTML would take too long, and is reduced to its text.</summary>
-    private static INode Body(string html)
+    private static INode ParseBody(string html)
     {
         var parser = new HtmlParser();
         var body = parser.ParseDocument("").Body!;
-        if (Nesting.IsDeep(html))
+        if (Nesting.IsTooDeep(html))
         {
-            body.TextContent = FeedHeading.OfHtml(html) ?? "";
+            body.TextContent = FeedHeading.FromHtml(html) ?? "";
             return body;
         }
 
@@ -112,7 +112,7 @@ internal sealed record CleanText(
     }
 
     /// <summary>Shortens the text after the last block that fits.</summary>
-    private static CleanText Cut(IReadOnlyList<TextBlock> blocks, MarkdownText markdown)
+    private static CleanText TruncateToFit(IReadOnlyList<TextBlock> blocks, MarkdownText markdown)
     {
         var kept = 0;
         var length = 0;
@@ -130,11 +130,11 @@ internal sealed record CleanText(
         return new(
             $"{string.Join("\n\n", blocks.Take(kept).Select(it => it.Markdown))}\n\n…",
             string.Join('\n', blocks.Take(kept).Select(it => it.Plain)),
-            markdown.Pictures,
-            markdown.Descriptions
+            markdown.PictureUrls,
+            markdown.PictureDescriptions
         )
         {
-            IsCut = true,
+            IsTruncated = true,
         };
     }
 }

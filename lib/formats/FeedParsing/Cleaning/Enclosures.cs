@@ -13,19 +13,19 @@ internal static partial class Enclosures
 
     /// <summary>True for a picture, also if only its name says so.</summary>
     public static bool IsPicture(FeedMedia file) =>
-        file.IsImage || (file.Type is null or "" or "application/octet-stream" && PictureName().IsMatch(file.Address));
+        file.IsImage || (file.MediaType is null or "" or "application/octet-stream" && PictureNamePattern().IsMatch(file.Url));
 
     /// <summary>The sound and films that play within a text. Other frames are advertisements and trackers as often as not.</summary>
-    public static ImmutableArray<FeedMedia> PlayersIn(INode body, Uri? at) =>
+    public static ImmutableArray<FeedMedia> FindEmbeddedMedia(INode body, Uri? at) =>
         [
             .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)
             where !player.GetInclusiveAncestors().OfType<IElement>().Any(HtmlStyle.IsHidden)
-            let address = SourceOf(player, at)
-            where address is not null && Links.IsOnTheWeb(address)
-            where player.LocalName != "iframe" || PlayerHost().IsMatch(address.Host)
+            let address = SourceUrlOf(player, at)
+            where address is not null && Links.IsWebUrl(address)
+            where player.LocalName != "iframe" || PlayerHostPattern().IsMatch(address.Host)
             select new FeedMedia(
-                YouTubePlayer().Replace(address.AbsoluteUri, "https://www.youtube.com/watch?v=$1"),
-                Type: null,
+                YouTubePlayerPattern().Replace(address.AbsoluteUri, "https://www.youtube.com/watch?v=$1"),
+                MediaType: null,
                 Length: null,
                 IsImage: false,
                 Title: null
@@ -36,18 +36,18 @@ internal static partial class Enclosures
     public static string AppendLinks(string markdown, IEnumerable<FeedMedia> files)
     {
         // YouTube's feeds name a player that no browser has any more.
-        foreach (var file in files.Where(it => !IsPicture(it) && it.Type != "application/x-shockwave-flash"))
+        foreach (var file in files.Where(it => !IsPicture(it) && it.MediaType != "application/x-shockwave-flash"))
         {
             if (
-                Links.Clean(file.Address) is not { } address
+                Links.RemoveTracking(file.Url) is not { } address
                 || markdown.Contains($"<{address}>", StringComparison.Ordinal)
             )
             {
                 continue;
             }
 
-            var name = file.Title ?? NameOf(address);
-            var link = MarkdownSyntax.Link(MarkdownSyntax.Of(name), name, address);
+            var name = file.Title ?? FileNameOf(address);
+            var link = MarkdownSyntax.FormatLink(MarkdownSyntax.Escape(name), name, address);
             if (markdown.Length + link.Length + 2 <= CleanText.LongestBody)
             {
                 markdown = markdown.Length == 0 ? link : $"{markdown}\n\n{link}";
@@ -57,7 +57,7 @@ internal static partial class Enclosures
         return markdown;
     }
 
-    private static string NameOf(string address)
+    private static string FileNameOf(string address)
     {
         var name = Uri.TryCreate(address, UriKind.Absolute, out var whole)
             ? Uri.UnescapeDataString(whole.Segments[^1])
@@ -65,7 +65,7 @@ internal static partial class Enclosures
         return Path.HasExtension(name) && !name.Any(char.IsControl) ? name : address;
     }
 
-    private static Uri? SourceOf(IElement player, Uri? at)
+    private static Uri? SourceUrlOf(IElement player, Uri? at)
     {
         var source = player.GetAttribute("data-src")
             ?? player.GetAttribute("src")
@@ -74,11 +74,11 @@ internal static partial class Enclosures
     }
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp)(?:\?|$)", RegexOptions.IgnoreCase)]
-    private static partial Regex PictureName();
+    private static partial Regex PictureNamePattern();
 
     [GeneratedRegex(@"(?:^|\.)(?:youtube|youtube-nocookie|vimeo|spotify|soundcloud)\.com$")]
-    private static partial Regex PlayerHost();
+    private static partial Regex PlayerHostPattern();
 
     [GeneratedRegex(@"^https?://(?:www\.)?youtube(?:-nocookie)?\.com/embed/(?!videoseries)([\w-]+).*$")]
-    private static partial Regex YouTubePlayer();
+    private static partial Regex YouTubePlayerPattern();
 }

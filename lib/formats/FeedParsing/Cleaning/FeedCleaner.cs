@@ -26,7 +26,7 @@ internal static partial class FeedCleaner
             .ToImmutableArray();
         return new(
             [.. cleaned.Select(it => it.Item).OfType<CleanItem>()],
-            [.. cleaned.Select(it => it.Dropped).OfType<Dropped>()],
+            [.. cleaned.Select(it => it.Dropped).OfType<DroppedFeedItem>()],
             shared
         );
     }
@@ -36,43 +36,43 @@ internal static partial class FeedCleaner
         DateTimeOffset[] dates = [.. feed.Items.Select(it => it.Published?.Instant).OfType<DateTimeOffset>()];
         return dates.Length > 1
             && dates.Distinct().Count() == 1
-            && (dates.Length >= TooManyAtOnce || dates[0] == feed.Written);
+            && (dates.Length >= TooManyAtOnce || dates[0] == feed.GeneratedAt);
     }
 
-    private static (CleanItem? Item, Dropped? Dropped) Clean(FeedItem item, string centre, string language)
+    private static (CleanItem? Item, DroppedFeedItem? Dropped) Clean(FeedItem item, string centre, string language)
     {
-        var at = Uri.TryCreate(item.Base, UriKind.Absolute, out var given) ? given : null;
-        var text = CleanText.Of(item.Content, at, item.Address);
+        var at = Uri.TryCreate(item.BaseUrl, UriKind.Absolute, out var given) ? given : null;
+        var text = CleanText.FromHtml(item.ContentHtml, at, item.Url);
         if (text.IsEmpty)
         {
-            var summary = CleanText.Of(item.Summary, at, item.Address);
+            var summary = CleanText.FromHtml(item.SummaryHtml, at, item.Url);
             text = summary with
             {
-                Pictures = [.. text.Pictures, .. summary.Pictures],
-                Descriptions = [.. text.Descriptions, .. summary.Descriptions],
-                Players = [.. text.Players, .. summary.Players],
+                PictureUrls = [.. text.PictureUrls, .. summary.PictureUrls],
+                PictureDescriptions = [.. text.PictureDescriptions, .. summary.PictureDescriptions],
+                EmbeddedMedia = [.. text.EmbeddedMedia, .. summary.EmbeddedMedia],
             };
         }
 
         var pictures = text
-            .Pictures.Concat(item.Media.Where(Enclosures.IsPicture).Select(it => it.Address))
+            .PictureUrls.Concat(item.Media.Where(Enclosures.IsPicture).Select(it => it.Url))
             .Distinct()
             .ToImmutableArray();
-        var link = Links.Clean(item.Address);
-        if (Boilerplate.IsPlaceholder(text.Plain))
+        var link = Links.RemoveTracking(item.Url);
+        if (Boilerplate.IsUnavailableContentNotice(text.Plain))
         {
             return (null, new(link, DropCodes.Placeholder));
         }
 
-        var plain = text.IsEmpty ? string.Join('\n', text.Descriptions.Select(it => it.Plain)) : text.Plain;
-        var title = Titles.Of(item.Title, plain, HasMadeTitle(item));
+        var plain = text.IsEmpty ? string.Join('\n', text.PictureDescriptions.Select(it => it.Plain)) : text.Plain;
+        var title = Titles.ChooseTitle(item.Title, plain, HasGeneratedTitle(item));
         if (title is null && !pictures.IsEmpty)
         {
-            title = Titles.OfPictures(centre, item.Published?.Instant, item.Language ?? language);
+            title = Titles.TitleForPictures(centre, item.Published?.Instant, item.Language ?? language);
         }
 
-        var media = Media(item);
-        var files = item.Media.Concat(text.Players).ExceptBy(media.Select(it => it.Url), it => it.Address);
+        var media = MediaLinksOf(item);
+        var files = item.Media.Concat(text.EmbeddedMedia).ExceptBy(media.Select(it => it.Url), it => it.Url);
         if (title is null)
         {
             return (null, new(link, DropCodes.Empty));
@@ -82,49 +82,49 @@ internal static partial class FeedCleaner
             new(
                 Id: item.Id,
                 Title: title,
-                Body: Enclosures.AppendLinks(text.WithDescriptions(title), files),
-                Plain: text.Plain,
-                Link: link,
+                MarkdownBody: Enclosures.AppendLinks(text.WithPictureDescriptions(title), files),
+                PlainBody: text.Plain,
+                Url: link,
                 Published: item.Published?.Instant,
                 Language: item.Language,
-                Authors: item.Authors,
-                Pictures: pictures,
-                Digest: ReadItems.DigestOf(item)
+                AuthorNames: item.AuthorNames,
+                PictureUrls: pictures,
+                OriginalItemDigest: PolledItemDigests.OriginalDigestOf(item)
             )
             {
-                Media = media,
+                MediaLinks = media,
             },
             null
         );
     }
 
     /// <summary>The sound and films of a podcast, at most as many as an update can have.</summary>
-    private static ImmutableArray<MediaLink> Media(FeedItem item)
+    private static ImmutableArray<MediaLink> MediaLinksOf(FeedItem item)
     {
         var links =
             from file in item.Media
-            let kind = file.Type?.Split('/')[0].ToLowerInvariant()
+            let kind = file.MediaType?.Split('/')[0].ToLowerInvariant()
             where
                 kind is "audio" or "video"
-                && file.Address.Length <= MediaLink.LongestUrl
-                && file.Type!.Length <= MediaLink.LongestType
+                && file.Url.Length <= MediaLink.LongestUrl
+                && file.MediaType!.Length <= MediaLink.LongestType
             select new MediaLink(
                 kind == "audio" ? MediaKind.Sound : MediaKind.Film,
-                file.Address,
-                file.Seconds,
+                file.Url,
+                file.DurationInSeconds,
                 null,
-                file.Type,
+                file.MediaType,
                 file.Length is > 0 ? file.Length : null
             );
         return [.. links.Take(MediaLink.Most)];
     }
 
     /// <summary>True if a program generated the title: posts in social media have none. Elsewhere people write titles.</summary>
-    private static bool HasMadeTitle(FeedItem item) =>
-        new[] { item.Address, item.Id }.Any(it =>
-            Uri.TryCreate(it, UriKind.Absolute, out var uri) && PostsWithoutTitles().IsMatch(uri.Host)
+    private static bool HasGeneratedTitle(FeedItem item) =>
+        new[] { item.Url, item.Id }.Any(it =>
+            Uri.TryCreate(it, UriKind.Absolute, out var uri) && UntitledPostsPattern().IsMatch(uri.Host)
         )
-        || new[] { item.Content, item.Summary }.Any(it =>
+        || new[] { item.ContentHtml, item.SummaryHtml }.Any(it =>
             it?.Contains("fetchrss", StringComparison.OrdinalIgnoreCase) == true
         );
 
@@ -132,5 +132,5 @@ internal static partial class FeedCleaner
         @"(?:^|\.)(?:facebook\.com|fb\.(?:com|me|watch)|instagram\.com|threads\.(?:net|com)|fetchrss\.[a-z]+)$",
         RegexOptions.IgnoreCase
     )]
-    private static partial Regex PostsWithoutTitles();
+    private static partial Regex UntitledPostsPattern();
 }

@@ -6,10 +6,10 @@ using NetworkBackend.Html.Converting;
 namespace NetworkBackend.Sources.Cleaning;
 
 /// <summary>A picture in HTML.</summary>
-/// <param name="Address">Its URL.</param>
+/// <param name="Url">Its URL.</param>
 /// <param name="Alt">Its alternative text; null if that says nothing.</param>
 /// <param name="Caption">Its caption as plain text; null for none.</param>
-internal sealed record HtmlFigure(string Address, string? Alt, string? Caption);
+internal sealed record HtmlFigure(string Url, string? Alt, string? Caption);
 
 /// <summary>Finds the captions of pictures, and takes them out of the text.</summary>
 internal static class HtmlFigures
@@ -17,8 +17,8 @@ internal static class HtmlFigures
     private const string Frames = "figure, .wp-caption, .gallery-item";
     private const string Captions = "figcaption, .wp-caption-text, .gallery-caption";
 
-    public static ImmutableArray<HtmlFigure> In(string html, Uri? at) =>
-        Nesting.IsDeep(html) ? [] : [.. Find(Parse(html), at).Select(it => it.Figure)];
+    public static ImmutableArray<HtmlFigure> FindAllIn(string html, Uri? at) =>
+        Nesting.IsTooDeep(html) ? [] : [.. FindWithCaptions(Parse(html), at).Select(it => it.Figure)];
 
     /// <summary>The HTML without the captions of some figures. One with a link stays, because plain text would lose that.</summary>
     public static string WithoutCaptions(string html, Uri? at, IReadOnlyCollection<HtmlFigure> figures)
@@ -29,7 +29,7 @@ internal static class HtmlFigures
         }
 
         var body = Parse(html);
-        foreach (var (figure, caption) in Find(body, at).ToArray())
+        foreach (var (figure, caption) in FindWithCaptions(body, at).ToArray())
         {
             if (figures.Contains(figure) && caption?.QuerySelector("a[href]") is null)
             {
@@ -41,39 +41,39 @@ internal static class HtmlFigures
     }
 
     /// <summary>The words that readers see; empty if the HTML is too deep to tell.</summary>
-    public static string VisibleText(string html) => Nesting.IsDeep(html) ? "" : TextOf(Parse(html)) ?? "";
+    public static string VisibleText(string html) => Nesting.IsTooDeep(html) ? "" : CaptionAsPlainText(Parse(html)) ?? "";
 
     private static IElement Parse(string html) =>
         new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;
 
-    private static IEnumerable<(HtmlFigure Figure, IElement? Caption)> Find(IElement body, Uri? at)
+    private static IEnumerable<(HtmlFigure Figure, IElement? Caption)> FindWithCaptions(IElement body, Uri? at)
     {
         foreach (var image in body.QuerySelectorAll("img"))
         {
             HtmlPictures picture = new(at);
             picture.Add(image);
-            if (picture.Addresses is [var address])
+            if (picture.Urls is [var address])
             {
-                var caption = CaptionOf(image, at);
-                var alt = picture.Descriptions is [var description] ? description.Plain : null;
-                yield return (new(address, alt, caption is null ? null : TextOf(caption)), caption);
+                var caption = FindCaptionElement(image, at);
+                var alt = picture.AltTextBlocks is [var description] ? description.Plain : null;
+                yield return (new(address, alt, caption is null ? null : CaptionAsPlainText(caption)), caption);
             }
         }
     }
 
     /// <summary>The caption of a whole gallery belongs to none of its pictures.</summary>
-    private static IElement? CaptionOf(IElement image, Uri? at)
+    private static IElement? FindCaptionElement(IElement image, Uri? at)
     {
         var frame = image.Closest(Frames);
         var caption = frame?.Children.FirstOrDefault(it => it.Matches(Captions));
         var pictures = frame?.QuerySelectorAll("img").Where(it => caption?.Contains(it) != true);
-        return pictures?.DistinctBy(it => PictureAddress.Of(it, at)).Count() == 1 ? caption : null;
+        return pictures?.DistinctBy(it => PictureAddress.Find(it, at)).Count() == 1 ? caption : null;
     }
 
-    private static string? TextOf(IElement caption)
+    private static string? CaptionAsPlainText(IElement caption)
     {
         MarkdownText text = new(at: null);
-        text.Write(caption);
+        text.ConvertToBlocks(caption);
         var plain = string.Join(' ', text.Blocks.Select(it => it.Plain)).ReplaceLineEndings(" ").Trim();
         return plain.Length > 0 ? plain : null;
     }

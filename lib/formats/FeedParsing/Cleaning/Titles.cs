@@ -17,14 +17,14 @@ internal static partial class Titles
     /// <param name="given">The title in the feed.</param>
     /// <param name="text">The text, with one line for each block.</param>
     /// <param name="isMade">True if the feed's program generates titles. Otherwise the same words may have been written by a person.</param>
-    public static string? Of(string? given, string text, bool isMade)
+    public static string? ChooseTitle(string? given, string text, bool isMade)
     {
-        var title = Line(given);
+        var title = CollapseWhiteSpace(given);
         var isMeaningful =
             title.Length > 0
-            && !IsNone().IsMatch(title)
-            && !(isMade && SaysNothing().IsMatch(title))
-            && !IsStem(title, text, isMade);
+            && !UntitledPattern().IsMatch(title)
+            && !(isMade && GeneratedTitlePattern().IsMatch(title))
+            && !IsTruncatedBeginning(title, text, isMade);
         if (isMeaningful && title.Length <= LongestGiven)
         {
             return title;
@@ -32,14 +32,14 @@ internal static partial class Titles
 
         if (text.Length > 0)
         {
-            return Sentence(text, Longest);
+            return FirstSentence(text, Longest);
         }
 
-        return isMeaningful ? Cut(title, LongestGiven) : null;
+        return isMeaningful ? Truncate(title, LongestGiven) : null;
     }
 
     /// <summary>A title for pictures without a text.</summary>
-    public static string OfPictures(string centre, DateTimeOffset? published, string language)
+    public static string TitleForPictures(string centre, DateTimeOffset? published, string language)
     {
         var (from, culture) = language switch
         {
@@ -54,9 +54,9 @@ internal static partial class Titles
     }
 
     /// <summary>True if the title is only the truncated beginning of the text. People do not cut words in the middle.</summary>
-    private static bool IsStem(string title, string text, bool isMade)
+    private static bool IsTruncatedBeginning(string title, string text, bool isMade)
     {
-        var stem = Line(
+        var stem = CollapseWhiteSpace(
             title switch
             {
                 [.., '…'] => title[..^1],
@@ -65,7 +65,7 @@ internal static partial class Titles
                 _ => null,
             }
         );
-        var beginning = Line(text.Length > 2 * LongestGiven ? text[..(2 * LongestGiven)] : text);
+        var beginning = CollapseWhiteSpace(text.Length > 2 * LongestGiven ? text[..(2 * LongestGiven)] : text);
         if (stem.Length == 0 || !beginning.StartsWith(stem, StringComparison.OrdinalIgnoreCase))
         {
             return false;
@@ -76,27 +76,27 @@ internal static partial class Titles
     }
 
     /// <summary>The first sentence, shortened if necessary.</summary>
-    private static string Sentence(string text, int longest)
+    private static string FirstSentence(string text, int longest)
     {
-        var first = Line(
+        var first = CollapseWhiteSpace(
             text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                .FirstOrDefault(HasWords)
+                .FirstOrDefault(HasLetterOrDigit)
                 ?? text
         );
-        foreach (Match end in SentenceEnd().Matches(first))
+        foreach (Match end in SentenceEndPattern().Matches(first))
         {
             var sentence = first[..(end.Index + end.Length)];
-            if (!Abbreviation().IsMatch(sentence) && HasWords(sentence))
+            if (!AbbreviationPattern().IsMatch(sentence) && HasLetterOrDigit(sentence))
             {
-                return sentence.Length <= longest ? sentence : Cut(sentence, longest);
+                return sentence.Length <= longest ? sentence : Truncate(sentence, longest);
             }
         }
 
-        return Cut(first, longest);
+        return Truncate(first, longest);
     }
 
     /// <summary>Cuts between words, and never inside of a visible character.</summary>
-    private static string Cut(string text, int longest)
+    private static string Truncate(string text, int longest)
     {
         if (text.Length <= longest)
         {
@@ -114,9 +114,9 @@ internal static partial class Titles
         return $"{text[..(word > longest / 2 ? word : at)].TrimEnd(' ', ',', ';', ':', '-', '–')}…";
     }
 
-    private static bool HasWords(string text) => text.Any(char.IsLetterOrDigit);
+    private static bool HasLetterOrDigit(string text) => text.Any(char.IsLetterOrDigit);
 
-    private static string Line(string? text) => White().Replace(text ?? "", " ").Trim();
+    private static string CollapseWhiteSpace(string? text) => WhiteSpacePattern().Replace(text ?? "", " ").Trim();
 
     [GeneratedRegex(
         """
@@ -139,23 +139,23 @@ internal static partial class Titles
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace,
         1000
     )]
-    private static partial Regex SaysNothing();
+    private static partial Regex GeneratedTitlePattern();
 
     [GeneratedRegex(
         @"^\(?(?:No title|Untitled|Uten tittel|Utan tittel)\)?$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex IsNone();
+    private static partial Regex UntitledPattern();
 
     [GeneratedRegex(@"[.!?…]+[""»”)]*(?=\s+[^\s\p{Ll}]|\s*$)", RegexOptions.CultureInvariant)]
-    private static partial Regex SentenceEnd();
+    private static partial Regex SentenceEndPattern();
 
     [GeneratedRegex(
         @"(?:\b(?:kl|nr|ca|dr|st|ev|evt|bl\.a|f\.eks|t\.d|m\.m|mfl|m\.fl|osv|pga|tlf|jf|adm|dir|mr|mrs|ms|prof|red|forts|inkl|ekskl|jan|feb|mar|apr|jun|jul|aug|sept?|okt|nov|des)\.|(?<!\d)\d{1,2}\.|\b\p{L}\.)$",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Abbreviation();
+    private static partial Regex AbbreviationPattern();
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex White();
+    private static partial Regex WhiteSpacePattern();
 }

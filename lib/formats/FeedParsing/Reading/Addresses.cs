@@ -9,7 +9,7 @@ internal static class Addresses
     /// <param name="reference">The reference in the feed.</param>
     /// <param name="at">The base URL.</param>
     /// <param name="flaws">Collects invalid URLs.</param>
-    public static string? Whole(string? reference, Uri at, FlawList flaws)
+    public static string? ToAbsolute(string? reference, Uri at, FlawList flaws)
     {
         var text = reference?.Trim().ReplaceLineEndings("");
         if (string.IsNullOrEmpty(text))
@@ -17,7 +17,7 @@ internal static class Addresses
             return null;
         }
 
-        if (Uri.TryCreate(at, text, out var whole) && IsOnTheWeb(whole))
+        if (Uri.TryCreate(at, text, out var whole) && IsHttpOrHttps(whole))
         {
             return whole.AbsoluteUri;
         }
@@ -27,8 +27,8 @@ internal static class Addresses
     }
 
     /// <summary>The base URL of an element, from its own reference or the outer one.</summary>
-    public static Uri Base(string? reference, Uri outer) =>
-        !string.IsNullOrWhiteSpace(reference) && Uri.TryCreate(outer, reference.Trim(), out var at) && IsOnTheWeb(at)
+    public static Uri ResolveBase(string? reference, Uri outer) =>
+        !string.IsNullOrWhiteSpace(reference) && Uri.TryCreate(outer, reference.Trim(), out var at) && IsHttpOrHttps(at)
             ? at
             : outer;
 
@@ -40,7 +40,7 @@ internal static class Addresses
     /// <param name="home">The URL of the site.</param>
     /// <param name="at">The base URL of the item's element.</param>
     /// <param name="feed">The URL of the feed.</param>
-    public static Uri OfText(string? item, string? home, Uri at, Uri feed)
+    public static Uri BaseForItemText(string? item, string? home, Uri at, Uri feed)
     {
         var site = home is null ? feed : new Uri(home);
         var page = item is null ? site : new Uri(item);
@@ -52,5 +52,5 @@ internal static class Addresses
         return page.Host == site.Host ? page : site;
     }
 
-    public static bool IsOnTheWeb(Uri address) => Links.IsOnTheWeb(address);
+    public static bool IsHttpOrHttps(Uri address) => Links.IsWebUrl(address);
 }

@@ -11,19 +11,19 @@ internal sealed record FeedItem
     /// <summary>Plain text in one line.</summary>
     public string? Title { get; init; }
 
-    public string? Address { get; init; }
+    public string? Url { get; init; }
 
     /// <summary>HTML.</summary>
-    public string? Content { get; init; }
+    public string? ContentHtml { get; init; }
 
     /// <summary>HTML.</summary>
-    public string? Summary { get; init; }
+    public string? SummaryHtml { get; init; }
 
     /// <summary>The base URL of relative links in the HTML.</summary>
-    public string? Base { get; init; }
+    public string? BaseUrl { get; init; }
 
     /// <summary>Names only.</summary>
-    public ImmutableArray<string> Authors { get; init; } = [];
+    public ImmutableArray<string> AuthorNames { get; init; } = [];
 
     public FeedDate? Published { get; init; }
     public FeedDate? Updated { get; init; }
@@ -35,29 +35,29 @@ internal sealed record FeedItem
     public ImmutableArray<FeedMedia> Media { get; init; } = [];
 
     /// <summary>The feed that it was copied from, if it says so.</summary>
-    public FeedOrigin? Origin { get; init; }
+    public FeedOrigin? OriginFeed { get; init; }
 }
 
 /// <summary>A date of an item.</summary>
 /// <param name="Instant">The time in UTC.</param>
-/// <param name="IsDay">True if the feed has only the day. The instant is then its beginning.</param>
-internal sealed record FeedDate(DateTimeOffset Instant, bool IsDay);
+/// <param name="IsDateOnly">True if the feed has only the day. The instant is then its beginning.</param>
+internal sealed record FeedDate(DateTimeOffset Instant, bool IsDateOnly);
 
 /// <summary>A file that belongs to an item.</summary>
-/// <param name="Address">Its URL.</param>
-/// <param name="Type">Its media type in the feed.</param>
+/// <param name="Url">Its URL.</param>
+/// <param name="MediaType">Its media type in the feed.</param>
 /// <param name="Length">Its size in the feed, in bytes.</param>
 /// <param name="IsImage">True if the feed describes it as an image.</param>
 /// <param name="Title">Plain text.</param>
-/// <param name="Seconds">The length of sound or film.</param>
+/// <param name="DurationInSeconds">The length of sound or film.</param>
 internal sealed record FeedMedia(
-    string Address,
-    string? Type,
+    string Url,
+    string? MediaType,
     long? Length,
     bool IsImage,
     string? Title,
-    int? Seconds = null
+    int? DurationInSeconds = null
 );
 
 /// <summary>The feed that an item was copied from.</summary>
-internal sealed record FeedOrigin(string? Id, string? Title, string? Address);
+internal sealed record FeedOrigin(string? Id, string? Title, string? Url);

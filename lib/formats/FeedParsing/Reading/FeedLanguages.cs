@@ -4,7 +4,7 @@ namespace NetworkBackend.Sources.Reading;
 internal static class FeedLanguages
 {
     /// <summary>The primary subtag in lower case, with Bokmål for unspecified Norwegian; null if it is missing.</summary>
-    public static string? Of(string? tag) =>
+    public static string? PrimarySubtag(string? tag) =>
         tag?.Trim().ToLowerInvariant().Split('-', '_')[0] switch
         {
             null or "" => null,
@@ -17,5 +17,5 @@ internal static class FeedLanguages
         };
 
     /// <summary>True for Norway's languages, whose writers use Norwegian local time.</summary>
-    public static bool IsOfNorway(string? language) => language is "nb" or "nn" or "se";
+    public static bool IsLanguageOfNorway(string? language) => language is "nb" or "nn" or "se";
 }

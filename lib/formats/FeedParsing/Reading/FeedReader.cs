@@ -28,12 +28,12 @@ internal static class FeedReader
     )
     {
         FlawList flaws = new();
-        var text = FeedText.Of(content.Span, contentType, flaws).TrimStart('\uFEFF');
-        var document = Read(text, new Reading(address, now, flaws, language));
+        var text = FeedText.Decode(content.Span, contentType, flaws).TrimStart('\uFEFF');
+        var document = Read(text, new FeedParseContext(address, now, flaws, language));
         return document with { Flaws = [.. flaws.All] };
     }
 
-    private static ParsedFeed Read(string text, Reading reading)
+    private static ParsedFeed Read(string text, FeedParseContext reading)
     {
         var beginning = text.AsSpan().TrimStart();
         if (beginning.IsEmpty)
@@ -47,32 +47,32 @@ internal static class FeedReader
             return JsonFeedParser.Read(text, reading);
         }
 
-        var root = ElementTree.Of(text, reading.Flaws);
-        foreach (var element in Candidates(root))
+        var root = ElementTree.Parse(text, reading.Flaws);
+        foreach (var element in CandidateRoots(root))
         {
             if (element.Name is "rss")
             {
-                return Begun(text, reading, RssParser.Read(element, SourceFormat.Rss, reading));
+                return NoteTextBeforeFeed(text, reading, RssParser.Read(element, SourceFormat.Rss, reading));
             }
 
             if (element.Name is "rdf")
             {
-                return Begun(text, reading, RssParser.Read(element, SourceFormat.Rdf, reading));
+                return NoteTextBeforeFeed(text, reading, RssParser.Read(element, SourceFormat.Rdf, reading));
             }
 
             if (element.Name is "feed")
             {
-                return Begun(text, reading, AtomParser.Read(element, reading));
+                return NoteTextBeforeFeed(text, reading, AtomParser.Read(element, reading));
             }
 
             if (element.Name is "html" or "body" or "head")
             {
-                return LinkedFeeds.Read(root, reading);
+                return LinkedFeeds.ReadFeedLinks(root, reading);
             }
 
             if (element.Name is "channel")
             {
-                return Begun(text, reading, RssParser.Read(root, SourceFormat.Rss, reading));
+                return NoteTextBeforeFeed(text, reading, RssParser.Read(root, SourceFormat.Rss, reading));
             }
         }
 
@@ -81,12 +81,12 @@ internal static class FeedReader
     }
 
     /// <summary>The top-level elements, and those of an element that wraps the feed.</summary>
-    private static IEnumerable<Element> Candidates(Element root) =>
+    private static IEnumerable<Element> CandidateRoots(Element root) =>
         root.Children.Concat(
             root.Children.SelectMany(it => it.Children).Where(it => it.Name is "rss" or "rdf" or "feed")
         );
 
-    private static ParsedFeed Begun(string text, Reading reading, ParsedFeed document)
+    private static ParsedFeed NoteTextBeforeFeed(string text, FeedParseContext reading, ParsedFeed document)
     {
         if (text.TrimStart()[0] != '<')
         {
@@ -98,8 +98,8 @@ internal static class FeedReader
 }
 
 /// <summary>The context in which a feed is parsed.</summary>
-/// <param name="Address">The URL of the feed.</param>
+/// <param name="FeedUrl">The URL of the feed.</param>
 /// <param name="Now">The current time. Later dates are ignored.</param>
 /// <param name="Flaws">Collects flaws.</param>
 /// <param name="Language">The configured language of the source, which decides about local times.</param>
-internal sealed record Reading(Uri Address, DateTimeOffset Now, FlawList Flaws, string? Language = null);
+internal sealed record FeedParseContext(Uri FeedUrl, DateTimeOffset Now, FlawList Flaws, string? Language = null);

@@ -33,28 +33,28 @@ internal sealed record ParsedFeed
     public string? Language { get; init; }
 
     /// <summary>The page that the feed belongs to.</summary>
-    public string? Home { get; init; }
+    public string? HomePageUrl { get; init; }
 
     /// <summary>The program that generated it.</summary>
     public string? Generator { get; init; }
 
     /// <summary>Its own URL, which is the topic of a WebSub subscription.</summary>
-    public string? Self { get; init; }
+    public string? SelfUrl { get; init; }
 
     /// <summary>Its WebSub hubs.</summary>
-    public ImmutableArray<string> Hubs { get; init; } = [];
+    public ImmutableArray<string> WebSubHubUrls { get; init; } = [];
 
     /// <summary>How often it may be polled.</summary>
-    public FeedRhythm Rhythm { get; init; } = FeedRhythm.None;
+    public FeedRhythm PollingRhythm { get; init; } = FeedRhythm.None;
 
     /// <summary>When it was generated, if it says so.</summary>
-    public DateTimeOffset? Written { get; init; }
+    public DateTimeOffset? GeneratedAt { get; init; }
 
     /// <summary>Its items, in the order of the feed.</summary>
     public ImmutableArray<FeedItem> Items { get; init; } = [];
 
     /// <summary>The feeds that an HTML page links to.</summary>
-    public ImmutableArray<LinkedFeed> Feeds { get; init; } = [];
+    public ImmutableArray<LinkedFeed> DiscoveredFeeds { get; init; } = [];
 
     public ImmutableArray<Flaw> Flaws { get; init; } = [];
 }

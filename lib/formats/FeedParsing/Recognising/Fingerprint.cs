@@ -8,10 +8,10 @@ namespace NetworkBackend.Sources.Recognising;
 internal static partial class Fingerprint
 {
     /// <summary>The letters and digits of a text in lower case and normalised form, without URLs.</summary>
-    public static string Normal(string text)
+    public static string Normalise(string text)
     {
         StringBuilder normal = new(text.Length);
-        foreach (var rune in Address().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).EnumerateRunes())
+        foreach (var rune in UrlPattern().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).EnumerateRunes())
         {
             if (Rune.IsLetterOrDigit(rune))
             {
@@ -23,14 +23,14 @@ internal static partial class Fingerprint
     }
 
     /// <summary>The words in order: sequences of letters, and sequences of digits.</summary>
-    public static IEnumerable<string> Words(string text) =>
-        Word()
-            .Matches(Address().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).ToLowerInvariant())
+    public static IEnumerable<string> SplitIntoWords(string text) =>
+        WordPattern()
+            .Matches(UrlPattern().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).ToLowerInvariant())
             .Select(it => it.Value);
 
     [GeneratedRegex(@"(?:https?://|www\.)\S+", RegexOptions.IgnoreCase)]
-    private static partial Regex Address();
+    private static partial Regex UrlPattern();
 
     [GeneratedRegex(@"\p{L}[\p{L}\p{Mn}]*|\d+")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

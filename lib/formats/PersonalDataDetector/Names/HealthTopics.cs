@@ -19,26 +19,26 @@ internal static class HealthTopics
         "konsulent", "mottak", "helse", "helsen", "helsa", "frie", "fritt", "uka", "uken", "dagen", "dager", "dagar",
     ];
 
-    private static readonly FrozenSet<string> about = Set("om", "mot", "for", "rundt", "kring");
+    private static readonly FrozenSet<string> about = CreateSet("om", "mot", "for", "rundt", "kring");
 
     // csharpier-ignore
     /// <summary>Words that make a topic somebody's own.</summary>
-    private static readonly FrozenSet<string> own = Set(
+    private static readonly FrozenSet<string> own = CreateSet(
         "sin", "sitt", "si", "sine", "egen", "eget", "egne", "eigen", "eige", "eigne", "hans", "hennes", "hennar", "selv", "sjølv", "egenerfaring",
         "eigenerfaring");
 
     // csharpier-ignore
     /// <summary>Verbs that tell what somebody has, is or went through.</summary>
-    private static readonly FrozenSet<string> states = Set(
+    private static readonly FrozenSet<string> states = CreateSet(
         "har", "hadde", "hatt", "fikk", "fekk", "får", "fått", "ble", "blei", "vart", "blitt", "blir", "vorte", "er", "var", "vært", "vore");
 
     // csharpier-ignore
-    private static readonly FrozenSet<string> many = Set(
+    private static readonly FrozenSet<string> many = CreateSet(
         "mennesker", "menneske", "personer", "personar", "folk", "alle", "andre", "mange", "ungdom", "ungdommer", "barn", "voksne", "vaksne", "kvinner", "menn",
         "de", "dem", "dei", "dere", "dykk", "deg", "pårørende", "pårørande", "brukere", "brukarar");
 
     /// <summary>True if a health-related word says something of a person in its sentence, and not only what an activity is about.</summary>
-    public static bool IsOfAPerson(Sentence sentence, int at)
+    public static bool IsAboutAPerson(Sentence sentence, int at)
     {
         var words = sentence.Words;
         var text = words[at].Text;
@@ -52,8 +52,8 @@ internal static class HealthTopics
             return true;
         }
 
-        var hasState = SaysWhatSomebodyIs(words);
-        if (!HealthWords.IsOwn(words[at]) && !hasState)
+        var hasState = HasNameWithStateVerb(words);
+        if (!HealthWords.IsAboutOwnHealth(words[at]) && !hasState)
         {
             return false; // a general word, such as “psykisk”, in an announcement
         }
@@ -66,7 +66,7 @@ internal static class HealthTopics
                 return hasState && about.Contains(word);
             }
 
-            if (states.Contains(word) || words[before].IsCapital)
+            if (states.Contains(word) || words[before].IsCapitalised)
             {
                 return true;
             }
@@ -76,16 +76,16 @@ internal static class HealthTopics
     }
 
     /// <summary>True for a name with such a verb: “Kari fikk”, “Kari Nordmann, som har”. Others have something, too: “Vi har kurs”, “Tirsdag er det”.</summary>
-    private static bool SaysWhatSomebodyIs(IReadOnlyList<Word> words) =>
+    private static bool HasNameWithStateVerb(IReadOnlyList<Word> words) =>
         Enumerable
             .Range(1, Math.Max(0, words.Count - 1))
             .Any(index =>
                 states.Contains(words[index].Text)
-                && (IsName(words, index - 1) || (words[index - 1].Text == "som" && IsName(words, index - 2)))
+                && (IsLikelyPersonName(words, index - 1) || (words[index - 1].Text == "som" && IsLikelyPersonName(words, index - 2)))
             );
 
-    private static bool IsName(IReadOnlyList<Word> words, int at) =>
-        at >= 0 && words[at].IsCapital && !words[at].IsAcronym && (at > 0 || NameWords.Given.Contains(words[at].Text));
+    private static bool IsLikelyPersonName(IReadOnlyList<Word> words, int at) =>
+        at >= 0 && words[at].IsCapitalised && !words[at].IsAcronym && (at > 0 || NameWords.Given.Contains(words[at].Text));
 
-    private static FrozenSet<string> Set(params string[] words) => words.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
+    private static FrozenSet<string> CreateSet(params string[] words) => words.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 }

@@ -44,12 +44,12 @@ internal static class HealthWords
     };
 
     /// <summary>True if the word describes somebody's own health.</summary>
-    public static bool IsOwn(Word word) =>
+    public static bool IsAboutOwnHealth(Word word) =>
         whole.Contains(word.Text) ? !IsAmbiguous(word) : word.Text.AsSpan().ContainsAny(own);
 
     /// <summary>True if the word is related to health.</summary>
-    public static bool IsAny(Word word) =>
-        IsOwn(word)
+    public static bool IsHealthRelated(Word word) =>
+        IsAboutOwnHealth(word)
         || word.Text.AsSpan().ContainsAny(topics)
         || (
             word.Text.StartsWith("rus", StringComparison.OrdinalIgnoreCase)

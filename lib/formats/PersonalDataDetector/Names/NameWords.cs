@@ -7,7 +7,7 @@ internal static class NameWords
 {
     /// <summary>Common given names in Norway, of all generations and origins.</summary>
     public static FrozenSet<string> Given { get; } =
-        Set(
+        CreateSet(
             """
             Aasmund Abdi Abdullah Adam Adele Adrian Agathe Agnes Ahmed Aisha Aksel Albert Aleksander Alexander Alf Alfred Ali Alice Alina Allan Alma Amalie Amanda
             Amina Amir Ana Anders Andre André Andrea Andreas Anette Angelica Anita Ann Anna Annar Anne Annette Annika Anniken Ansgar Anton Are Arild Arman Arne
@@ -43,12 +43,12 @@ internal static class NameWords
 
     /// <summary>Given names that are also ordinary words. Alone at the start of a sentence they are not treated as names.</summary>
     public static FrozenSet<string> AlsoWords { get; } =
-        Set(
+        CreateSet(
             "Are Bo Dag Even Frank Håp Hell Jo June Ken Klara Liv Live Lill Max Mai May Moa Odd Per Rolf Rosa Rune Rut Siv Sol Stein Stella Storm Tale Tom Tone Une Unn Vera Vår Viljar Inge Sander Line Stig Hans Andre Finn Endre Vilja Gro Gry Inga Inna Brage Saga Said"
         );
 
     public static FrozenSet<string> Surnames { get; } =
-        Set(
+        CreateSet(
             """
             Aas Abrahamsen Ahmed Ali Amundsen Andersen Andreassen Antonsen Arnesen Aune Bakke Bakken Berg Berge Berger Berntsen Birkeland Bjerke Bråten Brekke
             Bruun Bø Bøe Børresen Christensen Dahl Dahle Dalen Danielsen Edvardsen Eide Eliassen Ellingsen Engebretsen Engen Eriksen Evensen Falk Fjeld Foss
@@ -68,13 +68,13 @@ internal static class NameWords
         ["sen", "sson", "dottir", "datter", "stad", "rud", "seth", "bakk", "bakken", "haugen", "moen", "lien", "gård", "gaard", "ødegård", "eng", "vold",
             "bråten", "hagen", "berget"];
 
-    public static FrozenSet<string> Particles { get; } = Set("von van de der den af al el la ibn");
+    public static FrozenSet<string> Particles { get; } = CreateSet("von van de der den af al el la ibn");
 
     /// <summary>Titles and offices, placed before or after a name.</summary>
     public static FrozenSet<string> Titles { get; } =
         FrozenSet.ToFrozenSet(
             [
-                .. Set(
+                .. CreateSet(
                     """
                     statsråd statsminister statsministeren minister ministeren helseminister helseministeren justisminister sosialminister kongen dronning kronprins
                     professor førsteamanuensis stipendiat forsker forskar forskeren forskaren psykolog psykologspesialist psykiater overlege fastlege lege dr prof
@@ -90,7 +90,7 @@ internal static class NameWords
 
     private static readonly FrozenSet<string> institutions = FrozenSet.ToFrozenSet(
         [
-            .. Set(
+            .. CreateSet(
                 """
                 Norge Noreg Norges Noregs Norsk Norske Oslo Bergen Trondheim Stavanger Tromsø Bodø Skien Hamar Kristiansand Drammen Fredrikstad Sarpsborg Ålesund
                 Molde Haugesund Tønsberg Sandefjord Arendal Lillehammer Gjøvik Sandnes Narvik Harstad Alta Hammerfest Kirkenes Steinkjer Levanger Namsos Voss
@@ -103,7 +103,7 @@ internal static class NameWords
                 Assertive Individual Placement Support United Nations Human Rights European International National Act Day Huset Gård Dommen Saken Modellen
                 """
             ),
-            .. Set(
+            .. CreateSet(
                 """
                 gate gata vei veg veien vegen plass torg minne minnefond legat stiftelse stiftelsen stifting senter senteret hus huset klinikk klinikken skole
                 skolen skule sykehus sykehuset sjukehus sjukehuset kirke kyrkje kommune fylke dps hf as sa ks-modellen modellen metoden skala skalaen
@@ -124,11 +124,11 @@ internal static class NameWords
     ];
 
     /// <summary>True if the word is part of the name of an organisation, a place, a law or a street.</summary>
-    public static bool IsOfAnInstitution(string word) =>
+    public static bool IsInstitutionWord(string word) =>
         institutions.Contains(word)
         || institutionEndings.Any(it => word.EndsWith(it, StringComparison.OrdinalIgnoreCase));
 
-    private static FrozenSet<string> Set(string words) =>
+    private static FrozenSet<string> CreateSet(string words) =>
         FrozenSet.ToFrozenSet(
             words.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries),
             StringComparer.Ordinal

@@ -7,17 +7,17 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 /// </summary>
 internal static class PersonNames
 {
-    public static IEnumerable<PersonName> In(string text, Sentence sentence)
+    public static IEnumerable<PersonName> FindIn(string text, Sentence sentence)
     {
         var words = sentence.Words;
         for (var first = 0; first < words.Count; first++)
         {
-            if (words[first].IsCapital)
+            if (words[first].IsCapitalised)
             {
-                var last = LastOf(text, words, first);
-                if (Within(words, first, last) is { } name && !IsSomethingElse(text, words, name.First, name.Last))
+                var last = LastCapitalisedIndex(text, words, first);
+                if (FindNameWithin(words, first, last) is { } name && !IsNonPersonName(text, words, name.First, name.Last))
                 {
-                    yield return new(name.First, name.Last, HasAnOffice(text, words, name.First, name.Last));
+                    yield return new(name.First, name.Last, HasTitleOrOffice(text, words, name.First, name.Last));
                 }
 
                 first = last;
@@ -26,18 +26,18 @@ internal static class PersonNames
     }
 
     /// <summary>The last of several consecutive capitalised words.</summary>
-    private static int LastOf(string text, IReadOnlyList<Word> words, int first)
+    private static int LastCapitalisedIndex(string text, IReadOnlyList<Word> words, int first)
     {
         var last = first;
         while (
             last + 1 < words.Count
-            && IsNextTo(text, words[last], words[last + 1])
+            && AreAdjacent(text, words[last], words[last + 1])
             && (
-                words[last + 1].IsCapital
+                words[last + 1].IsCapitalised
                 || (
                     NameWords.Particles.Contains(words[last + 1].Text)
                     && last + 2 < words.Count
-                    && words[last + 2].IsCapital
+                    && words[last + 2].IsCapitalised
                 )
             )
         )
@@ -49,10 +49,10 @@ internal static class PersonNames
     }
 
     /// <summary>The name within capitalised words, without the first word of the sentence and titles before it.</summary>
-    private static (int First, int Last)? Within(IReadOnlyList<Word> words, int first, int last)
+    private static (int First, int Last)? FindNameWithin(IReadOnlyList<Word> words, int first, int last)
     {
         while (
-            first < last && !IsGiven(words[first].Text) && (first == 0 || NameWords.Titles.Contains(words[first].Text))
+            first < last && !IsGivenName(words[first].Text) && (first == 0 || NameWords.Titles.Contains(words[first].Text))
         )
         {
             first++;
@@ -60,12 +60,12 @@ internal static class PersonNames
 
         var isName =
             first == last
-                ? IsGiven(words[first].Text) && !(first == 0 && NameWords.AlsoWords.Contains(words[first].Text))
-                : first > 0 || IsGiven(words[first].Text) || IsSurname(words[last].Text);
+                ? IsGivenName(words[first].Text) && !(first == 0 && NameWords.AlsoWords.Contains(words[first].Text))
+                : first > 0 || IsGivenName(words[first].Text) || IsSurname(words[last].Text);
         return isName ? (first, last) : null;
     }
 
-    private static bool IsGiven(string word) =>
+    private static bool IsGivenName(string word) =>
         NameWords.Given.Contains(word)
         || (word.EndsWith('s') && NameWords.Given.Contains(word[..^1]))
         || (
@@ -82,17 +82,17 @@ internal static class PersonNames
     }
 
     /// <summary>True for organisations, places, laws and streets, many of which are named after people.</summary>
-    private static bool IsSomethingElse(string text, IReadOnlyList<Word> words, int first, int last) =>
+    private static bool IsNonPersonName(string text, IReadOnlyList<Word> words, int first, int last) =>
         Enumerable
             .Range(first, last - first + 1)
-            .Any(it => words[it].IsAcronym || NameWords.IsOfAnInstitution(words[it].Text))
+            .Any(it => words[it].IsAcronym || NameWords.IsInstitutionWord(words[it].Text))
         || (
             last + 1 < words.Count
-            && IsNextTo(text, words[last], words[last + 1])
-            && NameWords.IsOfAnInstitution(words[last + 1].Text)
+            && AreAdjacent(text, words[last], words[last + 1])
+            && NameWords.IsInstitutionWord(words[last + 1].Text)
         );
 
-    private static bool HasAnOffice(string text, IReadOnlyList<Word> words, int first, int last) =>
+    private static bool HasTitleOrOffice(string text, IReadOnlyList<Word> words, int first, int last) =>
         Enumerable
             .Range(Math.Max(0, first - 2), Math.Min(2, first))
             .Any(it => NameWords.Titles.Contains(words[it].Text))
@@ -103,9 +103,9 @@ internal static class PersonNames
                 .Range(last + 1, Math.Min(3, words.Count - last - 1))
                 .Any(it => NameWords.Titles.Contains(words[it].Text))
         )
-        || TextContext.Next(text, words[last].To, "(19", "(20", "m.fl", "mfl", "et al");
+        || TextContext.HasWordAfter(text, words[last].To, "(19", "(20", "m.fl", "mfl", "et al");
 
-    private static bool IsNextTo(string text, Word one, Word next) =>
+    private static bool AreAdjacent(string text, Word one, Word next) =>
         next.From - one.To == 1
             ? char.IsWhiteSpace(text[one.To])
             : one.IsInitial && next.From - one.To == 2 && text[one.To] == '.';

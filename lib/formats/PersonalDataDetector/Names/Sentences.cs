@@ -11,12 +11,12 @@ internal static class Sentences
     private static readonly HashSet<string> shortened =
         new(StringComparer.OrdinalIgnoreCase) { "dr", "prof", "st", "jf", "nr", "kap", "bl", "ca", "pkt", "f", "a", "d", "mfl", "tlf", "fru", "hr" };
 
-    public static IEnumerable<Sentence> In(string text)
+    public static IEnumerable<Sentence> Split(string text)
     {
         List<Word> words = [];
-        foreach (var word in Words(text))
+        foreach (var word in SplitIntoWords(text))
         {
-            if (words.Count > 0 && EndsBetween(text, words[^1], word))
+            if (words.Count > 0 && SentenceEndsBetween(text, words[^1], word))
             {
                 yield return new(words);
                 words = [];
@@ -31,23 +31,23 @@ internal static class Sentences
         }
     }
 
-    private static bool EndsBetween(string text, Word last, Word next)
+    private static bool SentenceEndsBetween(string text, Word last, Word next)
     {
         var gap = text.AsSpan(last.To..next.From);
         var line = gap.IndexOf('\n');
         var startsBlock = line >= 0 && (gap[(line + 1)..].Contains('\n') || gap[line..].ContainsAny(beginnings));
         return startsBlock
-            || (next.IsCapital && gap.IndexOfAny(".!?") >= 0 && !last.IsInitial && !shortened.Contains(last.Text));
+            || (next.IsCapitalised && gap.IndexOfAny(".!?") >= 0 && !last.IsInitial && !shortened.Contains(last.Text));
     }
 
-    private static IEnumerable<Word> Words(string text)
+    private static IEnumerable<Word> SplitIntoWords(string text)
     {
         for (var i = 0; i < text.Length; i++)
         {
             if (char.IsLetter(text[i]))
             {
                 var from = i;
-                while (i < text.Length && IsInside(text, i))
+                while (i < text.Length && IsInsideWord(text, i))
                 {
                     i++;
                 }
@@ -57,7 +57,7 @@ internal static class Sentences
         }
     }
 
-    private static bool IsInside(string text, int at) =>
+    private static bool IsInsideWord(string text, int at) =>
         char.IsLetter(text[at])
         || (text[at] is '-' or '\u2011' or '\'' or '’' && at + 1 < text.Length && char.IsLetter(text[at + 1]));
 }

@@ -7,11 +7,11 @@ using NetworkBackend.Lists.Tables;
 namespace NetworkBackend.Lists.Files.Excel;
 
 /// <summary>A text in a workbook.</summary>
-/// <param name="Plain">How it reads in a cell whose font is not struck out.</param>
+/// <param name="TextWhenNotStruck">How it reads in a cell whose font is not struck out.</param>
 /// <param name="InStruckCell">How it reads in one whose font is; null if all of it is then struck out. Parts of a text can have fonts of their own.</param>
-internal readonly record struct ExcelText(string Plain, string? InStruckCell = null);
+internal readonly record struct ExcelText(string TextWhenNotStruck, string? InStruckCell = null);
 
-/// <summary>Says what a cell shows.</summary>
+/// <summary>Reads the text that a cell shows.</summary>
 internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles styles, bool isFrom1904)
 {
     /// <summary>The days between the two ways of Excel to count dates.</summary>
@@ -25,45 +25,45 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
 
     private long characters;
 
-    public static List<ExcelText> SharedTexts(XmlReader? part)
+    public static List<ExcelText> ReadSharedTexts(XmlReader? part)
     {
         using var xml = part;
-        return xml is null ? [] : [.. xml.Children("si").Select(_ => TextOf(xml))];
+        return xml is null ? [] : [.. xml.VisitChildren("si").Select(_ => ReadText(xml))];
     }
 
     /// <summary>Reads the cell that the reader stands on.</summary>
     /// <param name="xml">The reader.</param>
     /// <param name="hasOtherColours">True if white letters may have a background that the cell's format does not say.</param>
-    public (string Text, bool IsInvisible) Read(XmlReader xml, bool hasOtherColours)
+    public (string Text, bool IsInvisible) ReadCell(XmlReader xml, bool hasOtherColours)
     {
-        var type = xml.Attribute("t");
-        var style = styles.Of(xml.Number("s") ?? 0);
+        var type = xml.AttributeValue("t");
+        var style = styles.CellStyleAt(xml.NumberAttribute("s") ?? 0);
         string? value = null;
         ExcelText? inline = null;
         var hasFormula = false;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
             hasFormula |= element == "f";
-            value = element == "v" ? xml.Text() : value;
-            inline = element == "is" ? TextOf(xml) : inline;
+            value = element == "v" ? xml.ReadText() : value;
+            inline = element == "is" ? ReadText(xml) : inline;
         }
 
         // Programs other than spreadsheets save formulas without their results.
         var isUncomputed = hasFormula && (value is null || (value.Length == 0 && type != "str"));
-        var text = inline ?? (isUncomputed ? new(CellMarks.Uncomputed) : Shown(type, value ?? "", style.Numbers));
-        characters += text.Plain.Length;
+        var text = inline ?? (isUncomputed ? new(CellMarks.Uncomputed) : DisplayedText(type, value ?? "", style.NumberFormat));
+        characters += text.TextWhenNotStruck.Length;
         if (characters > MostCharacters)
         {
             throw new ListFileException(ListFileError.TooLargeUnpacked);
         }
 
         return (
-            style.IsStruck ? text.InStruckCell ?? CellMarks.Struck(text.Plain) : text.Plain,
-            style.Numbers.ShowsNothing || (style.IsWhiteOnWhite && !hasOtherColours)
+            style.IsStruckOut ? text.InStruckCell ?? CellMarks.MarkAsStruck(text.TextWhenNotStruck) : text.TextWhenNotStruck,
+            style.NumberFormat.HidesValue || (style.IsWhiteOnWhite && !hasOtherColours)
         );
     }
 
-    private ExcelText Shown(string? type, string value, ExcelFormat format) =>
+    private ExcelText DisplayedText(string? type, string value, ExcelFormat format) =>
         type switch
         {
             _ when value.Length == 0 => new(""),
@@ -80,7 +80,7 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
                     CultureInfo.InvariantCulture,
                     DateTimeStyles.None,
                     out var time
-                ) => new(format.Show(time.ToTimeSpan().TotalDays, 0)),
+                ) => new(format.FormatValue(time.ToTimeSpan().TotalDays, 0)),
             "d"
                 when DateTime.TryParse(
                     value,
@@ -88,53 +88,53 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
                     DateTimeStyles.RoundtripKind,
                     out var moment
                 )
-                    && moment.Year > 100 => new(format.Show(moment.ToOADate(), 0)),
+                    && moment.Year > 100 => new(format.FormatValue(moment.ToOADate(), 0)),
             null
             or "n"
                 when double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-                    && double.IsFinite(number) => new(format.Show(number, isFrom1904 ? DaysUntil1904 : 0)),
-            _ => new(Unescaped(value)),
+                    && double.IsFinite(number) => new(format.FormatValue(number, isFrom1904 ? DaysUntil1904 : 0)),
+            _ => new(Unescape(value)),
         };
 
     /// <summary>Reads a text, without the pronunciation that Japanese versions add.</summary>
-    private static ExcelText TextOf(XmlReader xml)
+    private static ExcelText ReadText(XmlReader xml)
     {
         StringBuilder plain = new(),
             inStruckCell = new();
         var hasParts = false;
-        foreach (var element in xml.Children().Where(it => it is "t" or "r"))
+        foreach (var element in xml.VisitChildren().Where(it => it is "t" or "r"))
         {
-            var (text, isStruck) = element == "t" ? (xml.Text(), null) : RunOf(xml);
+            var (text, isStruck) = element == "t" ? (xml.ReadText(), null) : ReadRun(xml);
             hasParts |= isStruck is not null;
-            plain.Append(isStruck == true ? CellMarks.Struck(text) : text);
-            inStruckCell.Append(isStruck == false ? text : CellMarks.Struck(text));
+            plain.Append(isStruck == true ? CellMarks.MarkAsStruck(text) : text);
+            inStruckCell.Append(isStruck == false ? text : CellMarks.MarkAsStruck(text));
         }
 
         return plain.Length > Longest * 2
             ? throw new ListFileException(ListFileError.TooMuchText)
-            : new(Unescaped(plain.ToString()), hasParts ? Unescaped(inStruckCell.ToString()) : null);
+            : new(Unescape(plain.ToString()), hasParts ? Unescape(inStruckCell.ToString()) : null);
     }
 
-    private static (string Text, bool? IsStruck) RunOf(XmlReader xml)
+    private static (string Text, bool? IsStruck) ReadRun(XmlReader xml)
     {
         var text = "";
         bool? isStruck = null;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
-            isStruck = element == "rPr" ? ExcelStyles.FontOf(xml).IsStruck : isStruck;
-            text = element == "t" ? xml.Text() : text;
+            isStruck = element == "rPr" ? ExcelStyles.ReadFont(xml).IsStruck : isStruck;
+            text = element == "t" ? xml.ReadText() : text;
         }
 
         return (text, isStruck);
     }
 
-    private static string Unescaped(string text) =>
-        Escape()
+    private static string Unescape(string text) =>
+        EscapePattern()
             .Replace(text, it =>
                 $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}"
             );
 
     /// <summary>Excel writes control characters like <c>_x000D_</c>.</summary>
     [GeneratedRegex("_x(00[0-9A-Fa-f]{2})_", RegexOptions.CultureInvariant)]
-    private static partial Regex Escape();
+    private static partial Regex EscapePattern();
 }

@@ -19,7 +19,7 @@ internal sealed partial class ExcelFormat
     /// <summary>A day in the year 2173. Beyond it, a number is no date that anybody meant.</summary>
     private const int LastDay = 100_000;
 
-    private static readonly CultureInfo norwegian = Norwegian();
+    private static readonly CultureInfo norwegian = CreateNorwegianCulture();
 
     private readonly NumberFormat? numbers;
     private readonly bool hasWeekday,
@@ -30,25 +30,25 @@ internal sealed partial class ExcelFormat
 
     private ExcelFormat(string code)
     {
-        var parts = NotShown()
+        var parts = LiteralsAndBracketsPattern()
             .Replace(code, "")
             .Split(';')[0]
             .ToLowerInvariant()
             .Replace("general", "", StringComparison.Ordinal);
-        var days = DayLetters().Matches(parts).Select(it => it.Length).ToArray();
+        var days = DayLettersPattern().Matches(parts).Select(it => it.Length).ToArray();
         hasWeekday = days.Any(it => it > 2);
         hasDay = days.Any(it => it <= 2);
         hasMonth = parts.Contains("mmm", StringComparison.Ordinal);
         hasYear = parts.Contains('y');
         hasTime = parts.Contains('h');
-        ShowsNothing = code.Replace("\"\"", "", StringComparison.Ordinal).Trim() == ";;;";
+        HidesValue = code.Replace("\"\"", "", StringComparison.Ordinal).Trim() == ";;;";
         numbers = code is "" or "@" || code.Equals("general", StringComparison.OrdinalIgnoreCase) ? null : new(code);
     }
 
     /// <summary>True for the format with which people hide a cell's value.</summary>
-    public bool ShowsNothing { get; }
+    public bool HidesValue { get; }
 
-    private bool HasDate => hasWeekday || hasDay || hasMonth || hasYear;
+    private bool HasDateParts => hasWeekday || hasDay || hasMonth || hasYear;
 
     /// <summary>The format with a number; the workbook has codes only for those that are not built in (ECMA-376, part 1, 18.8.30).</summary>
     public static ExcelFormat Of(int number, string? code) =>
@@ -57,20 +57,20 @@ internal sealed partial class ExcelFormat
     /// <summary>Shows a number. Excel stores dates as days, and times as parts of a day.</summary>
     /// <param name="number">The cell's value.</param>
     /// <param name="firstDay">The day from which the workbook counts, in days after 30 December 1899.</param>
-    public string Show(double number, int firstDay)
+    public string FormatValue(double number, int firstDay)
     {
-        if (HasDate || hasTime)
+        if (HasDateParts || hasTime)
         {
-            return number is >= 0 and <= LastDay ? Moment(number, firstDay) : Plain(number);
+            return number is >= 0 and <= LastDay ? FormatDateTime(number, firstDay) : FormatPlainNumber(number);
         }
 
         if (numbers is not { IsValid: true })
         {
-            return Plain(number);
+            return FormatPlainNumber(number);
         }
 
         var limit = numbers.IsDateTimeFormat || numbers.IsTimeSpanFormat ? 1 : 1e15;
-        return number >= 0 && number < limit ? numbers.Format(number, norwegian) : Plain(number);
+        return number >= 0 && number < limit ? numbers.Format(number, norwegian) : FormatPlainNumber(number);
     }
 
     private static string BuiltInCode(int number) =>
@@ -93,14 +93,14 @@ internal sealed partial class ExcelFormat
             _ => "",
         };
 
-    private static string Plain(double number) => number.ToString("0.#########", norwegian);
+    private static string FormatPlainNumber(double number) => number.ToString("0.#########", norwegian);
 
-    private string Moment(double days, int firstDay)
+    private string FormatDateTime(double days, int firstDay)
     {
         var minutes = (long)Math.Round(days * MinutesOfDay);
         var moment = DateTime.FromOADate(firstDay).AddMinutes(minutes);
         var time = moment.ToString("HH:mm", CultureInfo.InvariantCulture);
-        if (!HasDate || days < 1)
+        if (!HasDateParts || days < 1)
         {
             return time;
         }
@@ -117,7 +117,7 @@ internal sealed partial class ExcelFormat
     }
 
     /// <summary>Made by hand, so that the result does not depend on the server's locale data.</summary>
-    private static CultureInfo Norwegian()
+    private static CultureInfo CreateNorwegianCulture()
     {
         var culture = (CultureInfo)CultureInfo.InvariantCulture.Clone();
         culture.NumberFormat.NumberDecimalSeparator = ",";
@@ -130,8 +130,8 @@ internal sealed partial class ExcelFormat
         """("[^"]*")|([\\_*].)|(\[(?!h+\])[^\]]*\])""",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex NotShown();
+    private static partial Regex LiteralsAndBracketsPattern();
 
     [GeneratedRegex("d+", RegexOptions.CultureInvariant)]
-    private static partial Regex DayLetters();
+    private static partial Regex DayLettersPattern();
 }

@@ -4,10 +4,10 @@ using NetworkBackend.Lists.Tables;
 namespace NetworkBackend.Lists.Files.Excel;
 
 /// <summary>Reads the rows of a sheet: without what is hidden, and with a merged cell in each row that it stands beside.</summary>
-internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells values)
+internal sealed class ExcelSheet(VisibleTable table, SheetLayout layout, ExcelCells values)
 {
     /// <summary>The last column stands for all that a list cannot have.</summary>
-    private const int Width = SeenTable.MostColumns + 1;
+    private const int Width = VisibleTable.MostColumns + 1;
 
     private readonly string[] cells = new string[Width];
 
@@ -15,19 +15,19 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
     private readonly (MergedArea Area, string Text)[] merged = new (MergedArea, string)[Width];
     private int nextArea;
 
-    public void Read(XmlReader part)
+    public void ReadRowsIntoTable(XmlReader part)
     {
         using var xml = part;
         var number = 0;
         foreach (
-            var _ in xml.Children("sheetData")
-                .SelectMany(_ => xml.Children("row"))
-                .TakeWhile(_ => table.Exceeded is null)
+            var _ in xml.VisitChildren("sheetData")
+                .SelectMany(_ => xml.VisitChildren("row"))
+                .TakeWhile(_ => table.ExceededLimit is null)
         )
         {
-            number = xml.Number("r") ?? number + 1;
-            var isHidden = xml.Flag("hidden") || xml.IsZero("ht");
-            if (ReadCells(xml, number, isHidden))
+            number = xml.NumberAttribute("r") ?? number + 1;
+            var isHidden = xml.IsAttributeTrue("hidden") || xml.IsAttributeZero("ht");
+            if (ReadRowCells(xml, number, isHidden))
             {
                 Add(number, isHidden);
             }
@@ -35,15 +35,15 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
     }
 
     /// <summary>Returns whether any cell of the row has a value.</summary>
-    private bool ReadCells(XmlReader xml, int number, bool isRowHidden)
+    private bool ReadRowCells(XmlReader xml, int number, bool isRowHidden)
     {
         Array.Fill(cells, "");
         var column = -1;
         var hasAny = false;
-        foreach (var _ in xml.Children("c"))
+        foreach (var _ in xml.VisitChildren("c"))
         {
-            column = SheetLayout.ColumnOf(xml.Attribute("r")) ?? column + 1;
-            var (text, isInvisible) = values.Read(xml, layout.HasOtherColours);
+            column = SheetLayout.ColumnIndexOf(xml.AttributeValue("r")) ?? column + 1;
+            var (text, isInvisible) = values.ReadCell(xml, layout.MayHaveOtherBackground);
             if (string.IsNullOrWhiteSpace(text))
             {
                 continue;
@@ -51,11 +51,11 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
 
             if (isInvisible && !isRowHidden)
             {
-                table.HideTextIn(number);
+                table.NoteHiddenTextIn(number);
             }
-            else if (column >= SeenTable.MostColumns && layout.Hides(column))
+            else if (column >= VisibleTable.MostColumns && layout.IsColumnHidden(column))
             {
-                table.HideColumn(column);
+                table.NoteHiddenColumn(column);
             }
             else if (!isInvisible)
             {
@@ -69,10 +69,10 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
 
     private void Add(int number, bool isHidden)
     {
-        BeginAreas(number);
+        BeginMergedAreas(number);
         if (isHidden)
         {
-            table.HideRow(number, cells);
+            table.NoteHiddenRow(number, cells);
             return;
         }
 
@@ -82,12 +82,12 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
         {
             var (area, text) = merged[column];
             var isMerged = text is not null && number <= area.Bottom;
-            if (column < SeenTable.MostColumns && layout.Hides(column))
+            if (column < VisibleTable.MostColumns && layout.IsColumnHidden(column))
             {
                 seen[column] = "";
                 if (cells[column].Length > 0 && !isMerged)
                 {
-                    table.HideColumn(column);
+                    table.NoteHiddenColumn(column);
                 }
             }
             else if (isMerged)
@@ -106,12 +106,12 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
     }
 
     /// <summary>A merged cell shows the value of its upper left corner, also if that row or column is hidden.</summary>
-    private void BeginAreas(int number)
+    private void BeginMergedAreas(int number)
     {
-        for (; nextArea < layout.Merged.Count && layout.Merged[nextArea].Top <= number; nextArea++)
+        for (; nextArea < layout.MergedAreas.Count && layout.MergedAreas[nextArea].Top <= number; nextArea++)
         {
-            var area = layout.Merged[nextArea];
-            for (var column = area.Left; column <= Math.Min(area.Right, SeenTable.MostColumns - 1); column++)
+            var area = layout.MergedAreas[nextArea];
+            for (var column = area.Left; column <= Math.Min(area.Right, VisibleTable.MostColumns - 1); column++)
             {
                 merged[column] = (area, area.Top == number ? cells[area.Left] : "");
             }

@@ -3,10 +3,10 @@ using System.Xml;
 namespace NetworkBackend.Lists.Files.Excel;
 
 /// <summary>How a cell is shown.</summary>
-/// <param name="Numbers">How it shows numbers.</param>
-/// <param name="IsStruck">True if its font is struck out.</param>
+/// <param name="NumberFormat">How it shows numbers.</param>
+/// <param name="IsStruckOut">True if its font is struck out.</param>
 /// <param name="IsWhiteOnWhite">True for white letters without a background.</param>
-internal readonly record struct CellStyle(ExcelFormat Numbers, bool IsStruck, bool IsWhiteOnWhite);
+internal readonly record struct CellStyle(ExcelFormat NumberFormat, bool IsStruckOut, bool IsWhiteOnWhite);
 
 /// <summary>The formats of a workbook's cells.</summary>
 internal sealed class ExcelStyles
@@ -21,15 +21,15 @@ internal sealed class ExcelStyles
     private readonly Dictionary<int, ExcelFormat> formats = [];
 
     /// <summary>The numbers of the formats for conditional formatting that strike out text.</summary>
-    public HashSet<int> StrikingRules { get; } = [];
+    public HashSet<int> StrikethroughRuleIds { get; } = [];
 
     public static ExcelStyles Read(XmlReader? part)
     {
         ExcelStyles styles = new();
         using var xml = part;
-        foreach (var group in xml?.Children() ?? [])
+        foreach (var group in xml?.VisitChildren() ?? [])
         {
-            foreach (var (index, _) in xml!.Children().Take(MostInGroup).Index())
+            foreach (var (index, _) in xml!.VisitChildren().Take(MostInGroup).Index())
             {
                 styles.Add(xml!, group, index);
             }
@@ -39,20 +39,20 @@ internal sealed class ExcelStyles
     }
 
     /// <summary>Reads a font, or the properties of a part of a text.</summary>
-    public static (bool IsStruck, bool IsWhite) FontOf(XmlReader xml)
+    public static (bool IsStruck, bool IsWhite) ReadFont(XmlReader xml)
     {
         var isStruck = false;
         var isWhite = false;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
-            isStruck |= element == "strike" && xml.IsOn();
-            isWhite |= element == "color" && IsWhite(xml);
+            isStruck |= element == "strike" && xml.IsSwitchedOn();
+            isWhite |= element == "color" && IsWhiteColour(xml);
         }
 
         return (isStruck, isWhite);
     }
 
-    public CellStyle Of(int style)
+    public CellStyle CellStyleAt(int style)
     {
         var (numbers, font, fill) = cells.ElementAtOrDefault(style);
         var (isStruck, isWhite) = fonts.ElementAtOrDefault(font);
@@ -69,32 +69,32 @@ internal sealed class ExcelStyles
         switch (group)
         {
             case "numFmts":
-                codes[xml.Number("numFmtId") ?? 0] = xml.Attribute("formatCode") ?? "";
+                codes[xml.NumberAttribute("numFmtId") ?? 0] = xml.AttributeValue("formatCode") ?? "";
                 break;
             case "fonts":
-                fonts.Add(FontOf(xml));
+                fonts.Add(ReadFont(xml));
                 break;
             case "fills":
-                isBlank.Add(xml.Children().All(it => it == "patternFill" && IsBlankPattern(xml)));
+                isBlank.Add(xml.VisitChildren().All(it => it == "patternFill" && IsBlankFill(xml)));
                 break;
             case "cellXfs":
-                cells.Add((xml.Number("numFmtId") ?? 0, xml.Number("fontId") ?? 0, xml.Number("fillId") ?? 0));
+                cells.Add((xml.NumberAttribute("numFmtId") ?? 0, xml.NumberAttribute("fontId") ?? 0, xml.NumberAttribute("fillId") ?? 0));
                 break;
-            case "dxfs" when xml.Children("font").Any(_ => FontOf(xml).IsStruck):
-                StrikingRules.Add(index);
+            case "dxfs" when xml.VisitChildren("font").Any(_ => ReadFont(xml).IsStruck):
+                StrikethroughRuleIds.Add(index);
                 break;
         }
     }
 
-    private static bool IsBlankPattern(XmlReader xml) =>
-        xml.Attribute("patternType") is null or "none" || xml.Children("fgColor").Any(_ => IsWhite(xml));
+    private static bool IsBlankFill(XmlReader xml) =>
+        xml.AttributeValue("patternType") is null or "none" || xml.VisitChildren("fgColor").Any(_ => IsWhiteColour(xml));
 
     /// <summary>The first colour of a theme is its background.</summary>
-    private static bool IsWhite(XmlReader xml) =>
-        (xml.Attribute("tint") is null || xml.IsZero("tint"))
+    private static bool IsWhiteColour(XmlReader xml) =>
+        (xml.AttributeValue("tint") is null || xml.IsAttributeZero("tint"))
         && (
-            xml.Number("theme") is { } theme
+            xml.NumberAttribute("theme") is { } theme
                 ? theme == 0
-                : xml.Attribute("rgb")?.EndsWith("FFFFFF", StringComparison.OrdinalIgnoreCase) == true
+                : xml.AttributeValue("rgb")?.EndsWith("FFFFFF", StringComparison.OrdinalIgnoreCase) == true
         );
 }

@@ -4,13 +4,13 @@ namespace NetworkBackend.Lists.Files.Excel;
 internal static class ExcelWorkbook
 {
     /// <summary>Reads one sheet at a time, so that the caller need not keep them all.</summary>
-    public static IEnumerable<SeenTable> Tables(OfficePackage package, string main)
+    public static IEnumerable<VisibleTable> ReadTables(OfficePackage package, string main)
     {
         var relations = package.RelationsOf(main);
-        var (sheets, open, isFrom1904) = Contents(package, main);
-        var styles = ExcelStyles.Read(package.OpenRelated(relations, "styles"));
+        var (sheets, open, isFrom1904) = ReadSheetList(package, main);
+        var styles = ExcelStyles.Read(package.OpenRelatedPart(relations, "styles"));
         ExcelCells cells = new(
-            ExcelCells.SharedTexts(package.OpenRelated(relations, "sharedStrings")),
+            ExcelCells.ReadSharedTexts(package.OpenRelatedPart(relations, "sharedStrings")),
             styles,
             isFrom1904
         );
@@ -19,22 +19,22 @@ internal static class ExcelWorkbook
         {
             if (
                 relations.FirstOrDefault(it => it.Id == sheet.Id && it.Kind == "worksheet") is { } part
-                && read.Add(part.Path)
+                && read.Add(part.TargetPath)
             )
             {
-                var layout = SheetLayout.Read(package.Open(part.Path));
-                SeenTable table = new(sheet.Name)
+                var layout = SheetLayout.Read(package.OpenPart(part.TargetPath));
+                VisibleTable table = new(sheet.Name)
                 {
-                    IsOpen = index == open,
-                    HasRules = layout.Rules.Overlaps(styles.StrikingRules),
+                    IsActiveSheet = index == open,
+                    HasStrikethroughRules = layout.ConditionalFormatIds.Overlaps(styles.StrikethroughRuleIds),
                 };
-                new ExcelSheet(table, layout, cells).Read(package.Open(part.Path));
+                new ExcelSheet(table, layout, cells).ReadRowsIntoTable(package.OpenPart(part.TargetPath));
                 yield return table;
             }
         }
     }
 
-    private static (List<(string Name, string? Id, bool IsVisible)> Sheets, int Open, bool IsFrom1904) Contents(
+    private static (List<(string Name, string? Id, bool IsVisible)> Sheets, int Open, bool IsFrom1904) ReadSheetList(
         OfficePackage package,
         string main
     )
@@ -42,26 +42,26 @@ internal static class ExcelWorkbook
         List<(string, string?, bool)> sheets = [];
         var open = 0;
         var isFrom1904 = false;
-        using var xml = package.Open(main);
-        foreach (var element in xml.Children())
+        using var xml = package.OpenPart(main);
+        foreach (var element in xml.VisitChildren())
         {
             switch (element)
             {
                 case "workbookPr":
-                    isFrom1904 = xml.Flag("date1904");
+                    isFrom1904 = xml.IsAttributeTrue("date1904");
                     break;
                 case "bookViews":
-                    open = xml.Children().Select(_ => xml.Number("activeTab")).FirstOrDefault() ?? 0;
+                    open = xml.VisitChildren().Select(_ => xml.NumberAttribute("activeTab")).FirstOrDefault() ?? 0;
                     break;
                 case "sheets":
                     sheets.AddRange(
-                        xml.Children("sheet")
+                        xml.VisitChildren("sheet")
                             .Take(ListFiles.MostTables + 1)
                             .Select(_ =>
                                 (
-                                    xml.Attribute("name") ?? "",
-                                    xml.Attribute("id"),
-                                    xml.Attribute("state") is null or "visible"
+                                    xml.AttributeValue("name") ?? "",
+                                    xml.AttributeValue("id"),
+                                    xml.AttributeValue("state") is null or "visible"
                                 )
                             )
                     );

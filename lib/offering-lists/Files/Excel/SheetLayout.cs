@@ -15,46 +15,46 @@ internal sealed class SheetLayout
     private readonly bool[] hidden = new bool[Columns];
 
     /// <summary>The merged cells, from the top.</summary>
-    public List<MergedArea> Merged { get; } = [];
+    public List<MergedArea> MergedAreas { get; } = [];
 
     /// <summary>The numbers of the formats that conditional formatting can give to cells.</summary>
-    public HashSet<int> Rules { get; } = [];
+    public HashSet<int> ConditionalFormatIds { get; } = [];
 
     /// <summary>True if cells can have a background that their own format does not say.</summary>
-    public bool HasOtherColours { get; private set; }
+    public bool MayHaveOtherBackground { get; private set; }
 
     public static SheetLayout Read(XmlReader part)
     {
         SheetLayout layout = new();
         using var xml = part;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
-            layout.HasOtherColours |=
+            layout.MayHaveOtherBackground |=
                 element is "conditionalFormatting" or "picture" || (element == "tableParts" && !xml.IsEmptyElement);
             switch (element)
             {
                 case "cols":
-                    layout.ReadColumns(xml);
+                    layout.ReadHiddenColumns(xml);
                     break;
                 case "mergeCells":
-                    layout.Merged.AddRange(
-                        xml.Children().Select(_ => AreaOf(xml.Attribute("ref") ?? "")).OfType<MergedArea>()
+                    layout.MergedAreas.AddRange(
+                        xml.VisitChildren().Select(_ => ParseMergedArea(xml.AttributeValue("ref") ?? "")).OfType<MergedArea>()
                     );
                     break;
                 case "conditionalFormatting":
-                    layout.Rules.UnionWith(xml.Children().Select(_ => xml.Number("dxfId")).OfType<int>());
+                    layout.ConditionalFormatIds.UnionWith(xml.VisitChildren().Select(_ => xml.NumberAttribute("dxfId")).OfType<int>());
                     break;
             }
         }
 
-        layout.Merged.Sort((one, other) => one.Top.CompareTo(other.Top));
+        layout.MergedAreas.Sort((one, other) => one.Top.CompareTo(other.Top));
         return layout;
     }
 
-    public bool Hides(int column) => column < Columns && hidden[column];
+    public bool IsColumnHidden(int column) => column < Columns && hidden[column];
 
     /// <summary>The column of a reference such as <c>C7</c>, from 0; null if it has none.</summary>
-    public static int? ColumnOf(string? reference)
+    public static int? ColumnIndexOf(string? reference)
     {
         if (reference is not [var first, ..] || !char.IsAsciiLetter(first))
         {
@@ -65,22 +65,22 @@ internal sealed class SheetLayout
         return letters.Aggregate(0, (sum, it) => (sum * 26) + char.ToUpperInvariant(it) - 'A' + 1) - 1;
     }
 
-    private void ReadColumns(XmlReader xml)
+    private void ReadHiddenColumns(XmlReader xml)
     {
-        foreach (var _ in xml.Children().Take(Columns).Where(_ => xml.Flag("hidden") || xml.IsZero("width")))
+        foreach (var _ in xml.VisitChildren().Take(Columns).Where(_ => xml.IsAttributeTrue("hidden") || xml.IsAttributeZero("width")))
         {
-            var first = Math.Clamp(xml.Number("min") ?? 1, 1, Columns);
-            hidden.AsSpan(first - 1, Math.Clamp(xml.Number("max") ?? first, first, Columns) - first + 1).Fill(true);
+            var first = Math.Clamp(xml.NumberAttribute("min") ?? 1, 1, Columns);
+            hidden.AsSpan(first - 1, Math.Clamp(xml.NumberAttribute("max") ?? first, first, Columns) - first + 1).Fill(true);
         }
     }
 
-    private static MergedArea? AreaOf(string area) =>
+    private static MergedArea? ParseMergedArea(string area) =>
         area.Split(':') is [var from, var to]
-        && (RowOf(from), ColumnOf(from), RowOf(to), ColumnOf(to)) is ({ } top, { } left, { } bottom, { } right)
+        && (RowNumberOf(from), ColumnIndexOf(from), RowNumberOf(to), ColumnIndexOf(to)) is ({ } top, { } left, { } bottom, { } right)
             ? new(top, left, bottom, right)
             : null;
 
-    private static int? RowOf(string reference) =>
+    private static int? RowNumberOf(string reference) =>
         int.TryParse(string.Concat(reference.SkipWhile(char.IsAsciiLetter)), CultureInfo.InvariantCulture, out var row)
             ? row
             : null;

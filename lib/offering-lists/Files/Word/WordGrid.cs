@@ -4,9 +4,9 @@ namespace NetworkBackend.Lists.Files.Word;
 
 /// <summary>A cell of a table in Word.</summary>
 /// <param name="Text">What it says; for a cell that goes on from the row above, what that one says.</param>
-/// <param name="Start">Its first column in the table's grid, from 0.</param>
-/// <param name="End">The column after its last one.</param>
-internal readonly record struct WordCell(string Text, int Start, int End);
+/// <param name="StartColumn">Its first column in the table's grid, from 0.</param>
+/// <param name="EndColumn">The column after its last one.</param>
+internal readonly record struct WordCell(string Text, int StartColumn, int EndColumn);
 
 /// <summary>
 /// Finds the columns that the author of a table sees. Word's grid has more of them as soon as somebody has dragged the border of one cell, so the row with
@@ -14,7 +14,7 @@ internal readonly record struct WordCell(string Text, int Start, int End);
 /// </summary>
 internal sealed class WordGrid(WordCell[] widest)
 {
-    public string[] TextsOf(WordCell[] row)
+    public string[] TextsByColumn(WordCell[] row)
     {
         if (row.Length == widest.Length)
         {
@@ -23,7 +23,7 @@ internal sealed class WordGrid(WordCell[] widest)
 
         var cells = widest
             .Select(column =>
-                row.Where(it => Shared(it, column) > 0).DefaultIfEmpty(new("", 0, 0)).MaxBy(it => Shared(it, column))
+                row.Where(it => OverlapWidth(it, column) > 0).DefaultIfEmpty(new("", 0, 0)).MaxBy(it => OverlapWidth(it, column))
             )
             .ToArray();
         var texts = cells.Select(
@@ -35,6 +35,6 @@ internal sealed class WordGrid(WordCell[] widest)
         return [.. texts, .. row.Except(cells).Select(it => it.Text)];
     }
 
-    private static int Shared(WordCell cell, WordCell column) =>
-        Math.Min(cell.End, column.End) - Math.Max(cell.Start, column.Start);
+    private static int OverlapWidth(WordCell cell, WordCell column) =>
+        Math.Min(cell.EndColumn, column.EndColumn) - Math.Max(cell.StartColumn, column.StartColumn);
 }

@@ -3,9 +3,9 @@ using System.Xml;
 namespace NetworkBackend.Lists.Files.Word;
 
 /// <summary>Whether text is struck out or hidden; null where the style around it decides.</summary>
-internal readonly record struct TextLook(bool? IsStruck, bool? IsHidden)
+internal readonly record struct TextFormatting(bool? IsStruckOut, bool? IsHidden)
 {
-    public TextLook Over(TextLook other) => new(IsStruck ?? other.IsStruck, IsHidden ?? other.IsHidden);
+    public TextFormatting InheritFrom(TextFormatting other) => new(IsStruckOut ?? other.IsStruckOut, IsHidden ?? other.IsHidden);
 }
 
 /// <summary>The styles of a Word document, as far as they strike out or hide text.</summary>
@@ -14,21 +14,21 @@ internal sealed class WordStyles
     /// <summary>A damaged file can have styles that are based on each other.</summary>
     private const int LongestChain = 20;
 
-    private readonly Dictionary<string, (TextLook Look, string? BasedOn)> styles = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (TextFormatting Look, string? BasedOn)> styles = new(StringComparer.Ordinal);
 
     public static WordStyles Read(XmlReader? part)
     {
         WordStyles all = new();
         using var xml = part;
-        foreach (var _ in xml?.Children("style") ?? [])
+        foreach (var _ in xml?.VisitChildren("style") ?? [])
         {
-            var id = xml!.Attribute("styleId") ?? "";
-            TextLook look = default;
+            var id = xml!.AttributeValue("styleId") ?? "";
+            TextFormatting look = default;
             string? basedOn = null;
-            foreach (var element in xml!.Children())
+            foreach (var element in xml!.VisitChildren())
             {
-                basedOn = element == "basedOn" ? xml!.Attribute("val") : basedOn;
-                look = element == "rPr" ? all.LookOf(xml!) : look;
+                basedOn = element == "basedOn" ? xml!.AttributeValue("val") : basedOn;
+                look = element == "rPr" ? all.ReadRunFormatting(xml!) : look;
             }
 
             all.styles[id] = (look, basedOn);
@@ -37,12 +37,12 @@ internal sealed class WordStyles
         return all;
     }
 
-    public TextLook Named(string? id)
+    public TextFormatting FormattingOfStyle(string? id)
     {
-        TextLook look = default;
+        TextFormatting look = default;
         for (var step = 0; step < LongestChain && id is not null && styles.TryGetValue(id, out var style); step++)
         {
-            look = look.Over(style.Look);
+            look = look.InheritFrom(style.Look);
             id = style.BasedOn;
         }
 
@@ -50,21 +50,21 @@ internal sealed class WordStyles
     }
 
     /// <summary>Reads the properties of a run of text.</summary>
-    public TextLook LookOf(XmlReader xml)
+    public TextFormatting ReadRunFormatting(XmlReader xml)
     {
-        TextLook own = default,
+        TextFormatting own = default,
             style = default;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
-            style = element == "rStyle" ? Named(xml.Attribute("val")) : style;
+            style = element == "rStyle" ? FormattingOfStyle(xml.AttributeValue("val")) : style;
             own = element switch
             {
-                "strike" or "dstrike" => own with { IsStruck = own.IsStruck == true || xml.IsOn() },
-                "vanish" => own with { IsHidden = xml.IsOn() },
+                "strike" or "dstrike" => own with { IsStruckOut = own.IsStruckOut == true || xml.IsSwitchedOn() },
+                "vanish" => own with { IsHidden = xml.IsSwitchedOn() },
                 _ => own,
             };
         }
 
-        return own.Over(style);
+        return own.InheritFrom(style);
     }
 }

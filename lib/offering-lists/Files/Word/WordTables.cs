@@ -23,16 +23,16 @@ internal sealed class WordTables(WordStyles styles)
     /// <summary>So many paragraphs before a table can be about its rows.</summary>
     private const int MostCaptions = 5;
 
-    private readonly List<Table> tables = [];
+    private readonly List<WordTable> tables = [];
     private readonly List<string> paragraphs = [];
     private string[] captions = [];
     private int keptRows;
 
     /// <summary>The tables. Those with the same first row are one list, which goes on after a page break or a heading.</summary>
-    public static IEnumerable<SeenTable> In(OfficePackage package, string main)
+    public static IEnumerable<VisibleTable> ReadAll(OfficePackage package, string main)
     {
-        WordTables document = new(WordStyles.Read(package.OpenRelated(package.RelationsOf(main), "styles")));
-        using (var xml = package.Open(main))
+        WordTables document = new(WordStyles.Read(package.OpenRelatedPart(package.RelationsOf(main), "styles")));
+        using (var xml = package.OpenPart(main))
         {
             document.ReadBlocks(xml);
         }
@@ -44,16 +44,16 @@ internal sealed class WordTables(WordStyles styles)
                 StringComparer.OrdinalIgnoreCase
             )
             .Select(same =>
-                document.Joined(
+                document.JoinTables(
                     string.Create(CultureInfo.InvariantCulture, $"tabell {same.First().Index + 1}"),
                     same.Select(it => it.Item)
                 )
             );
     }
 
-    private SeenTable Joined(string name, IEnumerable<Table> parts)
+    private VisibleTable JoinTables(string name, IEnumerable<WordTable> parts)
     {
-        SeenTable seen = new(name);
+        VisibleTable seen = new(name);
         List<string> taken = [];
         var above = 0;
         foreach (var table in parts)
@@ -75,37 +75,37 @@ internal sealed class WordTables(WordStyles styles)
             {
                 if (row.IsHidden)
                 {
-                    seen.HideRow(above + row.Number, row.Cells.Select(it => it.Text));
+                    seen.NoteHiddenRow(above + row.Number, row.Cells.Select(it => it.Text));
                     continue;
                 }
 
-                seen.Add(above + row.Number, grid.TextsOf(row.Cells));
+                seen.Add(above + row.Number, grid.TextsByColumn(row.Cells));
                 if (row.HasHiddenText)
                 {
-                    seen.HideTextIn(above + row.Number);
+                    seen.NoteHiddenTextIn(above + row.Number);
                 }
             }
 
             above += table.Rows[^1].Number;
         }
 
-        seen.Around =
+        seen.SurroundingParagraphs =
         [
             .. paragraphs
                 .Except(taken)
-                .Select(it => ListText.Tidy(CellMarks.WithoutStruck(it)))
+                .Select(it => ListText.NormaliseCell(CellMarks.WithoutStruckText(it)))
                 .Where(it => it.Any(char.IsLetterOrDigit)),
         ];
         return seen;
     }
 
     private static bool IsAboutRows(string caption) =>
-        WhenInWords.IsAboutRowsBelow(caption)
-        || CellWords.CalledOffInHeading(caption) is not null
-        || CellWords.PriceIn(caption) is not null
-        || CellWords.NamesIn(caption, hasFirst: false).Any();
+        ParsedSchedule.IsAboutRowsBelow(caption)
+        || CellWords.FindCancellationInHeading(caption) is not null
+        || CellWords.FindPrice(caption) is not null
+        || CellWords.PossibleTownNames(caption, hasFirst: false).Any();
 
-    private void Keep(string paragraph)
+    private void RememberParagraph(string paragraph)
     {
         var caption = paragraph.Length > LongestParagraph ? $"{paragraph[..LongestParagraph]}…" : paragraph;
         captions = [.. captions.TakeLast(MostCaptions - 1), caption];
@@ -117,15 +117,15 @@ internal sealed class WordTables(WordStyles styles)
 
     private void ReadBlocks(XmlReader xml)
     {
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
             if (element is "p" or "tbl")
             {
                 WordText text = new(styles, ReadTable);
-                text.Read(xml);
+                text.AppendCurrentElement(xml);
                 if (element == "p" && text.ToString() is { Length: > 0 } caption)
                 {
-                    Keep(caption);
+                    RememberParagraph(caption);
                 }
             }
             else
@@ -138,10 +138,10 @@ internal sealed class WordTables(WordStyles styles)
     /// <summary>Keeps a table, and returns its text for the cell that it may stand in.</summary>
     private string ReadTable(XmlReader xml)
     {
-        Table table = new(captions, []);
+        WordTable table = new(captions, []);
         captions = [];
         WordCell[] above = [];
-        foreach (var (index, _) in Within(xml, "tr").Index())
+        foreach (var (index, _) in ChildrenIncludingFormFields(xml, "tr").Index())
         {
             if (ReadRow(xml, index + 1, ref above) is { } row)
             {
@@ -176,7 +176,7 @@ internal sealed class WordTables(WordStyles styles)
     }
 
     /// <summary>Reads a row; null if it has no text of its own, or was deleted with tracked changes.</summary>
-    private Row? ReadRow(XmlReader xml, int number, ref WordCell[] above)
+    private WordTableRow? ReadRow(XmlReader xml, int number, ref WordCell[] above)
     {
         List<WordCell> cells = [];
         var column = 0;
@@ -184,15 +184,15 @@ internal sealed class WordTables(WordStyles styles)
         var isHidden = false;
         var hasText = false;
         var hasHiddenText = false;
-        foreach (var element in Within(xml, "tc", "trPr").Take(MostCells + 1))
+        foreach (var element in ChildrenIncludingFormFields(xml, "tc", "trPr").Take(MostCells + 1))
         {
             if (element == "trPr")
             {
-                foreach (var property in xml.Children())
+                foreach (var property in xml.VisitChildren())
                 {
-                    column = property == "gridBefore" ? Math.Clamp(xml.Number("val") ?? 0, 0, WidestCell) : column;
+                    column = property == "gridBefore" ? Math.Clamp(xml.NumberAttribute("val") ?? 0, 0, WidestCell) : column;
                     isDeleted = isDeleted || property == "del";
-                    isHidden = isHidden || (property == "hidden" && xml.IsOn());
+                    isHidden = isHidden || (property == "hidden" && xml.IsSwitchedOn());
                 }
 
                 continue;
@@ -206,13 +206,13 @@ internal sealed class WordTables(WordStyles styles)
             hasHiddenText = hasHiddenText || text.HasHiddenText;
             if (merge == "hMerge" && cells.Count > 0)
             {
-                cells[^1] = cells[^1] with { End = column };
+                cells[^1] = cells[^1] with { EndColumn = column };
             }
             else
             {
                 var shown =
                     merge == "vMerge"
-                        ? above.FirstOrDefault(it => it.Start <= start && start < it.End).Text ?? ""
+                        ? above.FirstOrDefault(it => it.StartColumn <= start && start < it.EndColumn).Text ?? ""
                         : own;
                 cells.Add(new(shown, start, column));
             }
@@ -230,18 +230,18 @@ internal sealed class WordTables(WordStyles styles)
         WordText text = new(styles, ReadTable);
         var span = 1;
         string? from = null;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
             if (element != "tcPr")
             {
-                text.Read(xml);
+                text.AppendCurrentElement(xml);
                 continue;
             }
 
-            foreach (var property in xml.Children())
+            foreach (var property in xml.VisitChildren())
             {
-                span = property == "gridSpan" ? Math.Clamp(xml.Number("val") ?? 1, 1, WidestCell) : span;
-                from = property is "vMerge" or "hMerge" && xml.Attribute("val") != "restart" ? property : from;
+                span = property == "gridSpan" ? Math.Clamp(xml.NumberAttribute("val") ?? 1, 1, WidestCell) : span;
+                from = property is "vMerge" or "hMerge" && xml.AttributeValue("val") != "restart" ? property : from;
             }
         }
 
@@ -249,18 +249,18 @@ internal sealed class WordTables(WordStyles styles)
     }
 
     /// <summary>The children with these names. Rows and cells can also stand in the fields of a form.</summary>
-    private static IEnumerable<string> Within(XmlReader xml, params string[] names) =>
-        xml.Children()
+    private static IEnumerable<string> ChildrenIncludingFormFields(XmlReader xml, params string[] names) =>
+        xml.VisitChildren()
             .SelectMany(child =>
                 child switch
                 {
                     _ when names.Contains(child) => [child],
-                    "sdt" or "sdtContent" or "customXml" => Within(xml, names),
+                    "sdt" or "sdtContent" or "customXml" => ChildrenIncludingFormFields(xml, names),
                     _ => [],
                 }
             );
 
-    private sealed record Row(int Number, WordCell[] Cells, bool IsHidden, bool HasHiddenText);
+    private sealed record WordTableRow(int Number, WordCell[] Cells, bool IsHidden, bool HasHiddenText);
 
-    private sealed record Table(string[] Captions, List<Row> Rows);
+    private sealed record WordTable(string[] Captions, List<WordTableRow> Rows);
 }

@@ -16,12 +16,12 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
     public override string ToString() => text.ToString().Trim();
 
     /// <summary>Adds the element that the reader stands on.</summary>
-    public void Read(XmlReader xml, TextLook look = default)
+    public void AppendCurrentElement(XmlReader xml, TextFormatting look = default)
     {
         switch (xml.LocalName)
         {
             case "t":
-                Add(xml.Text(), look);
+                Add(xml.ReadText(), look);
                 break;
             case "tab" or "ptab":
                 Add(" ", look);
@@ -33,7 +33,7 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
                 Add("-", look);
                 break;
             case "sym":
-                Add(SymbolOf(xml), look);
+                Add(ReadSymbol(xml), look);
                 break;
             case "tbl":
                 Add($"{readTable(xml)}\n", default);
@@ -42,29 +42,29 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
             case "Fallback": // The copy of a text box for older versions of Word.
                 break;
             case "sdt":
-                ReadField(xml, look);
+                AppendFormField(xml, look);
                 break;
             default:
-                ReadChildren(xml, look);
+                AppendChildElements(xml, look);
                 break;
         }
     }
 
-    private void ReadChildren(XmlReader xml, TextLook look)
+    private void AppendChildElements(XmlReader xml, TextFormatting look)
     {
         var isParagraph = xml.LocalName == "p";
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
             switch (element)
             {
                 case "pPr":
-                    look = styles.Named(xml.Children("pStyle").Select(_ => xml.Attribute("val")).FirstOrDefault());
+                    look = styles.FormattingOfStyle(xml.VisitChildren("pStyle").Select(_ => xml.AttributeValue("val")).FirstOrDefault());
                     break;
                 case "rPr":
-                    look = styles.LookOf(xml).Over(look);
+                    look = styles.ReadRunFormatting(xml).InheritFrom(look);
                     break;
                 default:
-                    Read(xml, look);
+                    AppendCurrentElement(xml, look);
                     break;
             }
         }
@@ -76,29 +76,29 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
     }
 
     /// <summary>A field of a form that nobody has filled in says "Klikk her for å skrive inn tekst".</summary>
-    private void ReadField(XmlReader xml, TextLook look)
+    private void AppendFormField(XmlReader xml, TextFormatting look)
     {
         var isPrompt = false;
-        foreach (var element in xml.Children())
+        foreach (var element in xml.VisitChildren())
         {
-            isPrompt |= element == "sdtPr" && xml.Children("showingPlcHdr").Any(_ => xml.IsOn());
+            isPrompt |= element == "sdtPr" && xml.VisitChildren("showingPlcHdr").Any(_ => xml.IsSwitchedOn());
             if (element == "sdtContent" && !isPrompt)
             {
-                ReadChildren(xml, look);
+                AppendChildElements(xml, look);
             }
         }
     }
 
     /// <summary>Ticks, dashes and arrows from the fonts with symbols; other symbols are decoration.</summary>
-    private static string SymbolOf(XmlReader xml) =>
-        xml.Attribute("char")?.ToUpperInvariant() switch
+    private static string ReadSymbol(XmlReader xml) =>
+        xml.AttributeValue("char")?.ToUpperInvariant() switch
         {
             "F0FC" or "F0FE" => "✓",
             "F02D" or "F0BE" or "F0E0" or "F0E8" or "F0AE" => "–",
             _ => " ",
         };
 
-    private void Add(string part, TextLook look)
+    private void Add(string part, TextFormatting look)
     {
         if (look.IsHidden == true)
         {
@@ -107,9 +107,9 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
         }
 
         var isLeadingSpace = text.Length == 0 && string.IsNullOrWhiteSpace(part);
-        if (text.Length <= SeenTable.MostCharacters && !isLeadingSpace)
+        if (text.Length <= VisibleTable.MostCharacters && !isLeadingSpace)
         {
-            text.Append(look.IsStruck == true ? CellMarks.Struck(part) : part);
+            text.Append(look.IsStruckOut == true ? CellMarks.MarkAsStruck(part) : part);
         }
     }
 }

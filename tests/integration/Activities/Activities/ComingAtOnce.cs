@@ -237,13 +237,13 @@ public class ComingAtOnce
             state = state.With(change);
             foreach (var answered in told.GetValueOrDefault(version) ?? [])
             {
-                var then = state.Seats.Find(answered.View.Id)!;
+                var then = state.Seats.FindRegistration(answered.View.Id)!;
                 if (
-                    (then.State, then.Mode, state.Seats.PlaceOf(then))
+                    (then.State, then.Mode, state.Seats.WaitlistPosition(then))
                     != (answered.View.State, answered.View.Mode, answered.View.Place)
                 )
                 {
-                    yield return $"{answered.View.Id} was told {answered.View.State} {answered.View.Mode} {answered.View.Place} at {version}, and was {then.State} {then.Mode} {state.Seats.PlaceOf(then)}";
+                    yield return $"{answered.View.Id} was told {answered.View.State} {answered.View.Mode} {answered.View.Place} at {version}, and was {then.State} {then.Mode} {state.Seats.WaitlistPosition(then)}";
                 }
             }
         }

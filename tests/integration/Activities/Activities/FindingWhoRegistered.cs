@@ -32,14 +32,14 @@ public class FindingWhoRegistered
         foreach (
             var query in await notes.Of(async () =>
             {
-                await registrants.Of(id, Person(7).Person!.Value, none);
-                await registrants.Of(Id(7), none);
-                await registrants.Named(id, "Navn 7", none);
-                await registrants.ReachedBy(id, Details(7), none);
-                await registrants.ReachedBy(id, Details(7) with { Email = null }, none);
-                await Registrants.Of(notes, Person(7).Person!.Value, none);
-                await registrants.MadeBy(id, Person(7), none);
-                await registrants.MadeBy(id, Person(7) with { Key = new("key-aaaaaaaaaaaa") }, none);
+                await registrants.Find(id, Person(7).Person!.Value, none);
+                await registrants.Find(Id(7), none);
+                await registrants.FindByName(id, "Navn 7", none);
+                await registrants.FindByContact(id, Details(7), none);
+                await registrants.FindByContact(id, Details(7) with { Email = null }, none);
+                await Registrants.Find(notes, Person(7).Person!.Value, none);
+                await registrants.FindOwnRegistrations(id, Person(7), none);
+                await registrants.FindOwnRegistrations(id, Person(7) with { Key = new("key-aaaaaaaaaaaa") }, none);
             })
         )
         {
@@ -61,8 +61,8 @@ public class FindingWhoRegistered
         var person = Person(7).Person!.Value;
         Statement[] statements =
         [
-            .. await notes.Of(() => new Registrants(notes, new Key()).Of(id, person, none)),
-            Registrants.Remember(id, new(Id(999), person, null), 1),
+            .. await notes.Of(() => new Registrants(notes, new Key()).Find(id, person, none)),
+            Registrants.Insert(id, new(Id(999), person, null), 1),
         ];
         for (var count = 0; count < 200; count += 20)
         {
@@ -94,7 +94,7 @@ public class FindingWhoRegistered
         Registrant renamed = new(Id(3), Person(3).Person!.Value, null)
         {
             Details = typed,
-            Sent = registrants.Sent(new(default, 1, null, null, null, typed)),
+            LastSent = registrants.DigestSentFields(new(default, 1, null, null, null, typed)),
         };
         await Remember(
             storage,
@@ -108,7 +108,7 @@ public class FindingWhoRegistered
         await Remember(storage, [new(Id(4), Person(4).Person!.Value, null) { Details = Details(4) }]);
         await storage.Database.Write(async session =>
         {
-            await session.Execute([Registrants.Correct(renamed, Details(3))]);
+            await session.Execute([Registrants.ReplaceDetails(renamed, Details(3))]);
 
             // As the migration leaves the rows of an earlier release.
             await session.Execute([
@@ -123,23 +123,23 @@ public class FindingWhoRegistered
 
         Assert.Equal(
             [Id(1), Id(2), Id(3)],
-            (await registrants.Named(id, "åse  berg øye", none)).Select(it => it.Registration)
+            (await registrants.FindByName(id, "åse  berg øye", none)).Select(it => it.Registration)
         );
-        Assert.Equal([Id(3)], (await registrants.Named(id, "NAVN 3", none)).Select(it => it.Registration));
+        Assert.Equal([Id(3)], (await registrants.FindByName(id, "NAVN 3", none)).Select(it => it.Registration));
         Assert.Equal(
             [Id(1), Id(2)],
-            (await registrants.ReachedBy(id, new("Å", "åse@example.org", null, null, null), none)).Select(it =>
+            (await registrants.FindByContact(id, new("Å", "åse@example.org", null, null, null), none)).Select(it =>
                 it.Registration
             )
         );
         Assert.Equal(
             [Id(1), Id(2)],
-            (await registrants.ReachedBy(id, new("Å", null, "91234567", null, null), none)).Select(it =>
+            (await registrants.FindByContact(id, new("Å", null, "91234567", null, null), none)).Select(it =>
                 it.Registration
             )
         );
-        Assert.Equal([Id(3)], (await registrants.ReachedBy(id, Details(3), none)).Select(it => it.Registration));
-        Assert.Empty(await registrants.Named(new("act-bbbbbbbbbbbb"), typed.Name!, none));
+        Assert.Equal([Id(3)], (await registrants.FindByContact(id, Details(3), none)).Select(it => it.Registration));
+        Assert.Empty(await registrants.FindByName(new("act-bbbbbbbbbbbb"), typed.Name!, none));
     }
 
     private static RegistrantDetails Details(int number) =>
@@ -148,7 +148,7 @@ public class FindingWhoRegistered
     private static Task<bool> Remember(OpenStorage storage, Registrant[] people) =>
         storage.Database.Write(async session =>
         {
-            await session.Execute([.. people.Select(it => Registrants.Remember(id, it, 0))]);
+            await session.Execute([.. people.Select(it => Registrants.Insert(id, it, 0))]);
             await session.Commit();
             return true;
         });
@@ -168,8 +168,8 @@ public class FindingWhoRegistered
             || step.Contains("SCAN", StringComparison.Ordinal)
         );
 
-    private sealed class Key : IRegistrationsKey
+    private sealed class Key : IRegistrationsSecret
     {
-        public byte[] OfRegistrations { get; } = new byte[32];
+        public byte[] RegistrationsSecret { get; } = new byte[32];
     }
 }

@@ -150,7 +150,7 @@ public class ReportingOnAnActivity
         );
         Assert.Contains(
             $"## {word}\n",
-            Encoding.UTF8.GetString(ExportFile.Of(report.Document, ExportFormat.Markdown)),
+            Encoding.UTF8.GetString(ExportFile.Render(report.Document, ExportFormat.Markdown)),
             StringComparison.Ordinal
         );
     }
@@ -164,7 +164,7 @@ public class ReportingOnAnActivity
         {
             Profile = Profile with { Title = "<b>x</b> | y", Summary = Hostile },
         };
-        var part = Part.Of(PartId.Minutes, new("<i>Referat</i>", Hostile), Noon).Part!;
+        var part = ProceedingsPart.NormaliseAndCreate(PartId.Minutes, new("<i>Referat</i>", Hostile), Noon).Part!;
         ActivityReport report = new(
             view,
             [new(ActivityShape.Digital, Noon, Hostile)],
@@ -174,12 +174,12 @@ public class ReportingOnAnActivity
             [Sagatun],
             ImmutableDictionary<OrganisationId, string>.Empty.Add(Sagatun, "<img src=x>")
         );
-        var html = Encoding.UTF8.GetString(ExportFile.Of(report.Document, ExportFormat.Html));
+        var html = Encoding.UTF8.GetString(ExportFile.Render(report.Document, ExportFormat.Html));
         Assert.DoesNotContain("<script", html, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("<img", html, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("<i>", html, StringComparison.OrdinalIgnoreCase);
         Assert.Contains("2 som deltok", html, StringComparison.Ordinal);
-        Assert.NotEmpty(ExportFile.Of(report.Document, ExportFormat.Docx));
+        Assert.NotEmpty(ExportFile.Render(report.Document, ExportFormat.Docx));
     }
 
     private static Activity Held(Activity activity) => activity.Held();

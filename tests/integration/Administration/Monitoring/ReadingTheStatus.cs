@@ -84,7 +84,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         await using var storage = await OpenStorage.Open(database);
         var stored = storage.Database;
         var probe = storage.Get<IDatabaseProbe>();
-        var empty = await probe.Read(CancellationToken.None);
+        var empty = await probe.ReadDatabaseFacts(CancellationToken.None);
         Assert.Equal((new(0, null), null), (empty.Outbox, empty.LastBackup));
         Assert.Matches(@"^\d+\.\d+", empty.Version);
         Assert.True(empty.Bytes > 100_000);
@@ -104,7 +104,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
             return true;
         });
 
-        var later = await probe.Read(CancellationToken.None);
+        var later = await probe.ReadDatabaseFacts(CancellationToken.None);
         Assert.Equal((new(2, night.AddHours(1)), night), (later.Outbox, later.LastBackup));
     }
 
@@ -231,8 +231,8 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         private IDatabase Reached =>
             gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
 
-        public Task<DatabaseFacts> Read(CancellationToken cancellation) =>
-            new DatabaseProbe(Reached, upkeep, TestClock.Provider).Read(cancellation);
+        public Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation) =>
+            new DatabaseProbe(Reached, upkeep, TestClock.Provider).ReadDatabaseFacts(cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(
             FormattableString sql,

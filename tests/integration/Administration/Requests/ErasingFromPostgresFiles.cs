@@ -110,7 +110,7 @@ public class ErasingFromPostgresFiles
         PictureId[] pictures = [new("pic-erased"), new("pic-kept")];
         PictureFile file = new(Width: 480, Height: 320, [.. "Forglemmegei"u8]);
         await storage.Events.Write(
-            [.. pictures.SelectMany(it => StoredPictures.Store(it, new("Et bål"), [file]))],
+            [.. pictures.SelectMany(it => StoredPictures.StoreStatements(it, new("Et bål"), [file]))],
             TestClock.Now,
             default
         );
@@ -122,7 +122,7 @@ public class ErasingFromPostgresFiles
         var before = (await storage.Numbers(Parts)).Single();
         await storage.Run("ANALYZE picture");
 
-        await storage.Events.Write(StoredPictures.Erase(pictures[0]), TestClock.Now, default);
+        await storage.Events.Write(StoredPictures.EraseStatements(pictures[0]), TestClock.Now, default);
         await Waiting.Until(() => storage.Get<ErasedTables>().RunIfDue(night, default));
 
         await Databases.Administer(superuser, "CHECKPOINT");
@@ -245,7 +245,7 @@ public class ErasingFromPostgresFiles
     }
 
     private static async Task<ErasureBacklog?> Backlog(OpenStorage storage) =>
-        (await storage.Get<IDatabaseProbe>().Read(default)).Erasures;
+        (await storage.Get<IDatabaseProbe>().ReadDatabaseFacts(default)).Erasures;
 
     private static Task ErasePerson(OpenStorage storage, string id) =>
         storage.Run(

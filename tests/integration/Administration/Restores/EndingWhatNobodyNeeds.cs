@@ -40,7 +40,7 @@ public class EndingWhatNobodyNeeds
         async Task<IEnumerable<string>> LeftAfter(int days)
         {
             server.Clock.Jump(TimeSpan.FromDays(days));
-            await server.Service<ClockWatch>().Confirm(server.Clock.GetUtcNow(), default);
+            await server.Service<ClockWatch>().ConfirmClock(server.Clock.GetUtcNow(), default);
             await server.Service<FormerColleagues>().Erase(default);
             await server.Service<ForgottenTexts>().Delete(default);
             var left = await server

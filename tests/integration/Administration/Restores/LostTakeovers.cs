@@ -54,7 +54,7 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
 
     private Task<TakenAs> Import(string id)
     {
-        var key = KeyNames.Address + ItemKeys.DigestOfAddress(AddressOf(id));
+        var key = StoredKeyPrefixes.Address + ItemKeys.DigestOfAddress(AddressOf(id));
         IncomingItem item = new(
             new("src-website0"),
             [key],

@@ -169,7 +169,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     /// <summary>Sends what is due, and returns the subjects that somebody has got since the last start.</summary>
     public async Task<string[]> Subjects(string name)
     {
-        await Service<MailWriters>().Queue(default);
+        await Service<MailWriters>().QueueMails(default);
         await Waiting.Until(async () =>
         {
             await Service<IGrainFactory>().Mailer.LookNow(default);
@@ -177,7 +177,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
                 await Service<IReadModel>().Query($"SELECT type FROM mail", row => row.Text("type"), default)
             ).IsEmpty;
         });
-        return [.. Gateway.Post.Sent.Where(it => it.Address == $"{name}@example.org").Select(it => it.Subject)];
+        return [.. Gateway.Post.Sent.Where(it => it.RecipientAddress == $"{name}@example.org").Select(it => it.Subject)];
     }
 
     public async ValueTask DisposeAsync()
@@ -215,6 +215,6 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             };
 
         protected override void Add(IServiceCollection services) =>
-            services.AddSingleton(clock).AddSingleton(ClockLimits.Usual);
+            services.AddSingleton(clock).AddSingleton(ClockLimits.Default);
     }
 }

@@ -69,7 +69,7 @@ public class RunningWithAWrongClock
         Assert.True(await After(hours: 0));
         Assert.True(await After(hours: 30 * 24));
         Assert.False(await After(hours: (30 * 24) + 1));
-        Assert.False(await watch.Confirm(TestClock.Now, default));
+        Assert.False(await watch.ConfirmClock(TestClock.Now, default));
         Assert.False(await After(hours: 23));
 
         watch = Started();
@@ -77,12 +77,12 @@ public class RunningWithAWrongClock
         Assert.True(await After(hours: 24));
 
         ClockWatch Started() =>
-            new(storage.Rows, storage.Get<IEventStore>(), ClockLimits.Usual, clock, NullLogger<ClockWatch>.Instance);
+            new(storage.Rows, storage.Get<IEventStore>(), ClockLimits.Default, clock, NullLogger<ClockWatch>.Instance);
 
         Task<bool> After(int hours)
         {
             clock.Step(TimeSpan.FromHours(hours));
-            return watch.Check(default);
+            return watch.VerifyClock(default);
         }
     }
 }

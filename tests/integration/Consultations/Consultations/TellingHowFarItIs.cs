@@ -69,7 +69,7 @@ public class TellingHowFarItIs
         var asked = Example.Signing with { Deadline = deadline };
         Assert.Equal(
             new Forecast(0, 2, 0, 3, days),
-            views.View(new("con-aaaaaaaaaaaa"), new(asked, 1), Reader(Varres)).Forecast
+            views.BuildView(new("con-aaaaaaaaaaaa"), new(asked, 1), Reader(Varres)).Forecast
         );
     }
 

@@ -61,15 +61,15 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     {
         var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
         var site = gateway.Government.Answers("/en", "403 Forbidden").Answers("/to", "403 Forbidden");
-        await fetcher.Page(site.At("/en"), default);
-        await fetcher.Page(site.At("/to"), default);
-        fetcher.CompletePass();
+        await fetcher.FetchPage(site.At("/en"), default);
+        await fetcher.FetchPage(site.At("/to"), default);
+        fetcher.ForgetFailuresOfEarlierPass();
 
         site.Answers("/en", "200 OK", "<p>Høring</p>"u8.ToArray());
-        await fetcher.Page(site.At("/en"), default);
+        await fetcher.FetchPage(site.At("/en"), default);
         Assert.Equal(site.At("/to").AbsoluteUri, Assert.Single(fetcher.Failures).Address);
 
-        fetcher.CompletePass();
+        fetcher.ForgetFailuresOfEarlierPass();
         Assert.Empty(fetcher.Failures);
     }
 
@@ -88,7 +88,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
         var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
         var site = gateway.Government.Answers("/side", $"200 OK\nContent-Type: {type}", Encoding.UTF8.GetBytes(body));
 
-        var page = await fetcher.Page(site.At("/side"), default);
+        var page = await fetcher.FetchPage(site.At("/side"), default);
 
         Assert.Equal(isReported ? null : body, page);
         Assert.Equal(isReported ? "source.challenged" : null, fetcher.Failures.SingleOrDefault()?.Code);

@@ -35,7 +35,7 @@ public class DeliveringMail
         await Round(silo);
         await SignUp(silo, Ola);
         await Round(silo);
-        Assert.Equal([Ola], post.Sent.Select(it => it.Address));
+        Assert.Equal([Ola], post.Sent.Select(it => it.RecipientAddress));
 
         clock.Now += TimeSpan.FromMinutes(4);
         await Round(silo);
@@ -92,7 +92,7 @@ public class DeliveringMail
         await using var later = await SiloHost.Start(database, with: Set);
         await Waiting.Until(() => post.Sent.Count >= all.Length);
         await Round(later);
-        Assert.Equal(all, post.Sent.Select(it => it.Address).Order(StringComparer.Ordinal));
+        Assert.Equal(all, post.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
         Assert.Null(await later.Grains.Mailer.Trouble(none));
 
         // All of them have seats, so each gets what the organisers write, and one reminder on the day before.
@@ -106,7 +106,7 @@ public class DeliveringMail
         Assert.Equal(
             all,
             post.Sent.Where(it => it.Text.Contains("Ta med varme klær", StringComparison.Ordinal))
-                .Select(it => it.Address)
+                .Select(it => it.RecipientAddress)
                 .Order()
         );
         post.Sent.Clear();
@@ -118,7 +118,7 @@ public class DeliveringMail
         Assert.Equal(
             all,
             post.Sent.Where(it => it.Subject.StartsWith("I morgen", StringComparison.Ordinal))
-                .Select(it => it.Address)
+                .Select(it => it.RecipientAddress)
                 .Order()
         );
     }
@@ -142,7 +142,7 @@ public class DeliveringMail
         post.Refused.Clear();
         clock.Now += TimeSpan.FromMinutes(6);
         await Round(silo);
-        Assert.Equal(all, post.Sent.Select(it => it.Address).Order(StringComparer.Ordinal));
+        Assert.Equal(all, post.Sent.Select(it => it.RecipientAddress).Order(StringComparer.Ordinal));
         Assert.Null(await silo.Grains.Mailer.Trouble(none));
     }
 
@@ -224,14 +224,14 @@ public class DeliveringMail
         Assert.True(await IsAskedToRing(silo));
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
-        Assert.Equal(4, silo.Get<MailMetrics>().Age.Days);
+        Assert.Equal(4, silo.Get<MailMetrics>().OldestMailAge.Days);
 
         post.Refused.Clear();
         post.Sent.Clear();
         Assert.True(await IsOfferedAfter(silo, TimeSpan.FromHours(1)));
         await AssertOneMailWithDeadline(silo, clock.Now.AddHours(48));
         Assert.False(await IsAskedToRing(silo));
-        Assert.Equal(TimeSpan.Zero, silo.Get<MailMetrics>().Age);
+        Assert.Equal(TimeSpan.Zero, silo.Get<MailMetrics>().OldestMailAge);
         Assert.False(await IsOfferedAfter(silo, TimeSpan.FromDays(2)));
     }
 
@@ -343,8 +343,8 @@ public class DeliveringMail
     {
         await Round(silo);
         Assert.Equal(deadline, await OfferDeadline(silo));
-        var mail = Assert.Single(post.Sent, it => it.Address == Eva);
-        Assert.Contains($"Svar innen {MailDates.Time(deadline, new("nb"))}.", mail.Text, StringComparison.Ordinal);
+        var mail = Assert.Single(post.Sent, it => it.RecipientAddress == Eva);
+        Assert.Contains($"Svar innen {MailDates.FormatTime(deadline, new("nb"))}.", mail.Text, StringComparison.Ordinal);
     }
 
     private static async Task<DateTimeOffset?> OfferDeadline(SiloHost silo) =>

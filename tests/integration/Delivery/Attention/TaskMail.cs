@@ -12,7 +12,7 @@ internal static class TaskMail
         var mailer = gateway.Services.GetRequiredService<TaskMailer>();
         TaskMailRecipient recipient = new(new(centre), "kari@fyret.example", "nb");
         QueuedMail mail = new(centre, TaskMailer.Type, TestClock.Now, Attempts: 0, TestClock.Now);
-        var tasks = await mailer.Waiting(recipient.Organisation, default);
-        return await mailer.Compose(mail, recipient, [.. tasks.Where(it => it.Type == type)], default);
+        var tasks = await mailer.ListWaitingTasks(recipient.Organisation, default);
+        return await mailer.ComposeTaskMail(mail, recipient, [.. tasks.Where(it => it.Type == type)], default);
     }
 }

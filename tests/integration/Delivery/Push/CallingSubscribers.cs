@@ -31,7 +31,7 @@ public class CallingSubscribers
             false,
             CancellationToken.None
         );
-        Assert.Equal((taken, gone), (delivery.Taken, delivery.IsGone));
+        Assert.Equal((taken, gone), (delivery.IsAccepted, delivery.IsGone));
     }
 
     [Fact]
@@ -62,8 +62,8 @@ public class CallingSubscribers
         subscriber.Answers = it => (status, it);
         using var calls = Calls();
         Assert.Equal(
-            Intent.Unknown,
-            await calls.Verify(
+            IntentVerification.Unknown,
+            await calls.VerifyIntent(
                 "https://example.org/feed",
                 subscriber.NewCallback(),
                 true,
@@ -79,8 +79,8 @@ public class CallingSubscribers
         using (var calls = Calls())
         {
             Assert.Equal(
-                Intent.Unknown,
-                await calls.Verify(
+                IntentVerification.Unknown,
+                await calls.VerifyIntent(
                     "https://example.org/feed",
                     "http://127.0.0.1:9/",
                     true,
@@ -89,8 +89,8 @@ public class CallingSubscribers
                 )
             );
             Assert.Equal(
-                Intent.Denied,
-                await calls.Verify(
+                IntentVerification.Denied,
+                await calls.VerifyIntent(
                     "https://example.org/feed",
                     "http://10.0.0.1/",
                     true,
@@ -112,8 +112,8 @@ public class CallingSubscribers
         )
         {
             Assert.Equal(
-                Intent.Denied,
-                await strict.Verify(
+                IntentVerification.Denied,
+                await strict.VerifyIntent(
                     "https://example.org/feed",
                     inside,
                     true,
@@ -131,7 +131,7 @@ public class CallingSubscribers
                         false,
                         CancellationToken.None
                     )
-                ).Taken
+                ).IsAccepted
             );
         }
 
@@ -141,6 +141,6 @@ public class CallingSubscribers
     private static SubscriberClient Calls(OutboundOptions? options = null)
     {
         options ??= new() { AllowLoopback = true };
-        return new(options, new(options) { Open = OnThisMachine.Open }, TestClock.Provider);
+        return new(options, new(options) { ConnectSocket = OnThisMachine.Open }, TestClock.Provider);
     }
 }

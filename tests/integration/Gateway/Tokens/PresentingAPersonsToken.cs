@@ -260,7 +260,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
             );
         (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
 
-        await gateway.Services.GetRequiredService<Identities>().Rehash(CancellationToken.None);
+        await gateway.Services.GetRequiredService<Identities>().RehashPlainIdentities(CancellationToken.None);
         (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
         Assert.Empty(await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), PlainHash(subject)));
     }

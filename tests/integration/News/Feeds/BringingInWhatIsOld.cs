@@ -41,7 +41,7 @@ public class BringingInWhatIsOld
         FeedId feed = new("centres/seed4");
         await Fill(storage, feed, new Random(4));
         FeedEntries entries = new(storage.Rows);
-        var all = await entries.Below(feed, long.MaxValue, Days, none);
+        var all = await entries.ListOlderEntries(feed, long.MaxValue, Days, none);
         var last = all.First(it => it.Stands != FeedSortKey.Of(it.Place));
 
         Clock clock = new() { Now = start.AddDays(Days) };
@@ -50,7 +50,7 @@ public class BringingInWhatIsOld
 
         Assert.Equal(
             all.SkipWhile(it => it.Update != last.Update).Skip(1).Select(it => it.Update),
-            (await entries.Below(feed, last.Place, Days, none)).Select(it => it.Update)
+            (await entries.ListOlderEntries(feed, last.Place, Days, none)).Select(it => it.Update)
         );
     }
 
@@ -90,7 +90,7 @@ public class BringingInWhatIsOld
         List<FeedEntry> all = [];
         for (
             ImmutableArray<FeedEntry> page;
-            !(page = await entries.Below(feed, all.Count == 0 ? long.MaxValue : all[^1].Place, limit, none)).IsEmpty;
+            !(page = await entries.ListOlderEntries(feed, all.Count == 0 ? long.MaxValue : all[^1].Place, limit, none)).IsEmpty;
 
         )
         {

@@ -46,18 +46,18 @@ public sealed class RandomPins
         for (var step = 0; step < Steps; step++)
         {
             await Task.WhenAll(Enumerable.Range(0, 1 + random.Next(4)).Select(_ => story.Do(step)));
-            foreach (var recorded in await storage.Events.Read(FeedEntries.Stream(feed), model.Version, 1000, none))
+            foreach (var recorded in await storage.Events.Read(FeedEntries.StreamNameOf(feed), model.Version, 1000, none))
             {
                 model.Take(EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload), recorded.Version, recorded.At);
             }
 
             Assert.Equal(
                 model.Pinned.Select(it => (it.Update, (DateTimeOffset?)it.Until)).Order(),
-                (await entries.State(feed, none))
+                (await entries.ReadState(feed, none))
                     .Pins.Select(it => (it.Update.Value, (DateTimeOffset?)it.Until))
                     .Order()
             );
-            var shown = await entries.Window(feed, IFeedGrain.WindowSize, none);
+            var shown = await entries.ReadWindow(feed, IFeedGrain.WindowSize, none);
             Assert.Equal(model.Version, shown.Version);
             model.IsShownAs(shown.Entries, shown.Pinned);
         }
@@ -131,7 +131,7 @@ public sealed class RandomPins
                     break;
                 case 10:
                     clock.Now = clock.Now.AddMinutes(random.Next(20));
-                    await pinning.End(feed, none);
+                    await pinning.RemoveExpiredPins(feed, none);
                     Ended = (int)
                         (
                             await storage.Rows.Query(

@@ -28,8 +28,8 @@ public class KeepingACentresPages
         await silo.Get<IEventStore>()
             .Write(
                 [
-                    OldAddresses.Lead("www.gammel.example", "/kontakt", page.Path),
-                    OldAddresses.Lead("", "/feed", "/feeds/all.rss"),
+                    OldAddresses.SaveRedirectStatement("www.gammel.example", "/kontakt", page.Path),
+                    OldAddresses.SaveRedirectStatement("", "/feed", "/feeds/all.rss"),
                 ],
                 TestClock.Now,
                 default

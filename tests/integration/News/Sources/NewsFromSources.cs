@@ -36,12 +36,12 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
     {
         SourceId id = new(source);
         var items = GivenFeeds.Clean(feed).Items;
-        var keys = ItemKeys.Of(items, source);
+        var keys = ItemKeys.Compute(items, source);
         for (var i = 0; i < items.Length; i++)
         {
             var known = keys[i]
                 .Where(it => it.Kind is KeyKind.Post or KeyKind.Guid or KeyKind.Address or KeyKind.Text)
-                .Select(it => $"{it.Kind.ToString().ToLowerInvariant()}:{it.Value}");
+                .Select(it => $"{it.Kind.ToString().ToLowerInvariant()}:{it.DigestHex}");
             Assert.Equal(
                 TakenAs.New,
                 await Gateway
@@ -52,7 +52,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
                             id,
                             [.. known],
                             new("nb", items[i].Title, bodies[i]),
-                            items[i].Link,
+                            items[i].Url,
                             items[i].Published,
                             false
                         ),
@@ -66,7 +66,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
             .Write(async session =>
             {
                 await session.Execute([
-                    PollRecords.Put(
+                    PollRecords.SaveStatement(
                         id,
                         new()
                         {

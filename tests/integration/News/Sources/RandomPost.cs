@@ -51,7 +51,7 @@ internal sealed class RandomPost(RunningGateway gateway, string centre, int numb
             IsHeld: number % 4 == 3
         );
         await gateway.Services.GetRequiredService<IGrainFactory>().Intake(new(centre)).Take(item, default);
-        var known = await gateway.Services.GetRequiredService<KnownItems>().Updates(new(centre), item.Keys, default);
+        var known = await gateway.Services.GetRequiredService<KnownItems>().UpdateIdsByKey(new(centre), item.Keys, default);
         id = known.Values.Single().Value;
     }
 

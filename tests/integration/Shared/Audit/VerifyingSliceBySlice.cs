@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Audit;
 public class VerifyingSliceBySlice
 {
     private const int Long = 2500;
-    private static readonly StoredText text = WrittenText.Of("Tittel", "Tekst");
+    private static readonly StoredText text = WrittenText.ToStored("Tittel", "Tekst");
 
     [Theory, OnDatabases]
     public async Task comes_to_what_the_whole_comes_to(DatabaseKind kind)
@@ -91,10 +91,10 @@ public class VerifyingSliceBySlice
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
-        var first = await storage.Get<IVerification>().Verify("update/u:2", null, CancellationToken.None);
+        var first = await storage.Get<IEventLogVerifier>().Verify("update/u:2", null, CancellationToken.None);
         await storage.Run("DELETE FROM journal WHERE stream = 'update/u:2' AND version >= 1000");
 
-        var second = await storage.Get<IVerification>().Verify("update/u:2", first.Next, CancellationToken.None);
+        var second = await storage.Get<IEventLogVerifier>().Verify("update/u:2", first.Next, CancellationToken.None);
 
         Assert.Equal(("update/u:2", 1000), (second.Broken?.Stream, second.Broken?.Version));
     }
@@ -105,7 +105,7 @@ public class VerifyingSliceBySlice
         do
         {
             slices.Add(
-                await storage.Get<IVerification>().Verify(stream, slices.LastOrDefault()?.Next, CancellationToken.None)
+                await storage.Get<IEventLogVerifier>().Verify(stream, slices.LastOrDefault()?.Next, CancellationToken.None)
             );
         } while (slices[^1].Next is not null);
         return slices;

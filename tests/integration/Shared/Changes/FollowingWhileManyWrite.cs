@@ -61,7 +61,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     {
         for (var version = 0; version < ChangesEach; version++)
         {
-            Statement change = PublicChanges.Of(
+            Statement change = PublicChanges.InsertPublic(
                 "update.revised",
                 "update",
                 random.Next(2) == 0 ? "upd-everybodys" : $"upd-{writer}",
@@ -94,7 +94,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         List<ChangeEntry> read = [];
         while (true)
         {
-            var page = await ChangeSequence.Read(
+            var page = await ChangeSequence.ReadChanges(
                 storage.Rows,
                 new(read.Count == 0 ? after : read[^1].Seq, [], null, isCoalesced, 100),
                 CancellationToken.None

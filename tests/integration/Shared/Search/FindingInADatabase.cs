@@ -41,7 +41,7 @@ public class FindingInADatabase
 
             foreach (var question in questions)
             {
-                var wanted = SearchCriterion.In(question);
+                var wanted = SearchCriterion.ParseQuery(question);
                 var expected = model
                     .Values.Select(it => (it.Number, Tier: InMemory.Tier(wanted, TermsOf(it.Sheet))))
                     .Where(it => it.Tier is not null)
@@ -66,8 +66,8 @@ public class FindingInADatabase
             Dated = noon,
             Texts = [new("nb", null, "Tur", "")],
         };
-        var number = SearchDocument.Number(noon, ThingKind.Activity, "act-0");
-        await Write(storage, SearchDocument.Rows("activity/a:act-0", "act-0", null, sheet));
+        var number = SearchDocument.SortNumberOf(noon, ThingKind.Activity, "act-0");
+        await Write(storage, SearchDocument.RowsForChange("activity/a:act-0", "act-0", null, sheet));
         foreach (var taken in new[] { number + 1, number + 2, number + 4 })
         {
             await Write(
@@ -81,7 +81,7 @@ public class FindingInADatabase
         }
 
         await Write(storage, [Statement.Of($"UPDATE search_document SET id = 'act-other' WHERE id = 'act-0'")]);
-        await Write(storage, SearchDocument.Rows("activity/a:act-0", "act-0", null, sheet));
+        await Write(storage, SearchDocument.RowsForChange("activity/a:act-0", "act-0", null, sheet));
         Assert.Equal(
             number + 3,
             Assert.Single(
@@ -107,7 +107,7 @@ public class FindingInADatabase
                 Dated = i == 4 ? null : noon.AddMilliseconds(i),
                 Texts = [new("nb", null, "Tur", "")],
             };
-            await Write(storage, SearchDocument.Rows($"activity/a:act-{i}", $"act-{i}", null, sheet));
+            await Write(storage, SearchDocument.RowsForChange($"activity/a:act-{i}", $"act-{i}", null, sheet));
         }
 
         SearchIndex index = new(storage.Database);
@@ -147,7 +147,7 @@ public class FindingInADatabase
         {
             await Write(
                 storage,
-                SearchDocument.Rows(
+                SearchDocument.RowsForChange(
                     $"activity/a:act-{i}",
                     $"act-{i}",
                     null,
@@ -182,7 +182,7 @@ public class FindingInADatabase
     )
     {
         List<(int Tier, long Number)> all = [];
-        var tiers = SearchTiers.Of(wanted);
+        var tiers = SearchTiers.ClausesFor(wanted);
         for (var tier = 0; tier < tiers.Length; tier++)
         {
             for (var below = long.MaxValue; tiers[tier] is { } clause; )
@@ -220,7 +220,7 @@ public class FindingInADatabase
                     Dated = random.Next(10) == 0 ? null : noon.AddDays(random.Next(30)),
                     Texts = [new("nb", null, text.Title, random.Next(2) == 0 ? text.Text : other.Text)],
                 };
-        await Write(storage, SearchDocument.Rows($"activity/a:{id}", id, before, after));
+        await Write(storage, SearchDocument.RowsForChange($"activity/a:{id}", id, before, after));
         if (after is null)
         {
             model.Remove(id);
@@ -234,7 +234,7 @@ public class FindingInADatabase
                     none
                 )
             );
-            Assert.InRange(number - SearchDocument.Number(after.Dated, ThingKind.Activity, id), 0, 3);
+            Assert.InRange(number - SearchDocument.SortNumberOf(after.Dated, ThingKind.Activity, id), 0, 3);
             model[id] = (after, number);
         }
     }

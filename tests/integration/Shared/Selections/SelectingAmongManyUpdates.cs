@@ -49,10 +49,10 @@ public sealed class SelectingAmongManyUpdates
             WordFilter? filter = words is null ? null : new(new SearchIndex(storage.Database), ThingKind.Update, words);
             var expected =
                 from item in items
-                let entered = item.Labels.Where(it => tags.Contains(it.Label.Value)).Min(it => (long?)it.Since)
-                where entered is not null && !item.IsGone && item.Published >= period.From && item.Published < period.To
+                let entered = item.Labels.Where(it => tags.Contains(it.Label.Value)).Min(it => (long?)it.SinceTicks)
+                where entered is not null && !item.HasLeftFeed && item.FirstPublishedAt >= period.From && item.FirstPublishedAt < period.To
                 where words is null || HasWord(item)
-                orderby entered descending, item.Place descending
+                orderby entered descending, item.FeedVersionAtJoining descending
                 select item.Id;
             Assert.Equal(expected, await All(new(index, [new(Criterion.Tag, [.. tags])], period, filter)));
         }
@@ -64,7 +64,7 @@ public sealed class SelectingAmongManyUpdates
         UpdateCursor? cursor = null;
         do
         {
-            (var page, cursor) = await query.Page(cursor, limit: 3, CancellationToken.None);
+            (var page, cursor) = await query.ReadPage(cursor, limit: 3, CancellationToken.None);
             found.AddRange(page.Select(it => it.Item.Id));
         } while (cursor is not null);
         return found;
@@ -76,7 +76,7 @@ public sealed class SelectingAmongManyUpdates
         var published = start.AddMinutes(number / 2);
         return new(new($"upd-{number:d8}"), number, published, published.UtcTicks)
         {
-            IsGone = random.Next(20) == 0,
+            HasLeftFeed = random.Next(20) == 0,
             Labels =
             [
                 .. from tag in "abc"
@@ -89,17 +89,17 @@ public sealed class SelectingAmongManyUpdates
         };
     }
 
-    private static bool HasWord(NewsItem item) => item.Place % 23 == 0;
+    private static bool HasWord(NewsItem item) => item.FeedVersionAtJoining % 23 == 0;
 
     private static IEnumerable<Statement> DocumentOf(NewsItem item) =>
-        SearchDocument.Rows(
+        SearchDocument.RowsForChange(
             "update",
             item.Id.Value,
             before: null,
             new()
             {
                 Kind = ThingKind.Update,
-                Dated = item.Published,
+                Dated = item.FirstPublishedAt,
                 Tags = [.. item.Labels.Select(it => it.Label.Value)],
                 Texts = [new("nb", Hash: null, "Vafler", "En vaffel til alle")],
             }

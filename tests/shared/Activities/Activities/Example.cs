@@ -48,9 +48,9 @@ internal static class Example
 
     public static readonly Activity Proposed = Propose(Conference);
     public static readonly Activity Confirmed = Proposed
-        .After(it => it.Accept(Editor(Kbt), Kbt))
+        .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
         .After(it => it.Confirm(Editor(Sagatun), null, Noon));
-    public static readonly Activity Opened = Confirmed.After(it => it.Open(Editor(Sagatun), null, Noon));
+    public static readonly Activity Opened = Confirmed.After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
     public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
 
@@ -62,7 +62,7 @@ internal static class Example
     public static RegistrationId Id(int number) => new($"reg-{number:00000000}");
 
     public static Activity Propose(NewActivity activity) =>
-        Activity.None.After(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Nothing, Noon));
+        Activity.None.After(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Empty, Noon));
 
     /// <summary>Open for registration, with other seats.</summary>
     public static Activity OpenWith(
@@ -71,9 +71,9 @@ internal static class Example
         SeatRules? rules = null
     ) =>
         Propose(Conference with { Pools = plan, Format = format, Rules = rules ?? SeatRules.Usual })
-            .After(it => it.Accept(Editor(Kbt), Kbt))
+            .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
             .After(it => it.Confirm(Editor(Sagatun), null, Noon))
-            .After(it => it.Open(Editor(Sagatun), null, Noon));
+            .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon));
 
     public static NewRegistration Come(
         AttendanceMode mode = AttendanceMode.Physical,
@@ -92,7 +92,7 @@ internal static class Example
             activity.Register(Person(number, shareOf), Id(number), Come(mode, party, shareOf), [], Noon)
         );
 
-    public static Registration Of(this Activity activity, int number) => activity.Seats.Find(Id(number))!;
+    public static Registration Of(this Activity activity, int number) => activity.Seats.FindRegistration(Id(number))!;
 
     public static Activity After(this Activity activity, Func<Activity, Decision<ActivityEvent>> decide) =>
         activity.After(decide(activity));
@@ -132,7 +132,7 @@ internal static class Example
         this Activity activity,
         ShapeChange change,
         DateTimeOffset? now = null
-    ) => activity.Reshape(Editor(Sagatun), null, change, "hash", now ?? Noon);
+    ) => activity.ChangeFormatOrSchedule(Editor(Sagatun), null, change, "hash", now ?? Noon);
 
     public static Activity Reshaped(this Activity activity, ShapeChange change, DateTimeOffset? now = null) =>
         activity.After(activity.Reshape(change, now));
@@ -140,10 +140,10 @@ internal static class Example
     public static Activity Halted(this Activity activity, ActivityShape shape = ActivityShape.Postponed) =>
         activity.Reshaped(To(shape));
 
-    public static Activity Held(this Activity activity) => activity.After(activity.Hold(Editor(Sagatun), null, Ends));
+    public static Activity Held(this Activity activity) => activity.After(activity.MarkAsHeld(Editor(Sagatun), null, Ends));
 
     public static Decision<ActivityEvent> Change(this Activity activity, ActivityChange change) =>
-        activity.Change(Editor(Sagatun), null, change, ActivityContext.Nothing, Noon);
+        activity.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon);
 
     /// <summary>What became of registrations, in the order in which it happened.</summary>
     public static IReadOnlyList<SeatChange> Seated(this Decision<ActivityEvent> decision) =>
@@ -155,8 +155,8 @@ internal static class Example
         AttendanceMode mode = AttendanceMode.Physical
     ) =>
         activity
-            .Seats.All.Values.Where(who => who.Waits && who.Mode == mode)
-            .OrderBy(activity.Seats.PlaceOf)
+            .Seats.All.Values.Where(who => who.IsWaiting && who.Mode == mode)
+            .OrderBy(activity.Seats.WaitlistPosition)
             .Select(who => who.Id);
 
     public static IEnumerable<RegistrationId> Those(params int[] numbers) => numbers.Select(Id);

@@ -36,10 +36,10 @@ internal static class Example
     public static readonly Caller Kari = Held.Person(1);
 
     public static readonly ActivityProceedings WithMinutes = ActivityProceedings.None.After(it =>
-        it.Write(Organiser, 0, Text(PartId.Minutes, "Referat", "Alle var der."))
+        it.WritePart(Organiser, 0, Text(PartId.Minutes, "Referat", "Alle var der."))
     );
 
-    public static Part Text(PartId id, string title, string text) => Part.Of(id, new(title, text), Noon).Part!;
+    public static ProceedingsPart Text(PartId id, string title, string text) => ProceedingsPart.NormaliseAndCreate(id, new(title, text), Noon).Part!;
 
     public static ActivityProceedings After(
         this ActivityProceedings proceedings,

@@ -36,13 +36,13 @@ internal static class Example
     public static readonly NewConsultation Found = new(Kbt, Profile, new(Deadline, null), PlanRule.Usual);
 
     public static readonly Consultation Discovered = Consultation.None.After(
-        Consultation.None.Discover(Editor(Kbt), Found, NothingMissing, Noon)
+        Consultation.None.Register(Editor(Kbt), Found, NothingMissing, Noon)
     );
     public static readonly Consultation Opened = Discovered.After(Discovered.Open(Editor(Kbt), Noon, NothingMissing));
     public static readonly Consultation Begun = Begin(TwoOfThree);
     public static readonly Consultation Signing = Begun
         .Frozen()
-        .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan)));
+        .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits)));
 
     public static Caller Reader(OrganisationId of) => TestCaller.Reader(of);
 
@@ -53,21 +53,21 @@ internal static class Example
     public static Caller Person(OrganisationId of) => TestCaller.Editor(of, new("per-k3v9x2m7q4w8"));
 
     /// <summary>By default at noon, without time limits, on a consultation that accepts work.</summary>
-    public static WorkContext Work(
+    public static ResponseWorkContext Work(
         Caller by,
         ConsultationPlan? plan = null,
         DateTimeOffset? now = null,
         Refusal? notOpen = null
-    ) => new(by, now ?? Noon, plan ?? Planning.Unlimited, notOpen);
+    ) => new(by, now ?? Noon, plan ?? Planning.UnlimitedPlan, notOpen);
 
     public static Section Section(int number, string text, params ImmutableArray<OrganisationId> contributors)
     {
-        var (section, stored, refusal) = ResponseTexts.Section(number, new($"Del {number}", text, contributors));
+        var (section, stored, refusal) = ResponseTexts.PrepareSection(number, new($"Del {number}", text, contributors));
         return section is null
             ? throw new InvalidOperationException(refusal?.Code)
             : section with
             {
-                Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), number, section.Title, stored!.Body)),
+                Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), number, section.Title, stored!.Body)),
             };
     }
 
@@ -120,7 +120,7 @@ internal static class Example
         CentreVerdict verdict,
         string? text = null,
         DateTimeOffset? now = null
-    ) => consultation.Response.Judge(Work(Leader(verdict.Centre), consultation.Plan, now ?? Noon), verdict, text);
+    ) => consultation.Response.Judge(Work(Leader(verdict.Centre), consultation.EnforcedTimeLimits, now ?? Noon), verdict, text);
 
     public static Consultation Signed(this Consultation consultation, params OrganisationId[] centres) =>
         centres.Aggregate(consultation, (state, centre) => state.After(state.Judge(state.Says(centre))));
@@ -155,7 +155,7 @@ internal static class Example
         int number,
         string text
     ) =>
-        consultation.Response.Write(
+        consultation.Response.WriteSection(
             Work(Editor(by)),
             consultation.Response.Sections[number - 1].Version,
             Section(number, text)

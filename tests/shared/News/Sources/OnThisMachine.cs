@@ -11,8 +11,8 @@ internal static class OnThisMachine
     public static IServiceCollection Stay(IServiceCollection services) =>
         services.AddSingleton(provider => new CheckedConnections(provider.GetRequiredService<OutboundOptions>())
         {
-            Resolve = Resolve,
-            Open = Open,
+            ResolveHost = Resolve,
+            ConnectSocket = Open,
         });
 
     public static ValueTask Open(Socket socket, IPAddress[] addresses, int port, CancellationToken cancellation) =>

@@ -13,7 +13,7 @@ internal static class InMemory
     /// <summary>The best tier that terms fit in; null for none.</summary>
     public static int? Tier(ImmutableArray<SearchCriterion> wanted, string terms)
     {
-        var tiers = SearchTiers.Of(wanted);
+        var tiers = SearchTiers.ClausesFor(wanted);
         var words = terms.Split(' ');
         var fits = Enumerable
             .Range(0, tiers.Length)
@@ -27,13 +27,13 @@ internal static class InMemory
         clause switch
         {
             Clause.Term term => words.Contains(term.Text),
-            Clause.Beginning beginning => words.Any(word => word.StartsWith(beginning.Text, StringComparison.Ordinal)),
+            Clause.TermPrefix beginning => words.Any(word => word.StartsWith(beginning.Text, StringComparison.Ordinal)),
             Clause.Phrase phrase => Enumerable
                 .Range(0, words.Length)
                 .Any(at => words.Skip(at).Take(phrase.Terms.Length).SequenceEqual(phrase.Terms)),
-            Clause.All all => all.Of.All(one => Has(words, one)),
-            Clause.Any any => any.Of.Any(one => Has(words, one)),
-            Clause.Except except => Has(words, except.What) && !Has(words, except.Without),
+            Clause.All all => all.Clauses.All(one => Has(words, one)),
+            Clause.Any any => any.Clauses.Any(one => Has(words, one)),
+            Clause.Except except => Has(words, except.Included) && !Has(words, except.Excluded),
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 }

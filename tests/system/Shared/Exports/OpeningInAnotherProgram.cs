@@ -11,7 +11,7 @@ public class OpeningInAnotherProgram
     [LibreOfficeFact]
     public async Task shows_what_there_is()
     {
-        var (pages, html) = await LibreOffice.Read(OfficeExport.Of(AResponse.Rich));
+        var (pages, html) = await LibreOffice.Read(OfficeExport.Render(AResponse.Rich));
         var page = new HtmlParser().ParseDocument(html);
 
         Assert.Equal("Felles høringssvar: Ny lov om psykisk helse", page.Title);

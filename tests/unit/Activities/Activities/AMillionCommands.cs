@@ -23,9 +23,9 @@ public class AMillionCommands
             var id = active.Count == 0 ? default : active[random.Next(active.Count)];
             var decision = (random.Next(active.Count > capacity * 2 ? 4 : 6), active.Count) switch
             {
-                (0 or 1, > 0) => activity.Cancel(id, true, now),
-                (2, > 0) => activity.AcceptOffer(id, now),
-                (3, _) => activity.Due(now),
+                (0 or 1, > 0) => activity.CancelRegistration(id, true, now),
+                (2, > 0) => activity.AcceptSeatOffer(id, now),
+                (3, _) => activity.ApplyDueChanges(now),
                 _ => activity.Register(
                     Person(++number),
                     Id(number),
@@ -46,7 +46,7 @@ public class AMillionCommands
                 Assert.Equal(held, book.Values.Where(one => Holds(one.State)).Sum(one => one.Party));
                 var pool = activity.Seats.Physical!;
                 Assert.Equal(held, pool.Taken + pool.Offered);
-                var first = activity.Seats.All.Values.FirstOrDefault(one => one.Waits);
+                var first = activity.Seats.All.Values.FirstOrDefault(one => one.IsWaiting);
                 Assert.True(
                     first is null || first.Party > capacity - held,
                     $"seed {Trials.Seed}, command {i}: {first?.Party} wait and {capacity - held} seats are free"

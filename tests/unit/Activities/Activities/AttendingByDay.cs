@@ -19,7 +19,7 @@ public class AttendingByDay
     );
 
     [Fact]
-    public void has_the_days_from_the_first_to_the_last() => Assert.Equal(days, course.Days.AsEnumerable());
+    public void has_the_days_from_the_first_to_the_last() => Assert.Equal(days, course.DaysIfMultiDay.AsEnumerable());
 
     [Fact]
     public void has_the_days_of_the_programme_if_it_has_several()
@@ -43,7 +43,7 @@ public class AttendingByDay
         );
         Assert.Equal(
             [days[0], days[0].AddDays(7), days[0].AddDays(14), days[0].AddDays(21)],
-            weekly.Days.AsEnumerable()
+            weekly.DaysIfMultiDay.AsEnumerable()
         );
     }
 
@@ -55,38 +55,38 @@ public class AttendingByDay
                 {
                     Time = new(new(null, first.Date.AddHours(from)), new(null, first.Date.AddHours(to)), null),
                 }
-            ).Days
+            ).DaysIfMultiDay
         );
 
     [Fact]
     public void means_without_a_day_the_one_that_it_is()
     {
-        var there = course.After(it => it.Attend(Editor(Sagatun), Id(1), Time(0, -3)));
+        var there = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0, -3)));
         Assert.Equal([days[0]], DaysOf(there));
-        Assert.Equal("so", Word(there.Attend(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
-        Assert.Equal(days[..2], DaysOf(there.After(it => it.Attend(Editor(Sagatun), Id(1), Time(1)))));
-        Assert.Equal([days[0], days[3]], DaysOf(there.After(it => it.Attend(Editor(Sagatun), Id(1), Time(9)))));
+        Assert.Equal("so", Word(there.RecordAttendance(Editor(Sagatun), Id(1), Time(0, 6.5)))); // half past midnight
+        Assert.Equal(days[..2], DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)))));
+        Assert.Equal([days[0], days[3]], DaysOf(there.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(9)))));
     }
 
     [Fact]
     public void gives_a_certificate_from_the_limit_on()
     {
         var two = course
-            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(0)))
-            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(3), days[1]));
+            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
+            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(3), days[1]));
         Assert.Equal(
             ("certificate.too_few_days", "The person was there on 2 of 4 days. The certificate needs 3."),
-            (two.CannotCertify(Id(1))?.Code, two.CannotCertify(Id(1))?.Detail)
+            (two.CheckCanCertify(Id(1))?.Code, two.CheckCanCertify(Id(1))?.Detail)
         );
-        Assert.Null(two.After(it => it.Attend(Editor(Sagatun), Id(1), Time(3))).CannotCertify(Id(1)));
+        Assert.Null(two.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(3))).CheckCanCertify(Id(1)));
     }
 
     [Fact]
     public void takes_back_one_day_and_then_the_attendance()
     {
         var two = course
-            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(0)))
-            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(1)));
+            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
+            .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(1)));
         Assert.Equal("so", Word(two.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
         var one = two.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(1)));
         Assert.Equal([days[0]], DaysOf(one));
@@ -101,9 +101,9 @@ public class AttendingByDay
     {
         Assert.Equal(
             "registration.not_a_day",
-            Word(course.Attend(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
+            Word(course.RecordAttendance(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
         );
-        Assert.Equal("activity.not_begun", Word(course.Attend(Editor(Sagatun), Id(1), Time(0), days[1])));
+        Assert.Equal("activity.not_begun", Word(course.RecordAttendance(Editor(Sagatun), Id(1), Time(0), days[1])));
     }
 
     [Fact]
@@ -116,16 +116,16 @@ public class AttendingByDay
         Assert.Null(
             course
                 .After(it => it.Change(new(null, null, null, null, null, null) { CertificateAfter = 0 }))
-                .CertificateAfter
+                .DaysRequiredForCertificate
         );
     }
 
-    private static DateOnly[] DaysOf(Activity activity) => [.. activity.DaysOf(activity.Of(1))];
+    private static DateOnly[] DaysOf(Activity activity) => [.. activity.DaysAttendedBy(activity.Of(1))];
 
     private static Activity Open(NewActivity activity) =>
         Propose(activity)
             .After(it => it.Confirm(Editor(Sagatun), null, Noon))
-            .After(it => it.Open(Editor(Sagatun), null, Noon))
+            .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
             .Come([1, 2]);
 
     private static Moment At(int day) => new(null, first.AddDays(day));

@@ -12,34 +12,34 @@ public class BeingAskedToChoose
     [Fact]
     public void ends_with_a_choice_and_a_second_one_changes_nothing()
     {
-        var chosen = Smaller().After(it => it.Choose(Id(3), AttendanceMode.Physical, Noon));
+        var chosen = Smaller().After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
         Assert.Null(chosen.Of(3).ChooseUntil);
-        Assert.Equal("so", Word(chosen.Choose(Id(3), AttendanceMode.Physical, Noon)));
-        Assert.Equal("so", Word(chosen.Due(end)));
+        Assert.Equal("so", Word(chosen.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon)));
+        Assert.Equal("so", Word(chosen.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void keeps_those_who_do_not_answer()
     {
-        Assert.Equal(end, Smaller().NextDue);
-        Assert.Equal("so", Word(Smaller().Due(end.AddTicks(-1))));
-        var kept = Smaller().After(it => it.Due(end));
+        Assert.Equal(end, Smaller().NextAutomaticChangeAt);
+        Assert.Equal("so", Word(Smaller().ApplyDueChanges(end.AddTicks(-1))));
+        var kept = Smaller().After(it => it.ApplyDueChanges(end));
         Assert.Equal((RegistrationState.Waitlisted, null), (kept.Of(3).State, kept.Of(3).ChooseUntil));
-        Assert.Equal("so", Word(kept.Due(end)));
+        Assert.Equal("so", Word(kept.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void or_lets_them_give_way_where_that_was_said()
     {
         var digital = full.Reshaped(To(ActivityShape.Digital, digital: 2) with { Unanswered = Unanswered.Release })
-            .After(it => it.Choose(Id(3), AttendanceMode.Digital, Noon));
+            .After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
         Assert.Equal(
             [
                 (Id(1), RegistrationState.Cancelled, SeatCause.NotChosen),
                 (Id(2), RegistrationState.Cancelled, SeatCause.NotChosen),
                 (Id(3), RegistrationState.Offered, SeatCause.NotChosen),
             ],
-            digital.Due(end).Seated().Select(it => (it.Registration, it.State, it.Cause))
+            digital.ApplyDueChanges(end).Seated().Select(it => (it.Registration, it.State, it.Cause))
         );
     }
 
@@ -55,25 +55,25 @@ public class BeingAskedToChoose
     {
         var halted = Smaller().Halted();
         Assert.All(halted.Seats.All.Values, it => Assert.Null(it.ChooseUntil));
-        Assert.Equal("so", Word(halted.Due(end)));
+        Assert.Equal("so", Word(halted.ApplyDueChanges(end)));
     }
 
     /// <summary>Yes to a seat is a choice: whoever took it does not lose it for not having chosen.</summary>
     [Fact]
     public void ends_with_a_seat_that_is_accepted()
     {
-        var offered = Smaller(Unanswered.Release).After(it => it.Cancel(Id(1), true, Noon.AddDays(6)));
-        var accepted = offered.After(it => it.AcceptOffer(Id(3), Noon.AddDays(6)));
+        var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
+        var accepted = offered.After(it => it.AcceptSeatOffer(Id(3), Noon.AddDays(6)));
         Assert.Null(accepted.Of(3).ChooseUntil);
-        Assert.Equal("so", Word(accepted.Due(end)));
+        Assert.Equal("so", Word(accepted.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void lasts_as_long_as_the_offer_that_came_meanwhile()
     {
-        var offered = Smaller(Unanswered.Release).After(it => it.Cancel(Id(1), true, Noon.AddDays(6)));
-        Assert.Equal("so", Word(offered.Due(end)));
-        Assert.Equal("yes", Word(offered.AcceptOffer(Id(3), end)));
+        var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
+        Assert.Equal("so", Word(offered.ApplyDueChanges(end)));
+        Assert.Equal("yes", Word(offered.AcceptSeatOffer(Id(3), end)));
     }
 
     /// <summary>Who was told that not answering costs nothing, has as long as all others once it does.</summary>
@@ -83,10 +83,10 @@ public class BeingAskedToChoose
         var late = end.AddMinutes(-1);
         var change = To(ActivityShape.Digital, digital: 9) with { Unanswered = Unanswered.Release };
         var again = full.Reshaped(To(ActivityShape.Digital))
-            .After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon))
+            .After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
             .Reshaped(change, late);
         Assert.Equal([null, late.AddDays(7), late.AddDays(7)], again.Seats.All.Values.Select(it => it.ChooseUntil));
-        Assert.Equal("so", Word(again.Due(end)));
+        Assert.Equal("so", Word(again.ApplyDueChanges(end)));
         Assert.Equal("so", Word(again.Reshape(change, late)));
     }
 

@@ -33,7 +33,7 @@ public class BeingEvaluatedByUsers
                     {
                         Profile = profile,
                     },
-                    ActivityContext.Nothing,
+                    ActivityContext.Empty,
                     Noon
                 )
             )
@@ -67,17 +67,17 @@ public class BeingEvaluatedByUsers
     public void leaves_it_an_outsider()
     {
         var leader = TestCaller.Leader(Bikuben);
-        Assert.Equal("activity.not_organiser", opened.ForOrganisers(leader)?.Code);
+        Assert.Equal("activity.not_organiser", opened.CheckIsOrganiser(leader)?.Code);
         Assert.False(opened.IsCoOrganiser(leader));
     }
 
     [Fact]
     public void cannot_accept_an_earlier_invitation()
     {
-        var declined = Proposed.After(it => it.Leave(Editor(Varres), Varres));
-        Assert.Equal("yes", Word(declined.Accept(Editor(Varres), Varres)));
+        var declined = Proposed.After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
+        Assert.Equal("yes", Word(declined.AcceptCoOrganising(Editor(Varres), Varres)));
         var asked = With(Profile with { Partners = [new(Varres, PartnerRole.Commissioner)] }, declined);
-        Assert.Equal(Organises, Word(asked.Accept(Editor(Varres), Varres)));
+        Assert.Equal(Organises, Word(asked.AcceptCoOrganising(Editor(Varres), Varres)));
     }
 
     [Fact]
@@ -88,9 +88,9 @@ public class BeingEvaluatedByUsers
         Assert.Equal("yes", Word(Opened.Come(1).Change(To(evaluation))));
         Assert.Equal(
             "activity.has_begun",
-            Word(Opened.Change(Editor(Sagatun), null, To(evaluation), ActivityContext.Nothing, Starts))
+            Word(Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts))
         );
-        Assert.Equal("so", Word(opened.Change(Editor(Sagatun), null, To(evaluation), ActivityContext.Nothing, Starts)));
+        Assert.Equal("so", Word(opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, To(evaluation), ActivityContext.Empty, Starts)));
     }
 
     /// <summary>Its staff could sign up, and read the notes before they are public.</summary>
@@ -98,8 +98,8 @@ public class BeingEvaluatedByUsers
     public void makes_no_participant_of_its_staff()
     {
         var come = opened.Come(1);
-        Assert.True(come.StandingOf(Person(1), [Id(1)], Starts).SeesAll);
-        Assert.False(come.StandingOf(Person(1, Bikuben), [Id(1)], Starts).SeesAll);
+        Assert.True(come.StatusForCaller(Person(1), [Id(1)], Starts).SeesAll);
+        Assert.False(come.StatusForCaller(Person(1, Bikuben), [Id(1)], Starts).SeesAll);
     }
 
     private static Activity With(ActivityProfile profile, Activity activity) =>

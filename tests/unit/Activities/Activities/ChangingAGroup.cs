@@ -14,13 +14,13 @@ public class ChangingAGroup
     [Fact]
     public void keeps_the_seat_and_takes_free_ones()
     {
-        var grown = full.After(it => it.Resize(Id(2), 2, Noon));
+        var grown = full.After(it => it.ResizeParty(Id(2), 2, Noon));
         Assert.Equal(
             (2, RegistrationState.Registered, 4),
             (grown.Of(2).Party, grown.Of(2).State, grown.Seats.Physical!.Taken)
         );
-        Assert.Equal("registration.group_full", Word(grown.Resize(Id(2), 3, Noon)));
-        Assert.Equal("registration.party_too_large", Word(grown.Resize(Id(2), 5, Noon)));
+        Assert.Equal("registration.group_full", Word(grown.ResizeParty(Id(2), 3, Noon)));
+        Assert.Equal("registration.party_too_large", Word(grown.ResizeParty(Id(2), 5, Noon)));
     }
 
     [Theory]
@@ -29,13 +29,13 @@ public class ChangingAGroup
     public void stops_at_the_largest_party_although_seats_are_free(int party, string outcome)
     {
         var roomy = OpenWith(new(new(20, []), null, null), rules: SeatRules.Usual with { LargestParty = 3 }).Come(1);
-        Assert.Equal(outcome, Word(roomy.Resize(Id(1), party, Noon)));
+        Assert.Equal(outcome, Word(roomy.ResizeParty(Id(1), party, Noon)));
     }
 
     [Fact]
     public void gives_what_becomes_free_to_the_next()
     {
-        var left = full.After(it => it.Cancel(Id(2), true, Noon)).Resize(Id(1), 1, Noon);
+        var left = full.After(it => it.CancelRegistration(Id(2), true, Noon)).ResizeParty(Id(1), 1, Noon);
         Assert.Equal(
             [(Id(1), RegistrationState.Registered), (Id(3), RegistrationState.Offered)],
             left.Seated().Select(it => (it.Registration, it.State))
@@ -44,23 +44,23 @@ public class ChangingAGroup
 
     [Fact]
     public void seats_a_group_that_has_become_small_enough() =>
-        Assert.Equal(RegistrationState.Offered, full.After(it => it.Resize(Id(3), 1, Noon)).Of(3).State);
+        Assert.Equal(RegistrationState.Offered, full.After(it => it.ResizeParty(Id(3), 1, Noon)).Of(3).State);
 
     [Fact]
     public void is_refused_while_the_activity_is_postponed() =>
         Assert.Equal(
             "registration.not_open",
-            Word((full with { Halt = ActivityHalt.Postponed }).Resize(Id(1), 1, Noon))
+            Word((full with { Halt = ActivityHaltState.Postponed }).ResizeParty(Id(1), 1, Noon))
         );
 
     [Fact]
     public void twice_changes_nothing_and_nobody_who_left_can()
     {
-        Assert.Equal("so", Word(full.Resize(Id(1), 2, Noon)));
+        Assert.Equal("so", Word(full.ResizeParty(Id(1), 2, Noon)));
         Assert.Equal(
             "registration.is_over",
-            Word(full.After(it => it.Cancel(Id(1), true, Noon)).Resize(Id(1), 1, Noon))
+            Word(full.After(it => it.CancelRegistration(Id(1), true, Noon)).ResizeParty(Id(1), 1, Noon))
         );
-        Assert.Equal("registration.not_found", Word(full.Resize(Id(9), 1, Noon)));
+        Assert.Equal("registration.not_found", Word(full.ResizeParty(Id(9), 1, Noon)));
     }
 }

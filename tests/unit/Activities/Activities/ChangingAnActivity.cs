@@ -16,34 +16,34 @@ public class ChangingAnActivity
     [Fact]
     public void is_for_editors_of_its_organisers()
     {
-        Assert.Equal("yes", Word(Confirmed.Change(Editor(Kbt), null, title, ActivityContext.Nothing, Noon)));
+        Assert.Equal("yes", Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), null, title, ActivityContext.Empty, Noon)));
         Assert.Equal(
             "role.editor_required",
-            Word(Confirmed.Change(Reader(Kbt), null, title, ActivityContext.Nothing, Noon))
+            Word(Confirmed.ChangeFactsSeatsAndRules(Reader(Kbt), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_organiser",
-            Word(Confirmed.Change(Editor(Varres), null, title, ActivityContext.Nothing, Noon))
+            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Varres), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_organiser",
-            Word(Confirmed.Change(Editor(Bikuben), null, title, ActivityContext.Nothing, Noon))
+            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Bikuben), null, title, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_found",
-            Word(Proposed.Change(Editor(Bikuben), null, title, ActivityContext.Nothing, Noon))
+            Word(Proposed.ChangeFactsSeatsAndRules(Editor(Bikuben), null, title, ActivityContext.Empty, Noon))
         );
     }
 
     [Fact]
     public void is_based_on_what_it_is_now()
     {
-        var stale = Confirmed.Change(Editor(Kbt), Confirmed.Revision - 1, title, ActivityContext.Nothing, Noon);
+        var stale = Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision - 1, title, ActivityContext.Empty, Noon);
         Assert.Equal("precondition.failed", Word(stale));
         Assert.Equal(Confirmed.Revision, stale.Refusal!.CurrentVersion);
         Assert.Equal(
             "yes",
-            Word(Confirmed.Change(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Nothing, Noon))
+            Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Empty, Noon))
         );
     }
 
@@ -60,7 +60,7 @@ public class ChangingAnActivity
     [Fact]
     public void stays_good_while_people_come()
     {
-        var come = Opened.Come(1).After(it => it.Cancel(Id(1), true, Noon));
+        var come = Opened.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(Opened.Revision, come.Revision);
         Assert.Equal(Opened.Revision + 1, come.After(come.Change(title)).Revision);
     }
@@ -109,7 +109,7 @@ public class ChangingAnActivity
         Assert.Equal("activity.owner_invited", Word(Opened.Change(nothing with { Organisers = [Sagatun] })));
         Assert.Equal(
             "activity.not_a_centre",
-            Word(Opened.Change(Editor(Sagatun), null, title, new([Bikuben], [], true), Noon))
+            Word(Opened.ChangeFactsSeatsAndRules(Editor(Sagatun), null, title, new([Bikuben], [], true), Noon))
         );
         Assert.Equal("seats.pools", Word(Opened.Change(nothing with { Pools = new(null, new(9, []), null) })));
     }
@@ -120,7 +120,7 @@ public class ChangingAnActivity
     [Fact]
     public void asks_others_and_those_again_who_said_no()
     {
-        var left = Confirmed.After(it => it.Leave(Editor(Kbt), Kbt)).After(it => it.Leave(Editor(Varres), Varres));
+        var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt)).After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
         var asked = left.After(left.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] }));
         Assert.Equal(
             [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited), new(Bikuben, ConsentState.Invited)],
@@ -157,7 +157,7 @@ public class ChangingAnActivity
     public void is_not_stopped_by_a_share_of_a_centre_that_left()
     {
         var left = OpenWith(new(new(9, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares))
-            .After(it => it.Leave(Editor(Kbt), Kbt));
+            .After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal("yes", Word(left.Change(title)));
         Assert.Equal(
             "yes",

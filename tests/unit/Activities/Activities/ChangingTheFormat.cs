@@ -25,7 +25,7 @@ public class ChangingTheFormat
             before.Seats.All.Values.Select(it => (it.Id, it.Order, it.Party)),
             after.Seats.All.Values.Select(it => (it.Id, it.Order, it.Party))
         );
-        Assert.All(after.Seats.All.Values, it => Assert.True(it.IsActive));
+        Assert.All(after.Seats.All.Values, it => Assert.True(it.IsNeitherCancelledNorAttended));
         Assert.Equal(was == to ? before.Sequence : before.Sequence + 1, after.Sequence);
         Assert.Equal((HaltOf(to), FormatOf(to, before.Format)), (after.Halt, after.Format));
         Assert.Equal("so", Word(after.Reshape(Whole(to))));
@@ -75,7 +75,7 @@ public class ChangingTheFormat
         PoolPlan twice = new(3, [new(Sagatun, 1), new(Sagatun, 2)]);
         var change = ActivityChange.None with { Pools = new(twice, null, null) };
 
-        var saved = physical.Save(Editor(Sagatun), null, change, To(shape), "hash", ActivityContext.Nothing, Noon);
+        var saved = physical.EditAndReshape(Editor(Sagatun), null, change, To(shape), "hash", ActivityContext.Empty, Noon);
 
         Assert.Equal("seats.shares", Word(saved));
         Assert.Equal("seats.shares", Word(physical.Reshape(To(shape) with { Physical = twice })));
@@ -120,7 +120,7 @@ public class ChangingTheFormat
             (RegistrationState.Waitlisted, RegistrationState.Offered),
             (smaller.Of(2).State, smaller.Of(3).State)
         );
-        Assert.Equal(1, smaller.Seats.PlaceOf(smaller.Of(2)));
+        Assert.Equal(1, smaller.Seats.WaitlistPosition(smaller.Of(2)));
     }
 
     [Fact]
@@ -135,8 +135,8 @@ public class ChangingTheFormat
     {
         var back = physical.Reshaped(To(ActivityShape.Digital)).Reshaped(To(ActivityShape.Hybrid, 3));
         Assert.All(back.Seats.All.Values, it => Assert.Equal(AttendanceMode.Digital, it.Mode));
-        var chosen = back.After(it => it.Choose(Id(5), AttendanceMode.Digital, Noon))
-            .After(it => it.Choose(Id(4), AttendanceMode.Physical, Noon));
+        var chosen = back.After(it => it.ChooseAttendanceMode(Id(5), AttendanceMode.Digital, Noon))
+            .After(it => it.ChooseAttendanceMode(Id(4), AttendanceMode.Physical, Noon));
         Assert.Equal((null, null), (chosen.Of(4).ChooseUntil, chosen.Of(5).ChooseUntil));
         Assert.Equal((1, 4), (chosen.Seats.Physical!.Taken, chosen.Seats.Digital!.Taken));
     }
@@ -203,12 +203,12 @@ public class ChangingTheFormat
             _ => To(shape),
         };
 
-    private static ActivityHalt HaltOf(ActivityShape shape) =>
+    private static ActivityHaltState HaltOf(ActivityShape shape) =>
         shape switch
         {
-            ActivityShape.Postponed => ActivityHalt.Postponed,
-            ActivityShape.Cancelled => ActivityHalt.Cancelled,
-            _ => ActivityHalt.None,
+            ActivityShape.Postponed => ActivityHaltState.Postponed,
+            ActivityShape.Cancelled => ActivityHaltState.Cancelled,
+            _ => ActivityHaltState.None,
         };
 
     private static ActivityFormat FormatOf(ActivityShape shape, ActivityFormat halted) =>

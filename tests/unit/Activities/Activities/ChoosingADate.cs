@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Activities;
 
 public class ChoosingADate
 {
-    private static readonly Activity offered = Proposed.After(it => it.OfferDates(Editor(Sagatun), [In(10), In(20)]));
+    private static readonly Activity offered = Proposed.After(it => it.ReplaceProposedDates(Editor(Sagatun), [In(10), In(20)]));
 
     private static ActivityTime In(int days) =>
         new(new(Starts.AddDays(days), null), new(Ends.AddDays(days), null), null);
@@ -14,8 +14,8 @@ public class ChoosingADate
     public void counts_whom_each_suits()
     {
         var answered = offered
-            .After(it => it.AnswerDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
-            .After(it => it.AnswerDates(Editor(Sagatun), Sagatun, [Starts.AddDays(10), Starts.AddDays(20)]));
+            .After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
+            .After(it => it.RecordSuitableDates(Editor(Sagatun), Sagatun, [Starts.AddDays(10), Starts.AddDays(20)]));
         Assert.Equal(
             [
                 new(Starts.AddDays(10), Ends.AddDays(10), [Sagatun]),
@@ -23,29 +23,29 @@ public class ChoosingADate
             ],
             answered.Dates.ToArray()
         );
-        Assert.Equal("so", Word(answered.AnswerDates(Editor(Kbt), Kbt, [Starts.AddDays(20)])));
-        Assert.Equal([Sagatun], answered.After(it => it.AnswerDates(Editor(Kbt), Kbt, [])).Dates[1].Suits.ToArray());
+        Assert.Equal("so", Word(answered.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)])));
+        Assert.Equal([Sagatun], answered.After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [])).Dates[1].Suits.ToArray());
     }
 
     [Fact]
     public void keeps_what_was_said_when_there_are_more()
     {
         var more = offered
-            .After(it => it.AnswerDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
-            .After(it => it.OfferDates(Editor(Sagatun), [In(20), In(30)]));
+            .After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
+            .After(it => it.ReplaceProposedDates(Editor(Sagatun), [In(20), In(30)]));
         Assert.Equal([1, 0], more.Dates.Select(it => it.Suits.Length));
-        Assert.Equal("so", Word(more.OfferDates(Editor(Sagatun), [In(30), In(20)])));
+        Assert.Equal("so", Word(more.ReplaceProposedDates(Editor(Sagatun), [In(30), In(20)])));
     }
 
     [Fact]
     public void adds_a_date_to_the_planned_one_and_to_those_of_others()
     {
         var added = Proposed
-            .After(it => it.AddDate(Editor(Sagatun), In(20)))
-            .After(it => it.AddDate(Editor(Sagatun), In(10)));
+            .After(it => it.AddProposedDate(Editor(Sagatun), In(20)))
+            .After(it => it.AddProposedDate(Editor(Sagatun), In(10)));
         Assert.Equal([0, 10, 20], added.Dates.Select(it => (it.Starts - Starts).Days));
-        Assert.Equal("so", Word(added.AddDate(Editor(Sagatun), In(10))));
-        Assert.Equal("activity.not_found", Word(Activity.None.AddDate(Editor(Sagatun), In(10))));
+        Assert.Equal("so", Word(added.AddProposedDate(Editor(Sagatun), In(10))));
+        Assert.Equal("activity.not_found", Word(Activity.None.AddProposedDate(Editor(Sagatun), In(10))));
     }
 
     [Fact]
@@ -59,31 +59,31 @@ public class ChoosingADate
                 }
             )
             .After(it =>
-                it.AddDate(Editor(Sagatun), new(new(Starts + toWinter, null), new(Ends + toWinter, null), null))
+                it.AddProposedDate(Editor(Sagatun), new(new(Starts + toWinter, null), new(Ends + toWinter, null), null))
             );
 
-        var chosen = planned.After(it => it.ChooseDate(Editor(Sagatun), Starts + toWinter, Noon));
+        var chosen = planned.After(it => it.ChooseProposedDate(Editor(Sagatun), Starts + toWinter, Noon));
 
         Assert.Equal(
             [(Starts + toWinter, Ends + toWinter)],
             chosen.Facts!.Programme.Select(it => (it.Starts, it.Ends))
         );
-        Assert.Equal("so", Word(chosen.ChooseDate(Editor(Sagatun), Starts + toWinter, Noon)));
-        Assert.Equal("activity.no_time", Word(planned.ChooseDate(Editor(Sagatun), Noon, Noon)));
-        Assert.Equal("activity.not_organiser", Word(planned.ChooseDate(Editor(Kbt), Starts, Noon)));
+        Assert.Equal("so", Word(chosen.ChooseProposedDate(Editor(Sagatun), Starts + toWinter, Noon)));
+        Assert.Equal("activity.no_time", Word(planned.ChooseProposedDate(Editor(Sagatun), Noon, Noon)));
+        Assert.Equal("activity.not_organiser", Word(planned.ChooseProposedDate(Editor(Kbt), Starts, Noon)));
     }
 
     [Fact]
     public void is_for_those_who_arrange_it_until_the_public_knows()
     {
-        Assert.Equal("activity.not_organiser", Word(Proposed.OfferDates(Editor(Kbt), [In(1)])));
-        Assert.Equal("activity.not_found", Word(offered.AnswerDates(Editor(Bikuben), Bikuben, [])));
-        Assert.Equal("organiser.not_your_centre", Word(offered.AnswerDates(Editor(Sagatun), Kbt, [])));
-        Assert.Equal("activity.time_is_public", Word(Confirmed.OfferDates(Editor(Sagatun), [In(1)])));
+        Assert.Equal("activity.not_organiser", Word(Proposed.ReplaceProposedDates(Editor(Kbt), [In(1)])));
+        Assert.Equal("activity.not_found", Word(offered.RecordSuitableDates(Editor(Bikuben), Bikuben, [])));
+        Assert.Equal("organiser.not_your_centre", Word(offered.RecordSuitableDates(Editor(Sagatun), Kbt, [])));
+        Assert.Equal("activity.time_is_public", Word(Confirmed.ReplaceProposedDates(Editor(Sagatun), [In(1)])));
         Assert.Equal(
             "activity.ends_before",
-            Word(Proposed.OfferDates(Editor(Sagatun), [In(1) with { Ends = new(Starts, null) }]))
+            Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [In(1) with { Ends = new(Starts, null) }]))
         );
-        Assert.Equal("activity.no_time", Word(Proposed.OfferDates(Editor(Sagatun), [new(null, null, "2027-03")])));
+        Assert.Equal("activity.no_time", Word(Proposed.ReplaceProposedDates(Editor(Sagatun), [new(null, null, "2027-03")])));
     }
 }

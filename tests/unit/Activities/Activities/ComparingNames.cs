@@ -18,7 +18,7 @@ public class ComparingNames
         InlineData("Haakon Nordman", "Håkon Nordmann")
     ]
     public void knows_another_spelling(string one, string other) =>
-        Assert.True(Contact.IsRespelled(one, other) && Contact.IsRespelled(other, one));
+        Assert.True(ContactComparison.AreSpellingVariants(one, other) && ContactComparison.AreSpellingVariants(other, one));
 
     [Theory]
     [
@@ -34,5 +34,5 @@ public class ComparingNames
         InlineData("–", "Kari")
     ]
     public void knows_somebody_else(string one, string other) =>
-        Assert.False(Contact.IsRespelled(one, other) || Contact.IsRespelled(other, one));
+        Assert.False(ContactComparison.AreSpellingVariants(one, other) || ContactComparison.AreSpellingVariants(other, one));
 }

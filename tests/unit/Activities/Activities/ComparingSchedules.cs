@@ -14,7 +14,7 @@ public class ComparingSchedules
     private static readonly WatchedFacts house = new(Kbt, Times: null, "Hamar", "Innlandet", "Storgata 12, 2317 Hamar");
     private static readonly VenueLookup surroundings = VenueLookup.None with
     {
-        House = it => it == Kbt ? house.AsHouse() : null,
+        FindCentre = it => it == Kbt ? house.AsCentreWithHours() : null,
     };
 
     private static readonly Activity open = OpenWith(new(new(5, []), PoolPlan.Unlimited, null), ActivityFormat.Hybrid)
@@ -50,7 +50,7 @@ public class ComparingSchedules
             )
         );
         Assert.Empty(
-            Told(open.WithNotices(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon))
+            Told(open.WithChangeNotifications(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon))
         );
     }
 
@@ -61,7 +61,7 @@ public class ComparingSchedules
     [InlineData(null, "Storstua, Storgata 12, Hamar", 0)]
     public void follows_the_house_also_after_its_centre_has_left(string? address, string place, int told)
     {
-        var left = open.After(open.WithNotices(open.Leave(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon));
+        var left = open.After(open.WithChangeNotifications(open.DeclineOrWithdraw(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon));
 
         Assert.All([open, left], activity =>
         {
@@ -109,7 +109,7 @@ public class ComparingSchedules
             isCorrection
         );
 
-        var followed = inHouse.Follow(change, surroundings, Noon);
+        var followed = inHouse.OnVenueOrOfferingChanged(change, surroundings, Noon);
 
         Assert.Equal(told, Told(followed).Count());
         Assert.Equal(inHouse.Sequence + 1, inHouse.After(followed).Sequence);
@@ -124,12 +124,12 @@ public class ComparingSchedules
         var moved = joint.After(
             Edit(joint, ActivityChange.None with { Profile = joint.Facts!.Profile with { Place = "Elverum" } })
         );
-        var seen = moved.After(moved.Answer(Editor(member), member, agrees: true, surroundings, Noon));
+        var seen = moved.After(moved.AnswerInAllRoles(Editor(member), member, agrees: true, surroundings, Noon));
 
         Assert.Contains(member, moved.Unaware);
         Assert.Contains(member, joint.Reshaped(To(ActivityShape.Cancelled), Noon).Unaware);
         Assert.DoesNotContain(member, seen.Unaware);
-        Assert.Contains(member, seen.NamedOrganisers);
+        Assert.Contains(member, seen.PubliclyShownOrganisers);
     }
 
     [Theory, InlineData(15, 2), InlineData(16, 0)]
@@ -181,21 +181,21 @@ public class ComparingSchedules
 
     private static Decision<ActivityEvent> Edit(Activity activity, ActivityChange change)
     {
-        var edit = activity.Change(
+        var edit = activity.ChangeFactsSeatsAndRules(
             Editor(Sagatun),
             null,
             change,
-            ActivityContext.Nothing with
+            ActivityContext.Empty with
             {
-                Surroundings = surroundings,
+                Venues = surroundings,
             },
             Noon
         );
-        return activity.WithNotices(edit, Editor(Sagatun), surroundings, Noon, change.IsPlaceCorrection);
+        return activity.WithChangeNotifications(edit, Editor(Sagatun), surroundings, Noon, change.IsPlaceCorrection);
     }
 
     private static Decision<ActivityEvent> Follow(Activity activity, WatchedFacts? after) =>
-        activity.Follow(new(Kbt, Offering: null, house, after), surroundings, Noon);
+        activity.OnVenueOrOfferingChanged(new(Kbt, Offering: null, house, after), surroundings, Noon);
 
     private static IEnumerable<RegistrationId> Told(Decision<ActivityEvent> decision)
     {

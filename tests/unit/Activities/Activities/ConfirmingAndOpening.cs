@@ -20,18 +20,18 @@ public class ConfirmingAndOpening
     {
         var activity = At(state);
         Assert.Equal(confirmed, Word(activity.Confirm(Editor(Sagatun), null, Noon)));
-        Assert.Equal(opened, Word(activity.Open(Editor(Sagatun), null, Noon)));
+        Assert.Equal(opened, Word(activity.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     [Fact]
     public void is_for_editors_of_its_organisers_on_what_they_have_read()
     {
         Assert.Equal("activity.not_organiser", Word(Proposed.Confirm(Editor(Kbt), null, Noon)));
-        Assert.Equal("activity.not_organiser", Word(Confirmed.Open(Editor(Bikuben), null, Noon)));
-        Assert.Equal("role.editor_required", Word(Confirmed.Open(Reader(Kbt), null, Noon)));
+        Assert.Equal("activity.not_organiser", Word(Confirmed.OpenRegistration(Editor(Bikuben), null, Noon)));
+        Assert.Equal("role.editor_required", Word(Confirmed.OpenRegistration(Reader(Kbt), null, Noon)));
         Assert.Equal("precondition.failed", Word(Proposed.Confirm(Editor(Sagatun), Proposed.Revision + 1, Noon)));
-        Assert.Equal("precondition.failed", Word(Confirmed.Open(Editor(Kbt), Confirmed.Revision - 1, Noon)));
-        Assert.Equal("yes", Word(Confirmed.Open(Editor(Kbt), Confirmed.Revision, Noon)));
+        Assert.Equal("precondition.failed", Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision - 1, Noon)));
+        Assert.Equal("yes", Word(Confirmed.OpenRegistration(Editor(Kbt), Confirmed.Revision, Noon)));
     }
 
     [Fact]
@@ -41,14 +41,14 @@ public class ConfirmingAndOpening
         Assert.Equal("activity.needs_times", Word(InPeriod("2026").Confirm(Editor(Sagatun), null, Noon)));
         Assert.Equal("yes", Word(InPeriod("2026-09-15/2026-09-16").Confirm(Editor(Sagatun), null, Noon)));
         var past = InPeriod("2022-09").After(it => it.Confirm(Editor(Sagatun), null, Noon));
-        Assert.Equal("activity.needs_times", Word(past.Open(Editor(Sagatun), null, Noon)));
+        Assert.Equal("activity.needs_times", Word(past.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     [Fact]
     public void takes_no_registrations_for_what_has_begun()
     {
-        Assert.Equal("activity.has_begun", Word(Confirmed.Open(Editor(Sagatun), null, Starts)));
-        Assert.Equal("yes", Word(Confirmed.Open(Editor(Sagatun), null, Starts.AddTicks(-1))));
+        Assert.Equal("activity.has_begun", Word(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts)));
+        Assert.Equal("yes", Word(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts.AddTicks(-1))));
     }
 
     [Fact]
@@ -56,8 +56,8 @@ public class ConfirmingAndOpening
     {
         var full = OpenWith(new(new(1, []), null, null)).Come(1);
         Assert.Equal(ActivityState.Full, full.State);
-        Assert.Equal(ActivityState.Open, full.After(full.Cancel(Id(1), true, Noon)).State);
-        Assert.Equal("so", Word(full.Open(Editor(Sagatun), null, Noon)));
+        Assert.Equal(ActivityState.Open, full.After(full.CancelRegistration(Id(1), true, Noon)).State);
+        Assert.Equal("so", Word(full.OpenRegistration(Editor(Sagatun), null, Noon)));
     }
 
     /// <summary>A seat that is kept for those who wait is none for whoever comes.</summary>
@@ -69,7 +69,7 @@ public class ConfirmingAndOpening
             .Come(2)
             .Come(3, party: 2);
         Assert.Equal(ActivityState.Full, kept.State);
-        Assert.Equal(1, kept.Seats.Physical!.FreeFor(kept.Of(3)));
+        Assert.Equal(1, kept.Seats.Physical!.FreeSeatsFor(kept.Of(3)));
     }
 
     private static Activity InPeriod(string period) => Propose(Conference with { Time = new(null, null, period) });
@@ -85,6 +85,6 @@ public class ConfirmingAndOpening
             "open" => Opened,
             "open, postponed" => Opened.Halted(),
             "held" => Opened.Held(),
-            _ => Opened.Held().After(it => it.Report(Editor(Sagatun), null, Ends)),
+            _ => Opened.Held().After(it => it.MarkAsReported(Editor(Sagatun), null, Ends)),
         };
 }

@@ -24,15 +24,15 @@ public class ErasingParticipants
     [Fact]
     public void comes_a_week_after_somebody_signed_off()
     {
-        var left = one.Come(1).After(it => it.Cancel(Id(1), true, Noon));
-        Assert.Equal((inAWeek, inAWeek), (left.NextDue, left.ForgetsAt(left.Of(1))));
-        Assert.Equal("so", Word(left.Due(inAWeek.AddTicks(-1))));
+        var left = one.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
+        Assert.Equal((inAWeek, inAWeek), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
+        Assert.Equal("so", Word(left.ApplyDueChanges(inAWeek.AddTicks(-1))));
 
-        var due = left.Due(inAWeek);
-        Assert.Equal(Those(1), RegistrantErasure.Of(due).Registrants);
+        var due = left.ApplyDueChanges(inAWeek);
+        Assert.Equal(Those(1), RegistrantErasure.Of(due).RegistrantsToErase);
         var after = left.After(due);
         Assert.Equal((RegistrationState.Cancelled, SeatCause.Erased), (after.Of(1).State, after.Of(1).Cause));
-        Assert.Equal((Ends.AddDays(90), null), (after.NextDue, after.ForgetsAt(after.Of(1))));
+        Assert.Equal((Ends.AddDays(90), null), (after.NextAutomaticChangeAt, after.ErasureTimeOf(after.Of(1))));
     }
 
     [Fact]
@@ -47,44 +47,44 @@ public class ErasingParticipants
             null
         );
         var left = one.Come([1, 2]).With(new SeatsChanged([earlier]));
-        Assert.Equal((Ends.AddDays(90), Ends.AddDays(90)), (left.NextDue, left.ForgetsAt(left.Of(1))));
+        Assert.Equal((Ends.AddDays(90), Ends.AddDays(90)), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
     }
 
     [Fact]
     public void never_waits_longer_than_for_everybody_else()
     {
-        var left = one.Come(1).After(it => it.Change(Keep(0))).After(it => it.Cancel(Id(1), true, Starts.AddHours(-1)));
-        Assert.Equal((Ends, Ends), (left.NextDue, left.ForgetsAt(left.Of(1))));
+        var left = one.Come(1).After(it => it.Change(Keep(0))).After(it => it.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
+        Assert.Equal((Ends, Ends), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
     }
 
     [Fact]
     public void begins_with_the_notes_when_an_offer_expires()
     {
-        var offered = one.Come([1, 2]).After(it => it.Cancel(Id(1), true, Noon));
-        var expired = RegistrantErasure.Of(offered.Due(Noon.AddHours(SeatRules.Usual.OfferHours)));
-        Assert.Equal(Those(2), expired.Notes);
-        Assert.Empty(expired.Registrants);
+        var offered = one.Come([1, 2]).After(it => it.CancelRegistration(Id(1), true, Noon));
+        var expired = RegistrantErasure.Of(offered.ApplyDueChanges(Noon.AddHours(SeatRules.Usual.OfferHours)));
+        Assert.Equal(Those(2), expired.RegistrationsWithNotesToErase);
+        Assert.Empty(expired.RegistrantsToErase);
     }
 
     [Fact]
     public void gives_the_seat_of_an_erased_colleague_to_whoever_waits()
     {
-        var released = one.Come([1, 2]).After(it => it.Release([Id(1)], Noon));
+        var released = one.Come([1, 2]).After(it => it.ReleaseSeatsOfErased([Id(1)], Noon));
         Assert.Equal(
             (RegistrationState.Cancelled, RegistrationState.Offered),
             (released.Of(1).State, released.Of(2).State)
         );
-        Assert.Equal("so", Word(released.Release([Id(1)], Noon)));
-        Assert.Equal("so", Word(one.Come(1).Release([Id(1)], Starts)));
+        Assert.Equal("so", Word(released.ReleaseSeatsOfErased([Id(1)], Noon)));
+        Assert.Equal("so", Word(one.Come(1).ReleaseSeatsOfErased([Id(1)], Starts)));
     }
 
     [Fact]
     public void is_remembered_by_a_snapshot()
     {
-        var left = one.Come(1).After(it => it.Cancel(Id(1), true, Noon));
+        var left = one.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
             inAWeek,
-            Shared.Journals.JournalJson.Read<Activity>(Shared.Journals.JournalJson.Write(left)).NextDue
+            Shared.Journals.JournalJson.Read<Activity>(Shared.Journals.JournalJson.Write(left)).NextAutomaticChangeAt
         );
     }
 }

@@ -47,6 +47,6 @@ public class KeepingHeldSeats
     public void counts_those_that_nobody_has_taken()
     {
         Assert.Equal(0, held.Seats.Physical!.Reserved);
-        Assert.Equal(1, held.After(it => it.Cancel(Id(4), true, Noon)).Seats.Physical!.Reserved);
+        Assert.Equal(1, held.After(it => it.CancelRegistration(Id(4), true, Noon)).Seats.Physical!.Reserved);
     }
 }

@@ -9,9 +9,9 @@ public class LargeParties
     [Fact]
     public void keep_their_place_while_others_pass()
     {
-        var passed = Begin(3).After(it => it.Cancel(Id(1), true, Noon));
+        var passed = Begin(3).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(RegistrationState.Registered, passed.Of(6).State);
-        Assert.Equal(1, passed.Seats.PlaceOf(passed.Of(5)));
+        Assert.Equal(1, passed.Seats.WaitlistPosition(passed.Of(5)));
     }
 
     [Theory, InlineData(0), InlineData(1), InlineData(2)]
@@ -20,20 +20,20 @@ public class LargeParties
         var activity = Begin(most);
         foreach (var leaves in Enumerable.Range(1, most))
         {
-            activity = activity.After(now => now.Cancel(Id(leaves), true, Noon));
+            activity = activity.After(now => now.CancelRegistration(Id(leaves), true, Noon));
         }
 
-        Assert.Equal(most, activity.Seats.All.Values.Count(who => who.Order > 5 && who.HoldsSeats));
-        var kept = activity.After(now => now.Cancel(Id(most + 1), true, Noon));
-        Assert.Equal(most, kept.Seats.All.Values.Count(who => who.Order > 5 && who.HoldsSeats));
-        Assert.Equal(1, kept.Seats.Physical!.FreeFor(kept.Of(5)));
+        Assert.Equal(most, activity.Seats.All.Values.Count(who => who.Order > 5 && who.BlocksSeatsForOthers));
+        var kept = activity.After(now => now.CancelRegistration(Id(most + 1), true, Noon));
+        Assert.Equal(most, kept.Seats.All.Values.Count(who => who.Order > 5 && who.BlocksSeatsForOthers));
+        Assert.Equal(1, kept.Seats.Physical!.FreeSeatsFor(kept.Of(5)));
     }
 
     [Fact]
     public void get_what_was_kept_for_them_when_it_is_enough()
     {
-        var kept = Begin(0).After(it => it.Cancel(Id(1), true, Noon)).After(it => it.Cancel(Id(2), true, Noon));
-        var seated = kept.Cancel(Id(3), true, Noon).Seated();
+        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon)).After(it => it.CancelRegistration(Id(2), true, Noon));
+        var seated = kept.CancelRegistration(Id(3), true, Noon).Seated();
         Assert.Equal(
             [(Id(3), RegistrationState.Cancelled), (Id(5), RegistrationState.Registered)],
             seated.Select(it => (it.Registration, it.State))
@@ -43,15 +43,15 @@ public class LargeParties
     [Fact]
     public void are_not_passed_by_who_comes_to_a_seat_either()
     {
-        var kept = Begin(0).After(it => it.Cancel(Id(1), true, Noon));
+        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, kept.Come(20).Of(20).State);
     }
 
     [Fact]
     public void hold_nobody_up_any_more_when_they_leave()
     {
-        var kept = Begin(0).After(it => it.Cancel(Id(1), true, Noon));
-        Assert.Equal(Those(5, 6), kept.Cancel(Id(5), true, Noon).Seated().Select(it => it.Registration));
+        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
+        Assert.Equal(Those(5, 6), kept.CancelRegistration(Id(5), true, Noon).Seated().Select(it => it.Registration));
     }
 
     [Fact]
@@ -60,9 +60,9 @@ public class LargeParties
         var smaller = Begin(0).Reshaped(To(ActivityShape.Physical, 2));
         Assert.Equal(Those(3, 4, 5), smaller.Line().Take(3));
         var left = smaller
-            .After(it => it.Cancel(Id(1), true, Noon))
-            .After(it => it.Cancel(Id(2), true, Noon))
-            .After(it => it.Cancel(Id(3), true, Noon));
+            .After(it => it.CancelRegistration(Id(1), true, Noon))
+            .After(it => it.CancelRegistration(Id(2), true, Noon))
+            .After(it => it.CancelRegistration(Id(3), true, Noon));
         Assert.Equal(RegistrationState.Registered, left.Of(6).State);
         Assert.Equal(RegistrationState.Waitlisted, left.Of(5).State);
     }
@@ -73,10 +73,10 @@ public class LargeParties
         var activity = Begin(1)
             .Come(20, party: 3)
             .Come([21, 22])
-            .After(now => now.Cancel(Id(1), true, Noon))
-            .After(now => now.Cancel(Id(5), true, Noon));
+            .After(now => now.CancelRegistration(Id(1), true, Noon))
+            .After(now => now.CancelRegistration(Id(5), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, activity.Of(20).State);
-        activity = activity.After(now => now.Cancel(Id(2), true, Noon));
+        activity = activity.After(now => now.CancelRegistration(Id(2), true, Noon));
         Assert.Equal(RegistrationState.Registered, activity.Of(7).State);
     }
 
@@ -84,7 +84,7 @@ public class LargeParties
     [Fact]
     public void are_passed_at_once_when_the_rules_allow_it_again()
     {
-        var kept = Begin(0).After(it => it.Cancel(Id(1), true, Noon));
+        var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
         var eased = kept.Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 }));
         Assert.Equal(
             [(Id(6), RegistrationState.Registered, SeatCause.MoreSeats)],

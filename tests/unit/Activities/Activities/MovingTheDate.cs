@@ -20,7 +20,7 @@ public class MovingTheDate
             }
         )
         .After(it => it.Confirm(Editor(Sagatun), null, Noon))
-        .After(it => it.Open(Editor(Sagatun), null, Noon))
+        .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
         .Come([1, 2, 3]);
 
     [Fact]

@@ -12,10 +12,10 @@ public class NamingPartnersAndHosts
 {
     private static readonly VenueLookup houses = VenueLookup.None with
     {
-        House = it => new WatchedFacts(it, Times: null, "Hamar", "Innlandet", $"{it}gata 1, 2317 Hamar").AsHouse(),
+        FindCentre = it => new WatchedFacts(it, Times: null, "Hamar", "Innlandet", $"{it}gata 1, 2317 Hamar").AsCentreWithHours(),
     };
 
-    private static readonly CommandChecks checks = new(Editor(Sagatun), Closed: [], OpenNetworks: [], houses);
+    private static readonly OrganiserCommandChecks checks = new(Editor(Sagatun), ClosedCentreIds: [], NetworksCallerMayName: [], houses);
 
     [Fact]
     public void tells_them_at_publication_and_nothing_of_a_draft()
@@ -47,7 +47,7 @@ public class NamingPartnersAndHosts
         var open = Edit(Opened, hasOnlyAddress ? Profile with { Place = $"{name}gata 1, Hamar" } : In(host)).Come(1);
 
         var declined = Checked(open, Say(open, host, agrees: false));
-        var lent = declined.After(declined.AnswerMention(Editor(host), host, agrees: true, Noon));
+        var lent = declined.After(declined.AnswerAsPartnerOrHost(Editor(host), host, agrees: true, Noon));
 
         Assert.Equal(OccurrenceCause.HostDeclined, Cause(declined));
         Assert.Equal(ScheduleAspects.State, declined.Of(1).Changed!.Aspects);
@@ -56,7 +56,7 @@ public class NamingPartnersAndHosts
         Assert.Null(Cause(declined.Reshaped(To(ActivityShape.Digital))));
         Assert.Equal(OccurrenceCause.HostDeclined, Cause(Edit(Edit(declined, In(Sagatun)), In(host))));
         Assert.Null(Cause(lent));
-        Assert.DoesNotContain(host, lent.Parties);
+        Assert.DoesNotContain(host, lent.OrganisersAndInvitees);
     }
 
     [Fact]
@@ -75,7 +75,7 @@ public class NamingPartnersAndHosts
         Assert.Equal("yes", Word(left.After(Say(left, Bikuben, agrees: true)).Change(naming)));
         Assert.Equal(
             "organiser.not_your_centre",
-            Word(left.Answer(Editor(Sagatun), Bikuben, agrees: true, houses, Noon))
+            Word(left.AnswerInAllRoles(Editor(Sagatun), Bikuben, agrees: true, houses, Noon))
         );
     }
 
@@ -101,10 +101,10 @@ public class NamingPartnersAndHosts
         var backup = Edit(Opened, In(Bikuben));
         var no = Say(backup, Bikuben, agrees: false);
 
-        var step = Assert.Single(removals.In(new(backup, no.Events, backup.After(no), Editor(Bikuben), default)));
+        var step = Assert.Single(removals.RemovalsIn(new(backup, no.Events, backup.After(no), Editor(Bikuben), default)));
 
         Assert.False(step.IsReversed);
-        Assert.Equal(OccurrenceCause.HostDeclined, Cause(backup.After(removals.Repeat(backup, step, new("", Noon)))));
+        Assert.Equal(OccurrenceCause.HostDeclined, Cause(backup.After(removals.RepeatRemoval(backup, step, new("", Noon)))));
     }
 
     [Theory]
@@ -159,7 +159,7 @@ public class NamingPartnersAndHosts
         var byKbt = checks with { By = Editor(Kbt) };
 
         Assert.Equal(Kbt, Assert.Single(Checked(Opened, retitling).Unaware));
-        Assert.Equal(Sagatun, Assert.Single(Opened.After(byKbt.Apply(Opened, retitling, Noon)).Unaware));
+        Assert.Equal(Sagatun, Assert.Single(Opened.After(byKbt.EnforceAndAddNotifications(Opened, retitling, Noon)).Unaware));
         Assert.Empty(Edit(Opened, Profile with { Price = "50 kroner" }).Unaware);
     }
 
@@ -180,17 +180,17 @@ public class NamingPartnersAndHosts
         };
 
     private static Decision<ActivityEvent> Say(Activity activity, OrganisationId who, bool agrees) =>
-        activity.Answer(Editor(who), who, agrees, houses, Noon);
+        activity.AnswerInAllRoles(Editor(who), who, agrees, houses, Noon);
 
     private static Activity Edit(Activity activity, ActivityProfile? profile) =>
         Checked(activity, activity.Change(ActivityChange.None with { Profile = profile }));
 
     private static Activity Checked(Activity activity, Decision<ActivityEvent> decision) =>
-        activity.After(checks.Apply(activity, decision, Noon));
+        activity.After(checks.EnforceAndAddNotifications(activity, decision, Noon));
 
     private static ActivityView View(Activity activity) =>
         ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Caller.Public);
 
     private static OccurrenceCause? Cause(Activity activity) =>
-        ActivityOccurrences.Of(houses.Placed(View(activity)), Noon).Single().Cause;
+        ActivityOccurrences.Of(houses.Locate(View(activity)), Noon).Single().Cause;
 }

@@ -7,33 +7,33 @@ public class OffersRunningOut
 {
     private static readonly Activity offered = OpenWith(new(new(1, []), null, null))
         .Come([1, 2, 3])
-        .After(it => it.Cancel(Id(1), true, Noon));
+        .After(it => it.CancelRegistration(Id(1), true, Noon));
     private static readonly DateTimeOffset end = Noon.AddHours(48);
 
     [Fact]
     public void are_waited_for() =>
-        Assert.Equal((end, 1, 0), (offered.NextDue, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken));
+        Assert.Equal((end, 1, 0), (offered.NextAutomaticChangeAt, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken));
 
     [Fact]
     public void are_taken_before_that_and_once()
     {
-        var accepted = offered.After(it => it.AcceptOffer(Id(2), end.AddTicks(-1)));
+        var accepted = offered.After(it => it.AcceptSeatOffer(Id(2), end.AddTicks(-1)));
         Assert.Equal((RegistrationState.Registered, null), (accepted.Of(2).State, accepted.Of(2).OfferUntil));
-        Assert.Equal("so", Word(accepted.AcceptOffer(Id(2), end)));
-        Assert.Equal("so", Word(accepted.Due(end)));
+        Assert.Equal("so", Word(accepted.AcceptSeatOffer(Id(2), end)));
+        Assert.Equal("so", Word(accepted.ApplyDueChanges(end)));
     }
 
     [Fact]
     public void are_not_taken_afterwards_whether_the_clock_has_been_there_or_not()
     {
-        Assert.Equal("registration.offer_expired", Word(offered.AcceptOffer(Id(2), end)));
-        Assert.Equal("registration.offer_expired", Word(offered.After(it => it.Due(end)).AcceptOffer(Id(2), end)));
+        Assert.Equal("registration.offer_expired", Word(offered.AcceptSeatOffer(Id(2), end)));
+        Assert.Equal("registration.offer_expired", Word(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end)));
     }
 
     [Fact]
     public void go_to_the_next_whose_time_begins_then()
     {
-        Assert.Equal("so", Word(offered.Due(end.AddTicks(-1))));
+        Assert.Equal("so", Word(offered.ApplyDueChanges(end.AddTicks(-1))));
         Assert.Equal(
             [
                 new(
@@ -54,16 +54,16 @@ public class OffersRunningOut
                     null
                 ),
             ],
-            offered.Due(end).Seated()
+            offered.ApplyDueChanges(end).Seated()
         );
     }
 
     [Fact]
     public void only_an_unsent_offer_is_renewed_and_not_after_the_start()
     {
-        Assert.Equal(end.AddHours(48), offered.After(it => it.RenewOffers([Id(2)], end)).Of(2).OfferUntil);
-        Assert.Equal("so", Word(offered.RenewOffers([Id(3)], end)));
-        Assert.Equal("so", Word(offered.RenewOffers([Id(2)], Starts)));
+        Assert.Equal(end.AddHours(48), offered.After(it => it.RestartUnsentOffers([Id(2)], end)).Of(2).OfferUntil);
+        Assert.Equal("so", Word(offered.RestartUnsentOffers([Id(3)], end)));
+        Assert.Equal("so", Word(offered.RestartUnsentOffers([Id(2)], Starts)));
     }
 
     [Fact]
@@ -80,11 +80,11 @@ public class OffersRunningOut
     {
         MailedOffer mailed = new(Id(2), end.AddHours(5));
 
-        var extended = offered.After(it => it.ExtendOffer(mailed, Noon));
+        var extended = offered.After(it => it.ExtendSeatOffer(mailed, Noon));
 
-        Assert.Equal(mailed.Until, extended.NextDue);
-        Assert.Equal("so", Word(extended.ExtendOffer(mailed, Noon)));
-        Assert.Equal("so", Word(extended.ExtendOffer(mailed with { Until = end }, Noon)));
+        Assert.Equal(mailed.Until, extended.NextAutomaticChangeAt);
+        Assert.Equal("so", Word(extended.ExtendSeatOffer(mailed, Noon)));
+        Assert.Equal("so", Word(extended.ExtendSeatOffer(mailed with { Until = end }, Noon)));
     }
 
     [Fact]
@@ -92,28 +92,28 @@ public class OffersRunningOut
     {
         Activity[] changed =
         [
-            offered.After(it => it.AcceptOffer(Id(2), Noon)),
-            offered.After(it => it.Cancel(Id(2), true, Noon)),
+            offered.After(it => it.AcceptSeatOffer(Id(2), Noon)),
+            offered.After(it => it.CancelRegistration(Id(2), true, Noon)),
             offered.Halted(ActivityShape.Cancelled),
             offered.Reshaped(To(ActivityShape.Physical).At(Noon.AddHours(10))),
         ];
 
-        Assert.All(changed, it => Assert.Equal("so", Word(it.ExtendOffer(new(Id(2), end.AddHours(5)), Noon))));
+        Assert.All(changed, it => Assert.Equal("so", Word(it.ExtendSeatOffer(new(Id(2), end.AddHours(5)), Noon))));
     }
 
     [Fact]
     public void run_out_once()
     {
-        var over = offered.After(it => it.Due(end));
-        Assert.Equal("so", Word(over.Due(end)));
-        Assert.Equal("so", Word(over.Cancel(Id(2), true, end)));
+        var over = offered.After(it => it.ApplyDueChanges(end));
+        Assert.Equal("so", Word(over.ApplyDueChanges(end)));
+        Assert.Equal("so", Word(over.CancelRegistration(Id(2), true, end)));
     }
 
     [Fact]
     public void are_nothing_to_those_who_wait_or_left()
     {
-        Assert.Equal("registration.nothing_offered", Word(offered.AcceptOffer(Id(3), Noon)));
-        Assert.Equal("registration.nothing_offered", Word(offered.AcceptOffer(Id(1), Noon)));
+        Assert.Equal("registration.nothing_offered", Word(offered.AcceptSeatOffer(Id(3), Noon)));
+        Assert.Equal("registration.nothing_offered", Word(offered.AcceptSeatOffer(Id(1), Noon)));
     }
 
     [Fact]
@@ -122,9 +122,9 @@ public class OffersRunningOut
         var late = Starts.AddHours(-1);
         var withOffer = OpenWith(new(new(1, []), null, null))
             .Come([1, 2, 3])
-            .After(activity => activity.Cancel(Id(1), true, late));
+            .After(activity => activity.CancelRegistration(Id(1), true, late));
         Assert.Equal(Starts, withOffer.Of(2).OfferUntil);
-        var over = withOffer.After(activity => activity.Due(Starts));
+        var over = withOffer.After(activity => activity.ApplyDueChanges(Starts));
         Assert.Equal((RegistrationState.Cancelled, RegistrationState.Waitlisted), (over.Of(2).State, over.Of(3).State));
     }
 
@@ -141,8 +141,8 @@ public class OffersRunningOut
     {
         var halted = offered.Halted(shape);
         Assert.Equal(Those(2, 3), halted.Line());
-        Assert.Equal("registration.nothing_offered", Word(halted.AcceptOffer(Id(2), Noon)));
-        Assert.Equal("so", Word(halted.Due(end)));
+        Assert.Equal("registration.nothing_offered", Word(halted.AcceptSeatOffer(Id(2), Noon)));
+        Assert.Equal("so", Word(halted.ApplyDueChanges(end)));
     }
 
     [Fact]
@@ -150,8 +150,8 @@ public class OffersRunningOut
     {
         var activity = OpenWith(new(new(2, []), null, null))
             .Come([1, 2, 3, 4, 5, 6])
-            .After(it => it.Cancel(Id(2), true, Noon))
-            .After(it => it.Cancel(Id(1), true, Noon.AddHours(1)));
-        Assert.Equal(Those(3, 4, 5, 6), activity.Due(end.AddHours(1)).Seated().Select(change => change.Registration));
+            .After(it => it.CancelRegistration(Id(2), true, Noon))
+            .After(it => it.CancelRegistration(Id(1), true, Noon.AddHours(1)));
+        Assert.Equal(Those(3, 4, 5, 6), activity.ApplyDueChanges(end.AddHours(1)).Seated().Select(change => change.Registration));
     }
 }

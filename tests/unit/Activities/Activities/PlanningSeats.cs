@@ -98,5 +98,5 @@ public class PlanningSeats
     private static int Number(string text) => int.Parse(text, System.Globalization.CultureInfo.InvariantCulture);
 
     private static string Decide(NewActivity activity) =>
-        Word(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Nothing, Noon));
+        Word(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Empty, Noon));
 }

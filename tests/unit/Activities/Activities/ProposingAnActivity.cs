@@ -13,13 +13,13 @@ public class ProposingAnActivity
     {
         Assert.Equal(
             "activity.not_owner",
-            Word(Activity.None.Propose(Editor(Kbt), Conference, ActivityContext.Nothing, Noon))
+            Word(Activity.None.Propose(Editor(Kbt), Conference, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            Word(Activity.None.Propose(Reader(Sagatun), Conference, ActivityContext.Nothing, Noon))
+            Word(Activity.None.Propose(Reader(Sagatun), Conference, ActivityContext.Empty, Noon))
         );
-        Assert.Equal("yes", Word(Activity.None.Propose(Caller.System, Conference, ActivityContext.Nothing, Noon)));
+        Assert.Equal("yes", Word(Activity.None.Propose(Caller.System, Conference, ActivityContext.Empty, Noon)));
         Assert.Equal("yes", Decide(Conference));
     }
 
@@ -28,11 +28,11 @@ public class ProposingAnActivity
     {
         Assert.Equal(
             "activity.exists",
-            Word(Proposed.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon))
+            Word(Proposed.Propose(Editor(Sagatun), Conference, ActivityContext.Empty, Noon))
         );
         Assert.Equal(
             "activity.not_found",
-            Word(Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Nothing, Noon))
+            Word(Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Empty, Noon))
         );
     }
 
@@ -157,7 +157,7 @@ public class ProposingAnActivity
         Assert.All(tries, it => Assert.Equal(code, Decide(it)));
         Assert.Contains(
             instead,
-            Activity.None.Propose(Editor(Sagatun), tries[0], ActivityContext.Nothing, Noon).Refusal!.Detail,
+            Activity.None.Propose(Editor(Sagatun), tries[0], ActivityContext.Empty, Noon).Refusal!.Detail,
             StringComparison.Ordinal
         );
         Assert.Equal("yes", Decide(Conference with { Time = new(MomentOf($"{time}+01:00"), after, null) }));
@@ -234,5 +234,5 @@ public class ProposingAnActivity
         new(MomentOf(starts)!, MomentOf(ends)!, "Åpning", null, "Salen", [new("Leder", Kbt)]);
 
     private static string Decide(NewActivity activity, ActivityContext? surroundings = null) =>
-        Word(Activity.None.Propose(Editor(activity.Owner), activity, surroundings ?? ActivityContext.Nothing, Noon));
+        Word(Activity.None.Propose(Editor(activity.Owner), activity, surroundings ?? ActivityContext.Empty, Noon));
 }

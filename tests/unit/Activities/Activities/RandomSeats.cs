@@ -110,8 +110,8 @@ public class RandomSeats
         public string? Wrong()
         {
             var broken = _model.Broken().FirstOrDefault();
-            var other = _model.Guests.FirstOrDefault(it => !it.Is(_it.Seats.Find(it.Id)!));
-            var was = other is null ? null : _it.Seats.Find(other.Id);
+            var other = _model.Guests.FirstOrDefault(it => !it.Is(_it.Seats.FindRegistration(it.Id)!));
+            var was = other is null ? null : _it.Seats.FindRegistration(other.Id);
             return broken
                 ?? (
                     other is null
@@ -153,12 +153,12 @@ public class RandomSeats
             }
 
             return decision.Refusal is null
-                ? $"register {(_it.Seats.Find(id)!.Waits ? "waits" : "seat")}"
+                ? $"register {(_it.Seats.FindRegistration(id)!.IsWaiting ? "waits" : "seat")}"
                 : $"register {decision.Refusal.Code}";
         }
 
         private string Cancel() =>
-            Somebody() is not { } who ? "nobody" : Take("cancel", _it.Cancel(who.Id, true, _now), () =>
+            Somebody() is not { } who ? "nobody" : Take("cancel", _it.CancelRegistration(who.Id, true, _now), () =>
                 {
                     _model.Go(who);
                     _model.FillFreeSeats(Gives);
@@ -168,7 +168,7 @@ public class RandomSeats
         private string Late() =>
             Somebody() is not { } who
                 ? "nobody"
-                : Take("late", _it.Cancel(who.Id, true, _it.Times.Starts!.Value), () =>
+                : Take("late", _it.CancelRegistration(who.Id, true, _it.Times.Starts!.Value), () =>
                     throw new InvalidOperationException("taken back after it began")
                 );
 
@@ -181,8 +181,8 @@ public class RandomSeats
             }
 
             _it = _it.Halted();
-            _now = _it.ForgetAt!.Value;
-            _it = _it.After(it => it.Due(_now));
+            _now = _it.RegistrantsErasedAt!.Value;
+            _it = _it.After(it => it.ApplyDueChanges(_now));
             _it = _it.Reshaped(
                 To(
                         _it.Format switch
@@ -195,7 +195,7 @@ public class RandomSeats
                     .At(_now.AddDays(200)),
                 _now
             );
-            _it = _it.After(it => it.Due(_now));
+            _it = _it.After(it => it.ApplyDueChanges(_now));
             _model.GoAll();
             Plan();
             return "put off";
@@ -204,12 +204,12 @@ public class RandomSeats
         private string Accept() =>
             Somebody(RegistrationState.Offered) is not { } who
                 ? "nobody"
-                : Take("accept", _it.AcceptOffer(who.Id, _now), () => who.State = RegistrationState.Registered);
+                : Take("accept", _it.AcceptSeatOffer(who.Id, _now), () => who.State = RegistrationState.Registered);
 
         private string Choose() =>
             Somebody() is not { } who || Mode() is var mode && who.Mode == mode
                 ? "nobody"
-                : Take("choose", _it.Choose(who.Id, mode, _now), () =>
+                : Take("choose", _it.ChooseAttendanceMode(who.Id, mode, _now), () =>
                 {
                     _model.GoOver(who, mode);
                     _model.FillFreeSeats(Gives);
@@ -217,8 +217,8 @@ public class RandomSeats
 
         private string Clock()
         {
-            var events = _it.Due(_now);
-            foreach (var ended in _it.Seats.EndedBy(_now).ToArray())
+            var events = _it.ApplyDueChanges(_now);
+            foreach (var ended in _it.Seats.ExpiredBy(_now).ToArray())
             {
                 if (ended.State == RegistrationState.Offered || _it.Unanswered == Unanswered.Release)
                 {
@@ -238,10 +238,10 @@ public class RandomSeats
             {
                 // The date of the shares, for once, has come.
                 _it = (_it with { SharesUntil = _now }).After(it =>
-                    it.Due(_now) is { Events: [var first, ..] } ? Decision(first) : default
+                    it.ApplyDueChanges(_now) is { Events: [var first, ..] } ? Decision(first) : default
                 );
                 Plan();
-                _it = _it.After(it => it.Due(_now));
+                _it = _it.After(it => it.ApplyDueChanges(_now));
                 return Freed();
             }
 
@@ -249,11 +249,11 @@ public class RandomSeats
             var plan = new SeatPlan(More(physical), digital, _it.SharesUntil is { } until ? new(until, null) : null);
             return Take(
                 "more",
-                _it.Change(
+                _it.ChangeFactsSeatsAndRules(
                     Editor(Sagatun),
                     null,
                     new(null, null, null, null, plan, null),
-                    ActivityContext.Nothing,
+                    ActivityContext.Empty,
                     _now
                 ),
                 () =>
@@ -269,7 +269,7 @@ public class RandomSeats
             // What runs out at the same time is the clock's; here the seats of the shares alone are looked at.
             foreach (
                 var ended in _model.Guests.Where(it =>
-                    it.IsActive && _it.Seats.Find(it.Id)!.State == RegistrationState.Cancelled
+                    it.IsActive && _it.Seats.FindRegistration(it.Id)!.State == RegistrationState.Cancelled
                 )
             )
             {
@@ -302,7 +302,7 @@ public class RandomSeats
                 _random.Next(2) == 0 ? Unanswered.Keep : Unanswered.Release,
                 "Nytt"
             );
-            return Take("reshape", _it.Reshape(Editor(Sagatun), null, change, "hash", _now), () =>
+            return Take("reshape", _it.ChangeFormatOrSchedule(Editor(Sagatun), null, change, "hash", _now), () =>
             {
                 Plan();
                 _model.Rehouse(Gives);

@@ -23,19 +23,19 @@ public class RefusingAShape
     {
         Assert.Equal(
             "activity.not_organiser",
-            Word(Opened.Reshape(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
+            Word(Opened.ChangeFormatOrSchedule(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "role.editor_required",
-            Word(Opened.Reshape(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
+            Word(Opened.ChangeFormatOrSchedule(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "precondition.failed",
-            Word(Opened.Reshape(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon))
+            Word(Opened.ChangeFormatOrSchedule(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon))
         );
         Assert.Equal(
             "yes",
-            Word(Opened.Reshape(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon))
+            Word(Opened.ChangeFormatOrSchedule(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon))
         );
     }
 
@@ -50,7 +50,7 @@ public class RefusingAShape
         Assert.Equal("activity.is_over", Word(Opened.Held().Reshape(To(shape))));
         Assert.Equal(
             "activity.is_over",
-            Word(Opened.Held().After(it => it.Report(Editor(Sagatun), null, Ends)).Reshape(To(shape)))
+            Word(Opened.Held().After(it => it.MarkAsReported(Editor(Sagatun), null, Ends)).Reshape(To(shape)))
         );
     }
 

@@ -20,7 +20,7 @@ public class Registering
             ],
             come.Seats.All.Values.Select(it => it.State)
         );
-        Assert.Equal([null, null, 1, 2], come.Seats.All.Values.Select(come.Seats.PlaceOf));
+        Assert.Equal([null, null, 1, 2], come.Seats.All.Values.Select(come.Seats.WaitlistPosition));
         Assert.Equal((2, 0, 2), (come.Seats.Physical!.Taken, come.Seats.Physical.Offered, come.Seats.Physical.Waiting));
     }
 
@@ -59,7 +59,7 @@ public class Registering
         Assert.Equal("registration.exists", Word(come.Register(Person(1), Id(2), Come(), [Id(1)], Noon)));
         Assert.Equal(
             "yes",
-            Word(come.After(it => it.Cancel(Id(1), true, Noon)).Register(Person(1), Id(2), Come(), [Id(1)], Noon))
+            Word(come.After(it => it.CancelRegistration(Id(1), true, Noon)).Register(Person(1), Id(2), Come(), [Id(1)], Noon))
         );
     }
 
@@ -158,8 +158,8 @@ public class Registering
     [Fact]
     public void is_not_there_for_what_was_never_registered()
     {
-        Assert.Equal("registration.not_found", Word(two.Cancel(Id(1), true, Noon)));
-        Assert.Equal("registration.not_found", Word(two.AcceptOffer(Id(1), Noon)));
-        Assert.Equal("registration.not_found", Word(two.Choose(Id(1), AttendanceMode.Physical, Noon)));
+        Assert.Equal("registration.not_found", Word(two.CancelRegistration(Id(1), true, Noon)));
+        Assert.Equal("registration.not_found", Word(two.AcceptSeatOffer(Id(1), Noon)));
+        Assert.Equal("registration.not_found", Word(two.ChooseAttendanceMode(Id(1), AttendanceMode.Physical, Noon)));
     }
 }

@@ -22,18 +22,18 @@ public class RunningACourse
 
     private static readonly Activity course = Propose(plan)
         .Come([1, 2, 3])
-        .After(it => it.Attend(Editor(Sagatun), Id(1), Starts));
+        .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Starts));
 
     [Fact]
     public void lets_people_leave_with_their_days_and_offers_the_seat_until_the_next_day()
     {
-        var left = course.After(it => it.Cancel(Id(1), true, monday));
+        var left = course.After(it => it.CancelRegistration(Id(1), true, monday));
 
-        Assert.Equal([first], left.DaysOf(left.Of(1)).ToArray());
-        Assert.Null(left.CannotCertify(Id(1)));
+        Assert.Equal([first], left.DaysAttendedBy(left.Of(1)).ToArray());
+        Assert.Null(left.CheckCanCertify(Id(1)));
         Assert.Equal(1, left.Seats.Physical!.Attended);
         Assert.Equal(Starts.AddDays(7), left.Of(3).OfferUntil);
-        Assert.Equal("registration.has_begun", Word(course.Cancel(Id(1), true, Starts.AddDays(21))));
+        Assert.Equal("registration.has_begun", Word(course.CancelRegistration(Id(1), true, Starts.AddDays(21))));
     }
 
     [Theory]
@@ -68,7 +68,7 @@ public class RunningACourse
         Assert.Equal(Ends.AddDays(14), changed.Times.Ends);
         Assert.Equal(
             ["act-aaaaaaaa-20260922", "act-aaaaaaaa-20261006"],
-            ActivityOccurrences.Dropped(Placed(changed), monday).Select(it => it.Id)
+            ActivityOccurrences.DroppedDays(Placed(changed), monday).Select(it => it.Id)
         );
     }
 
@@ -96,7 +96,7 @@ public class RunningACourse
     {
         var changed = Propose(plan).Reshaped(same with { Days = [Move(day, null)] }, Noon);
 
-        var dropped = Assert.Single(ActivityOccurrences.Dropped(Placed(changed), Noon));
+        var dropped = Assert.Single(ActivityOccurrences.DroppedDays(Placed(changed), Noon));
         Assert.Equal((first.AddDays(day), true), (dropped.Day, dropped.IsCancelled));
         Assert.Equal(
             ActivityOccurrences.Of(Placed(Propose(plan)), Noon).Select(it => (it.Day, it.Id)),
@@ -119,14 +119,14 @@ public class RunningACourse
         Assert.Equal(
             "activity.day_was_held",
             Word(
-                course.Change(
+                course.ChangeFactsSeatsAndRules(
                     Editor(Sagatun),
                     null,
                     ActivityChange.None with
                     {
                         Programme = plan.Programme[1..],
                     },
-                    ActivityContext.Nothing,
+                    ActivityContext.Empty,
                     monday
                 )
             )
@@ -148,7 +148,7 @@ public class RunningACourse
             "shape.attended",
             Word(
                 course
-                    .After(it => it.Attend(Editor(Sagatun), Id(2), Starts))
+                    .After(it => it.RecordAttendance(Editor(Sagatun), Id(2), Starts))
                     .Reshape(To(ActivityShape.Physical, 1), monday)
             )
         );
@@ -157,11 +157,11 @@ public class RunningACourse
     public void is_held_only_once_its_last_day_has_begun(int today, bool isHeld)
     {
         var now = Starts.AddDays(today);
-        CommandChecks checks = new(Editor(Sagatun), Closed: [], OpenNetworks: [], VenueLookup.None);
+        OrganiserCommandChecks checks = new(Editor(Sagatun), ClosedCentreIds: [], NetworksCallerMayName: [], VenueLookup.None);
 
-        var decision = checks.Apply(
+        var decision = checks.EnforceAndAddNotifications(
             course,
-            course.Hold(checks.By, null, now, new(9, null), asksParticipants: true),
+            course.MarkAsHeld(checks.By, null, now, new(9, null), asksParticipants: true),
             now
         );
 
@@ -170,7 +170,7 @@ public class RunningACourse
         Assert.Equal(isHeld, after.AsksParticipants);
         Assert.Equal(isHeld, decision.ExtraStatements is { IsEmpty: false });
         Assert.Equal(9, after.Counted!.Physical);
-        Assert.Equal("so", Word(after.Hold(checks.By, null, now, new(9, null))));
+        Assert.Equal("so", Word(after.MarkAsHeld(checks.By, null, now, new(9, null))));
     }
 
     [Theory, InlineData(8), InlineData(22)]
@@ -178,7 +178,7 @@ public class RunningACourse
     {
         var now = Starts.AddDays(today);
         var change = same with { Days = [Move(7, 28)] };
-        var counted = course.After(course.Hold(Editor(Sagatun), null, Ends.AddDays(7), new(2, null)));
+        var counted = course.After(course.MarkAsHeld(Editor(Sagatun), null, Ends.AddDays(7), new(2, null)));
 
         var moved = course.Reshaped(change, now);
 
@@ -238,7 +238,7 @@ public class RunningACourse
         Assert.Equal(
             "Endret: avtale 22.9.2026 (tid). Neste gang: 29.9.2026 kl. 9.00–16.00. Utgår: 22.9.2026. "
                 + "Siste gang er nå 13.10.2026 kl. 9.00–16.00. Se hva som gjelder nå:",
-            Headline(same.At(Starts.AddDays(14))).Lead
+            Headline(same.At(Starts.AddDays(14))).FirstLine
         );
 
     [Fact]
@@ -261,7 +261,7 @@ public class RunningACourse
             (same with { Place = "Elverum" }, $"(sted). {Next} Se"),
         ];
 
-        Assert.All(examples, it => Assert.Contains(it.Words, Headline(it.Change).Lead, StringComparison.Ordinal));
+        Assert.All(examples, it => Assert.Contains(it.Words, Headline(it.Change).FirstLine, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -271,7 +271,7 @@ public class RunningACourse
 
         var changed = course.Reshaped(same with { Days = [longer] }, Starts.AddHours(1));
 
-        Assert.Equal(Ends.AddHours(1), changed.Schedule.Meetings[0].Ends);
+        Assert.Equal(Ends.AddHours(1), changed.Schedule.MeetingDays[0].Ends);
     }
 
     [Theory, InlineData(14, "shape.days"), InlineData(3, "shape.needs_date")]
@@ -318,10 +318,10 @@ public class RunningACourse
         static bool IsLogged(ShapeChange change)
         {
             var decision = course.Reshape(change, monday);
-            var steps = new ActivityRemovals().In(
+            var steps = new ActivityRemovals().RemovalsIn(
                 new(course, decision.Events, course.After(decision), Editor(Sagatun), first)
             );
-            return steps.Any(it => it.Step == "moved");
+            return steps.Any(it => it.StepKey == "moved");
         }
     }
 
@@ -335,13 +335,13 @@ public class RunningACourse
         foreach (var change in changes)
         {
             var changed = activity.Reshaped(change, monday);
-            untold = untold.Then(ScheduleComparison.Of(Placed(activity), Placed(changed), monday));
+            untold = untold.CombineWith(ScheduleComparison.Compare(Placed(activity), Placed(changed), monday));
             activity = changed;
         }
 
         MailedSchedule schedule = new([.. ActivityOccurrences.Of(Placed(activity), monday)], monday)
         {
-            Untold = untold,
+            UnmailedChanges = untold,
         };
         return ChangeHeadline.Of(schedule, new("nb"))!;
     }
@@ -353,8 +353,8 @@ public class RunningACourse
         new(first.AddDays(day), to is { } days ? new(Starts.AddDays(days), null) : null);
 
     private static IEnumerable<int> Days(Activity activity) =>
-        activity.Days.Select(it => it.DayNumber - first.DayNumber);
+        activity.DaysIfMultiDay.Select(it => it.DayNumber - first.DayNumber);
 
     private static PlacedActivity Placed(Activity activity) =>
-        VenueLookup.None.Placed(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
+        VenueLookup.None.Locate(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));
 }

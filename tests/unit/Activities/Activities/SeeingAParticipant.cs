@@ -44,12 +44,12 @@ public class SeeingAParticipant
         ["public"] = Caller.Public,
     };
 
-    private static readonly Dictionary<string, CallerRelation> relations = new()
+    private static readonly Dictionary<string, CallerRelationToRegistration> relations = new()
     {
-        ["signed up"] = new(IsWithinScopes: true, IsSentByCaller: false, IsFromBefore: false),
-        ["sent by caller"] = new(IsWithinScopes: true, IsSentByCaller: true, IsFromBefore: false),
-        ["sent by another key"] = new(IsWithinScopes: false, IsSentByCaller: true, IsFromBefore: false),
-        ["before joining"] = new(IsWithinScopes: true, IsSentByCaller: false, IsFromBefore: true),
+        ["signed up"] = new(IsWithinScopes: true, IsSentByCaller: false, RegisteredBeforeCallerJoined: false),
+        ["sent by caller"] = new(IsWithinScopes: true, IsSentByCaller: true, RegisteredBeforeCallerJoined: false),
+        ["sent by another key"] = new(IsWithinScopes: false, IsSentByCaller: true, RegisteredBeforeCallerJoined: false),
+        ["before joining"] = new(IsWithinScopes: true, IsSentByCaller: false, RegisteredBeforeCallerJoined: true),
     };
 
     [Theory]
@@ -67,10 +67,10 @@ public class SeeingAParticipant
     {
         ParticipantAccess access = new(activity, callers[caller]);
 
-        Assert.Equal(list, access.ForList?.Code);
-        Assert.Equal(entering, access.ForEntering?.Code);
-        Assert.Equal(history, access.ForWaitlistHistory?.Code);
-        Assert.Equal(caller == "partner", access.ListsOnlySent);
+        Assert.Equal(list, access.ListRefusal?.Code);
+        Assert.Equal(entering, access.EnteringRefusal?.Code);
+        Assert.Equal(history, access.WaitlistHistoryRefusal?.Code);
+        Assert.Equal(caller == "partner", access.ListsOnlyOwnEntries);
     }
 
     [Theory]
@@ -93,8 +93,8 @@ public class SeeingAParticipant
         ParticipantAccess access = new(activity, callers[caller]);
         var relation = relations[person];
 
-        Assert.Equal(sees, access.ManagesSeat(relation) ? access.Sees(relation, Noon).ToString() : "no seat");
-        Assert.Equal(correcting, access.ForDetails(Id(1), relation)?.Code);
+        Assert.Equal(sees, access.CanManageSeat(relation) ? access.VisibleDetailsFor(relation, Noon).ToString() : "no seat");
+        Assert.Equal(correcting, access.CheckCanEditDetails(Id(1), relation)?.Code);
     }
 
     [Fact]
@@ -105,9 +105,9 @@ public class SeeingAParticipant
         ParticipantAccess access = new(activity, Editor(Kbt));
         ParticipantAccess ofHalted = new(activity.Halted(), Editor(Kbt));
 
-        Assert.Equal(VisibleDetails.None, access.Sees(relation, midnight.AddSeconds(-1)));
-        Assert.Equal(VisibleDetails.Name, access.Sees(relation, midnight));
-        Assert.Equal(VisibleDetails.None, ofHalted.Sees(relation, midnight));
+        Assert.Equal(ParticipantDetailVisibility.None, access.VisibleDetailsFor(relation, midnight.AddSeconds(-1)));
+        Assert.Equal(ParticipantDetailVisibility.Name, access.VisibleDetailsFor(relation, midnight));
+        Assert.Equal(ParticipantDetailVisibility.None, ofHalted.VisibleDetailsFor(relation, midnight));
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public class SeeingAParticipant
         ParticipantAccess access = new(Proposed, Editor(Bikuben) with { IsOldSession = true });
 
         Assert.All(
-            [access.ForList, access.ForEntering, access.ForOthers, access.ForOwn, access.ForWaitlistHistory],
+            [access.ListRefusal, access.EnteringRefusal, access.OrganiserActionRefusal, access.OwnRegistrationRefusal, access.WaitlistHistoryRefusal],
             it => Assert.Equal(ActivityRefusals.NotFound, it)
         );
     }

@@ -69,9 +69,9 @@ public class SharesOfCentres
     public void are_everybodys_from_their_date_on()
     {
         var waits = shared.Come([1, 2, 3, 4, 5, 6, 7]);
-        Assert.Equal(release, waits.NextDue);
-        Assert.Equal("so", Word(waits.Due(release.AddTicks(-1))));
-        var released = waits.Due(release);
+        Assert.Equal(release, waits.NextAutomaticChangeAt);
+        Assert.Equal("so", Word(waits.ApplyDueChanges(release.AddTicks(-1))));
+        var released = waits.ApplyDueChanges(release);
         Assert.IsType<SharesReleased>(released.Events[0]);
         Assert.Equal(
             [4, 5, 6],
@@ -80,15 +80,15 @@ public class SharesOfCentres
                 .Where(it => it is { State: RegistrationState.Offered, Cause: SeatCause.SharesReleased })
                 .Select(it => int.Parse(it.Registration.Value[4..], null))
         );
-        Assert.Equal("so", Word(waits.After(released).Due(release)));
+        Assert.Equal("so", Word(waits.After(released).ApplyDueChanges(release)));
     }
 
     [Fact]
     public void keep_whom_they_seated_after_their_date()
     {
-        var released = shared.Come(1, shareOf: Kbt).After(it => it.Due(release));
+        var released = shared.Come(1, shareOf: Kbt).After(it => it.ApplyDueChanges(release));
         Assert.Equal(RegistrationState.Registered, released.Of(1).State);
-        Assert.Equal((5, null), (released.Seats.Physical!.FreeFor(released.Of(1)), released.SharesUntil));
+        Assert.Equal((5, null), (released.Seats.Physical!.FreeSeatsFor(released.Of(1)), released.SharesUntil));
         Assert.Equal(
             "registration.no_such_share",
             Word(released.Register(Person(2, Kbt), Id(2), Come(shareOf: Kbt), [], release))
@@ -99,8 +99,8 @@ public class SharesOfCentres
     public void free_a_seat_for_their_own_when_one_of_them_leaves()
     {
         var full = shared.Come([1, 2, 3]).Come(4, shareOf: Kbt).Come(5, shareOf: Kbt).Come(6).Come(7, shareOf: Kbt);
-        Assert.Equal(Those(4, 7), full.Cancel(Id(4), true, Noon).Seated().Select(it => it.Registration));
-        Assert.Equal(Those(1, 6), full.Cancel(Id(1), true, Noon).Seated().Select(it => it.Registration));
+        Assert.Equal(Those(4, 7), full.CancelRegistration(Id(4), true, Noon).Seated().Select(it => it.Registration));
+        Assert.Equal(Those(1, 6), full.CancelRegistration(Id(1), true, Noon).Seated().Select(it => it.Registration));
     }
 
     /// <summary>While it is called off nothing is given; what was due meanwhile is done when it is back.</summary>
@@ -108,10 +108,10 @@ public class SharesOfCentres
     public void wait_with_it_while_it_is_postponed()
     {
         var halted = shared.Come([1, 2, 3, 4]).Halted();
-        Assert.Equal("so", Word(halted.Due(release)));
+        Assert.Equal("so", Word(halted.ApplyDueChanges(release)));
         var back = halted.Reshaped(To(ActivityShape.Physical), release);
-        Assert.Equal(release, back.NextDue);
-        Assert.Equal(RegistrationState.Offered, back.After(it => it.Due(release)).Of(4).State);
+        Assert.Equal(release, back.NextAutomaticChangeAt);
+        Assert.Equal(RegistrationState.Offered, back.After(it => it.ApplyDueChanges(release)).Of(4).State);
     }
 
     [Fact]

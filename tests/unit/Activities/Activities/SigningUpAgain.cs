@@ -24,9 +24,9 @@ public class SigningUpAgain
     [Theory, InlineData(1, 2), InlineData(2, 1)]
     public void frees_one_seat_with_either_link(int leaving, int staying)
     {
-        var left = again.Come(3).After(it => it.Cancel(Id(leaving), true, Noon));
+        var left = again.Come(3).After(it => it.CancelRegistration(Id(leaving), true, Noon));
 
-        Assert.True(left.Of(staying).HoldsSeats);
+        Assert.True(left.Of(staying).BlocksSeatsForOthers);
         Assert.Equal(RegistrationState.Offered, left.Of(3).State);
     }
 
@@ -37,11 +37,11 @@ public class SigningUpAgain
         [
             .. Those(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate)),
         ];
-        var two = again.Again(3).After(it => it.Cancel(Id(1), true, Noon));
+        var two = again.Again(3).After(it => it.CancelRegistration(Id(1), true, Noon));
 
-        Assert.Equal(Those(2, 3), two.OpenAmong(stored, Noon).Select(it => it.Id));
-        Assert.Empty(two.After(it => it.Cancel(Id(2), true, Noon)).OpenAmong(stored, Noon));
-        Assert.Empty(two.OpenAmong(stored, Ends));
+        Assert.Equal(Those(2, 3), two.OpenFollowUps(stored, Noon).Select(it => it.Id));
+        Assert.Empty(two.After(it => it.CancelRegistration(Id(2), true, Noon)).OpenFollowUps(stored, Noon));
+        Assert.Empty(two.OpenFollowUps(stored, Ends));
     }
 
     [Fact]
@@ -51,28 +51,28 @@ public class SigningUpAgain
             .Concealed(3)
             .Concealed(4)
             .Concealed(5)
-            .After(it => it.Cancel(Id(5), true, Noon));
-        Assert.True(stored.NextDue <= Noon);
+            .After(it => it.CancelRegistration(Id(5), true, Noon));
+        Assert.True(stored.NextAutomaticChangeAt <= Noon);
 
-        var decision = stored.Due(Noon);
+        var decision = stored.ApplyDueChanges(Noon);
         var upgraded = stored.After(decision);
 
         Assert.IsType<RepeatsConverted>(Assert.Single(decision.Events));
-        Assert.Equal(Those(1, 3), upgraded.Seats.All.Values.Where(it => it.HoldsSeats).Select(it => it.Id));
+        Assert.Equal(Those(1, 3), upgraded.Seats.All.Values.Where(it => it.BlocksSeatsForOthers).Select(it => it.Id));
         Assert.Equal(Those(2, 4), upgraded.Line());
         Assert.Equal(2, upgraded.Seats.Physical!.Taken);
         Assert.Equal(stored.Of(5), upgraded.Of(5));
-        Assert.Equal("so", Word(upgraded.Due(Noon)));
+        Assert.Equal("so", Word(upgraded.ApplyDueChanges(Noon)));
     }
 
     [Fact]
     public void stays_at_the_upgrade_of_a_past_activity_until_that_gets_a_new_date()
     {
-        var upgraded = open.Concealed(2).After(it => it.Due(Ends));
+        var upgraded = open.Concealed(2).After(it => it.ApplyDueChanges(Ends));
 
-        Assert.False(upgraded.Of(2).HoldsSeats);
-        Assert.True(upgraded.NextDue > Ends);
-        Assert.True(upgraded.Reshaped(To(ActivityShape.Physical).At(Ends.AddDays(9)), Ends).Of(2).HoldsSeats);
+        Assert.False(upgraded.Of(2).BlocksSeatsForOthers);
+        Assert.True(upgraded.NextAutomaticChangeAt > Ends);
+        Assert.True(upgraded.Reshaped(To(ActivityShape.Physical).At(Ends.AddDays(9)), Ends).Of(2).BlocksSeatsForOthers);
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public class SigningUpAgain
     {
         var known = open.Again(2, isKnown: true);
         Assert.Equal(1, PoolViews.Of(known)[0].Taken);
-        Assert.Equal(RegistrationState.Cancelled, known.After(it => it.Cancel(Id(1), true, Noon)).Of(2).State);
+        Assert.Equal(RegistrationState.Cancelled, known.After(it => it.CancelRegistration(Id(1), true, Noon)).Of(2).State);
     }
 
     [Fact]

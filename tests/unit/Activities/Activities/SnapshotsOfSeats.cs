@@ -36,8 +36,8 @@ public class SnapshotsOfSeats
                         ? Again(activity)
                         : same.Events.Aggregate(copy, (state, change) => state.With(change));
                 Assert.True(
-                    (activity.NextDue, activity.State) == (copy.NextDue, copy.State),
-                    $"seed {seed}, step {step}, {what}: {activity.NextDue} {activity.State} and {copy.NextDue} {copy.State}"
+                    (activity.NextAutomaticChangeAt, activity.State) == (copy.NextAutomaticChangeAt, copy.State),
+                    $"seed {seed}, step {step}, {what}: {activity.NextAutomaticChangeAt} {activity.State} and {copy.NextAutomaticChangeAt} {copy.State}"
                 );
             }
         }
@@ -62,7 +62,7 @@ public class SnapshotsOfSeats
             .Come(2, party: 3)
             .Come([3, 4, 5])
             .Come([11, 12, 13], AttendanceMode.Digital)
-            .After(now => now.Cancel(Id(1), true, Noon));
+            .After(now => now.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(JournalJson.Write(activity), JournalJson.Write(Again(activity)));
         Assert.NotEmpty(activity.Seats.Physical!.AllPasses);
         Assert.Equal(
@@ -120,10 +120,10 @@ public class SnapshotsOfSeats
             < 10 => ("register", activity =>
                 activity.Register(Person(step, share), Id(step + 1), Come(mode, party, share), [], now)
             ),
-            < 13 => ("cancel", activity => activity.Cancel(id, seats > 5, now)),
-            < 15 => ("accept", activity => activity.AcceptOffer(offered, now)),
-            < 18 => ("choose", activity => activity.Choose(id, mode, now)),
-            < 20 => ("clock", activity => activity.Due(now)),
+            < 13 => ("cancel", activity => activity.CancelRegistration(id, seats > 5, now)),
+            < 15 => ("accept", activity => activity.AcceptSeatOffer(offered, now)),
+            < 18 => ("choose", activity => activity.ChooseAttendanceMode(id, mode, now)),
+            < 20 => ("clock", activity => activity.ApplyDueChanges(now)),
             20 => ("rules", activity =>
                 activity.Change(new(null, null, null, null, null, activity.Rules with { MostPasses = large }))
             ),

@@ -40,9 +40,9 @@ public class StartingItAgain
     };
 
     private static readonly Activity held = Propose(course)
-        .After(it => it.Accept(Editor(Kbt), Kbt))
+        .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
         .After(it => it.Confirm(Editor(Sagatun), null, Noon))
-        .After(it => it.Open(Editor(Sagatun), null, Noon))
+        .After(it => it.OpenRegistration(Editor(Sagatun), null, Noon))
         .Come([1, 2]);
 
     [Fact]
@@ -52,9 +52,9 @@ public class StartingItAgain
         var again = Again(Sagatun, autumn);
         Assert.Equal(
             Enumerable.Range(0, 4).Select(week => autumn.AddDays(7 * week)),
-            again.Facts!.Programme.Select(it => Oslo.Local(it.Starts).DateTime)
+            again.Facts!.Programme.Select(it => Oslo.ToLocalTime(it.Starts).DateTime)
         );
-        Assert.Equal(autumn.AddDays(21).AddHours(2), Oslo.Local(again.Times.Ends!.Value).DateTime);
+        Assert.Equal(autumn.AddDays(21).AddHours(2), Oslo.ToLocalTime(again.Times.Ends!.Value).DateTime);
     }
 
     [Fact]
@@ -89,10 +89,10 @@ public class StartingItAgain
 
     [Fact]
     public void is_for_organisers() =>
-        Assert.Equal("activity.not_organiser", held.Again(Editor(Bikuben), At(first)).Refusal?.Code);
+        Assert.Equal("activity.not_organiser", held.PlanCopy(Editor(Bikuben), At(first)).Refusal?.Code);
 
     private static ActivityAgain At(DateTime starts) => new(new(null, starts));
 
     private static Activity Again(OrganisationId by, DateTime starts) =>
-        Propose(held.Again(Editor(by), At(starts)).Plan!);
+        Propose(held.PlanCopy(Editor(by), At(starts)).Plan!);
 }

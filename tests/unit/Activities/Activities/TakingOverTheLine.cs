@@ -37,8 +37,8 @@ public class TakingOverTheLine
     public void lets_nobody_who_waited_pass_who_waited_longer()
     {
         var left = hybrid
-            .After(it => it.Cancel(Id(3), true, Noon))
-            .After(it => it.Cancel(Id(4), true, Noon))
+            .After(it => it.CancelRegistration(Id(3), true, Noon))
+            .After(it => it.CancelRegistration(Id(4), true, Noon))
             .Come([5, 6]);
         Assert.Equal(RegistrationState.Waitlisted, left.Of(6).State);
         var digital = left.Reshaped(To(ActivityShape.Digital, digital: 2));

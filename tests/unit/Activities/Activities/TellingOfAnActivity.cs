@@ -24,29 +24,29 @@ public class TellingOfAnActivity
         new(
             "proposes",
             Activity.None,
-            it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon),
+            it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Empty, Noon),
             Nothing
         ),
-        new("accepts before it is confirmed", Proposed, it => it.Accept(Editor(Kbt), Kbt), Nothing),
+        new("accepts before it is confirmed", Proposed, it => it.AcceptCoOrganising(Editor(Kbt), Kbt), Nothing),
         new("reshapes before it is confirmed", Proposed, it => it.Reshape(To(ActivityShape.Digital)), Nothing),
         new(
             "confirms",
-            Proposed.After(it => it.Accept(Editor(Kbt), Kbt)),
+            Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)),
             it => it.Confirm(Editor(Sagatun), null, Noon),
             "joined kbt left "
         ),
         new("confirms what is over", past, it => it.Confirm(Editor(Sagatun), null, Noon), Nothing),
         new("becomes digital when it is over", over, it => it.Reshape(To(ActivityShape.Digital)), Nothing),
-        new("is held when it is over", over, it => it.Hold(Editor(Sagatun), null, Noon), Nothing),
+        new("is held when it is over", over, it => it.MarkAsHeld(Editor(Sagatun), null, Noon), Nothing),
         new(
             "gets a date to come when it is over",
             over,
             it => it.Reshape(To(ActivityShape.Physical).At(Starts, Ends)),
             Said
         ),
-        new("accepts", Confirmed, it => it.Accept(Editor(Varres), Varres), "joined varres left "),
-        new("declines", Confirmed, it => it.Leave(Editor(Varres), Varres), Nothing),
-        new("leaves", Confirmed, it => it.Leave(Editor(Kbt), Kbt), "joined  left kbt"),
+        new("accepts", Confirmed, it => it.AcceptCoOrganising(Editor(Varres), Varres), "joined varres left "),
+        new("declines", Confirmed, it => it.DeclineOrWithdraw(Editor(Varres), Varres), Nothing),
+        new("leaves", Confirmed, it => it.DeclineOrWithdraw(Editor(Kbt), Kbt), "joined  left kbt"),
         new("asks", Confirmed, it => it.Change(Asking(Bikuben)), Nothing),
         new("changes its title", Confirmed, it => it.Change(Saying(Profile with { Title = "Ny" })), Said),
         new(
@@ -67,7 +67,7 @@ public class TellingOfAnActivity
             it => it.Change(new(null, null, null, null, new(new(300, []), null, null), null)),
             Nothing
         ),
-        new("opens", Confirmed, it => it.Open(Editor(Sagatun), null, Noon), Said),
+        new("opens", Confirmed, it => it.OpenRegistration(Editor(Sagatun), null, Noon), Said),
         new("becomes digital", Opened, it => it.Reshape(To(ActivityShape.Digital)), Said),
         new("moves", Opened, it => it.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1))), Said),
         new("is cancelled", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), Said),
@@ -78,16 +78,16 @@ public class TellingOfAnActivity
             it => it.Register(Person(1), Id(1), Come(), [], Noon),
             Nothing
         ),
-        new("takes a registration back", Opened.Come(1), it => it.Cancel(Id(1), true, Noon), Nothing),
+        new("takes a registration back", Opened.Come(1), it => it.CancelRegistration(Id(1), true, Noon), Nothing),
         new(
             "gives shares to all",
             OpenWith(new(new(10, [new(Kbt, 2)]), null, ReleaseOfShares)),
-            it => it.Due(ReleaseOfShares.Instant!.Value),
+            it => it.ApplyDueChanges(ReleaseOfShares.Instant!.Value),
             Nothing
         ),
-        new("is held", Opened, it => it.Hold(Editor(Sagatun), null, Ends), Nothing),
-        new("is reported", Opened.Held(), it => it.Report(Editor(Sagatun), null, Ends), Nothing),
-        new("leaves when it was held", Opened.Held(), it => it.Leave(Editor(Kbt), Kbt), "joined  left kbt"),
+        new("is held", Opened, it => it.MarkAsHeld(Editor(Sagatun), null, Ends), Nothing),
+        new("is reported", Opened.Held(), it => it.MarkAsReported(Editor(Sagatun), null, Ends), Nothing),
+        new("leaves when it was held", Opened.Held(), it => it.DeclineOrWithdraw(Editor(Kbt), Kbt), "joined  left kbt"),
     ];
 
     public static TheoryData<string> Steps => [.. rows.Select(it => it.Step)];
@@ -97,7 +97,7 @@ public class TellingOfAnActivity
     {
         var row = rows.Single(it => it.Step == step);
         var after = row.Before.After(row.Decide(row.Before));
-        Assert.Equal(row.Tells, Word(AnnounceActivity.Between(row.Before, after)));
+        Assert.Equal(row.Tells, Word(AnnounceActivityMessage.ForChange(row.Before, after)));
         Assert.Equal(row.Tells == Nothing, new ActivityDefinition().OutboxMessageFor(row.Before, after) is null);
     }
 
@@ -132,7 +132,7 @@ public class TellingOfAnActivity
                 )
             );
 
-    private static string Word(AnnounceActivity? tell) =>
+    private static string Word(AnnounceActivityMessage? tell) =>
         tell is null ? Nothing : $"joined {string.Join(' ', tell.Joined)} left {string.Join(' ', tell.Left)}";
 
     private static ActivityChange Asking(OrganisationId centre) => new(null, null, null, [centre], null, null);

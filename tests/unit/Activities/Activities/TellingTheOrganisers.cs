@@ -9,26 +9,26 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>What each step has centres hear of, and which; everything that is told has a row here. Varres has not answered.</summary>
 public partial class TellingTheOrganisers
 {
-    private static readonly Activity asked = Proposed.After(it => it.Accept(Editor(Kbt), Kbt));
+    private static readonly Activity asked = Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt));
 
     private static readonly Row[] rows =
     [
         new(
             "proposes",
             Activity.None,
-            it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon),
+            it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Empty, Noon),
             "activity.invited: kbt varres"
         ),
         new(
             "proposes alone",
             Activity.None,
-            it => it.Propose(Editor(Sagatun), Conference with { Organisers = [] }, ActivityContext.Nothing, Noon),
+            it => it.Propose(Editor(Sagatun), Conference with { Organisers = [] }, ActivityContext.Empty, Noon),
             ""
         ),
-        new("accepts", Proposed, it => it.Accept(Editor(Kbt), Kbt), "activity.accepted: sagatun"),
-        new("accepts after another", asked, it => it.Accept(Editor(Varres), Varres), "activity.accepted: sagatun kbt"),
-        new("declines", asked, it => it.Leave(Editor(Varres), Varres), "activity.declined: sagatun kbt"),
-        new("leaves", asked, it => it.Leave(Editor(Kbt), Kbt), "activity.left: sagatun"),
+        new("accepts", Proposed, it => it.AcceptCoOrganising(Editor(Kbt), Kbt), "activity.accepted: sagatun"),
+        new("accepts after another", asked, it => it.AcceptCoOrganising(Editor(Varres), Varres), "activity.accepted: sagatun kbt"),
+        new("declines", asked, it => it.DeclineOrWithdraw(Editor(Varres), Varres), "activity.declined: sagatun kbt"),
+        new("leaves", asked, it => it.DeclineOrWithdraw(Editor(Kbt), Kbt), "activity.left: sagatun"),
         new(
             "asks one more",
             asked,
@@ -37,7 +37,7 @@ public partial class TellingTheOrganisers
         ),
         new(
             "asks again who left",
-            asked.After(it => it.Leave(Editor(Kbt), Kbt)),
+            asked.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt)),
             it => it.Change(new(null, null, null, [Kbt], null, null)),
             "activity.invited: kbt"
         ),
@@ -50,7 +50,7 @@ public partial class TellingTheOrganisers
         new("confirms", asked, it => it.Confirm(Editor(Kbt), null, Noon), "activity.confirmed: sagatun kbt varres"),
         new(
             "confirms when one has declined",
-            asked.After(it => it.Leave(Editor(Varres), Varres)),
+            asked.After(it => it.DeclineOrWithdraw(Editor(Varres), Varres)),
             it => it.Confirm(Editor(Kbt), null, Noon),
             "activity.confirmed: sagatun kbt"
         ),
@@ -74,9 +74,9 @@ public partial class TellingTheOrganisers
             _ => new MentionAnswered(Bikuben, Agrees: false, Noon),
             "activity.left: sagatun kbt"
         ),
-        new("opens", Confirmed, it => it.Open(Editor(Sagatun), null, Noon), ""),
+        new("opens", Confirmed, it => it.OpenRegistration(Editor(Sagatun), null, Noon), ""),
         new("registers", Opened, it => it.Register(Person(1), Id(1), Come(), [], Noon), ""),
-        new("holds", Opened, it => it.Hold(Editor(Sagatun), null, Ends), ""),
+        new("holds", Opened, it => it.MarkAsHeld(Editor(Sagatun), null, Ends), ""),
     ];
 
     public static TheoryData<string> Steps => [.. rows.Select(it => it.Step)];

@@ -50,7 +50,7 @@ public class TheConferenceOf2023
     public void was_arranged_by_five_centres_who_all_said_yes()
     {
         Assert.Equal(5, centres.Length);
-        Assert.Equal(centres, waited.Organisers);
+        Assert.Equal(centres, waited.OwnerAndAcceptedCentres);
     }
 
     [Fact]
@@ -99,11 +99,11 @@ public class TheConferenceOf2023
     {
         var chosen = Enumerable
             .Range(1, 40)
-            .Aggregate(held, (it, number) => it.After(now => now.Choose(Id(number), AttendanceMode.Digital, noon)));
+            .Aggregate(held, (it, number) => it.After(now => now.ChooseAttendanceMode(Id(number), AttendanceMode.Digital, noon)));
         var left = Enumerable
             .Range(541, 10)
-            .Aggregate(chosen, (it, number) => it.After(now => now.Cancel(Id(number), true, noon)));
-        var over = left.After(it => it.Due(noon.AddDays(7)));
+            .Aggregate(chosen, (it, number) => it.After(now => now.CancelRegistration(Id(number), true, noon)));
+        var over = left.After(it => it.ApplyDueChanges(noon.AddDays(7)));
         Assert.Equal(interested - 10, over.Seats.Digital!.Taken);
         Assert.All(over.Seats.All.Values, it => Assert.Null(it.ChooseUntil));
     }
@@ -114,12 +114,12 @@ public class TheConferenceOf2023
         var end = starts.AddHours(7);
         var reported = Enumerable
             .Range(1, interested)
-            .Aggregate(held.After(it => it.Due(noon.AddDays(7))), (it, number) =>
-                it.After(now => now.Attend(Editor(centres[0]), Id(number), starts))
+            .Aggregate(held.After(it => it.ApplyDueChanges(noon.AddDays(7))), (it, number) =>
+                it.After(now => now.RecordAttendance(Editor(centres[0]), Id(number), starts))
             )
-            .After(it => it.Hold(Editor(centres[1]), null, end))
-            .After(it => it.Report(Editor(centres[2]), null, end));
-        var forgotten = reported.After(it => it.Due(end.AddDays(SeatRules.Usual.RetentionDays)));
+            .After(it => it.MarkAsHeld(Editor(centres[1]), null, end))
+            .After(it => it.MarkAsReported(Editor(centres[2]), null, end));
+        var forgotten = reported.After(it => it.ApplyDueChanges(end.AddDays(SeatRules.Usual.RetentionDays)));
         Assert.Equal(
             (ActivityState.Reported, interested, true),
             (forgotten.State, forgotten.Seats.Digital!.Taken, forgotten.IsForgotten)
@@ -131,7 +131,7 @@ public class TheConferenceOf2023
     public void could_have_gone_back_to_where_it_was_planned()
     {
         var back = held.After(it =>
-            it.Reshape(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)
+            it.ChangeFormatOrSchedule(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)
         );
         Assert.Equal(
             waited.Seats.All.Values.Select(it => (it.Id, it.State, it.Mode)),
@@ -141,19 +141,19 @@ public class TheConferenceOf2023
     }
 
     private static Decision<ActivityEvent> Become(Activity activity) =>
-        activity.Reshape(Editor(centres[0]), null, overTheNet, "hash", noon);
+        activity.ChangeFormatOrSchedule(Editor(centres[0]), null, overTheNet, "hash", noon);
 
     private static ActivityFormat Planned() =>
         Enum.Parse<ActivityFormat>(real.GetProperty("plannedFormat").GetString()!, ignoreCase: true);
 
     private static Activity Everybody()
     {
-        var proposed = Activity.None.After(it => it.Propose(Editor(centres[0]), plan, ActivityContext.Nothing, noon));
+        var proposed = Activity.None.After(it => it.Propose(Editor(centres[0]), plan, ActivityContext.Empty, noon));
         var open = centres
             .Skip(1)
-            .Aggregate(proposed, (it, centre) => it.After(now => now.Accept(Editor(centre), centre)))
+            .Aggregate(proposed, (it, centre) => it.After(now => now.AcceptCoOrganising(Editor(centre), centre)))
             .After(it => it.Confirm(Editor(centres[0]), null, noon))
-            .After(it => it.Open(Editor(centres[0]), null, noon));
+            .After(it => it.OpenRegistration(Editor(centres[0]), null, noon));
         return Enumerable
             .Range(1, interested)
             .Aggregate(open, (it, number) =>

@@ -145,8 +145,8 @@ public class TheUpdateOnAnActivity
     [Fact]
     public void has_words_of_its_own_in_every_language_that_an_activity_may_have() =>
         Assert.Equal(
-            Activity.Languages.Length,
-            Activity.Languages.Select(it => Of(In(it, Opened)).Body).Distinct().Count()
+            Activity.SupportedLanguages.Length,
+            Activity.SupportedLanguages.Select(it => Of(In(it, Opened)).Body).Distinct().Count()
         );
 
     [Fact]
@@ -190,7 +190,7 @@ public class TheUpdateOnAnActivity
 
     private static Activity With(ActivityProfile profile) =>
         Propose(Conference with { Profile = profile })
-            .After(it => it.Accept(Editor(Kbt), Kbt))
+            .After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt))
             .After(it => it.Confirm(Editor(Sagatun), null, Noon));
 
     private static Activity In(string language, Activity activity) =>
@@ -200,7 +200,7 @@ public class TheUpdateOnAnActivity
         };
 
     private static UpdateText Of(Activity activity, string? reason = null) =>
-        ActivityAnnouncement.Of(activity, names, reason);
+        ActivityAnnouncement.Compose(activity, names, reason);
 
     private static void Is(string language, string title, string body, UpdateText text) =>
         Assert.Equal(new UpdateText(language, title, body), text);

@@ -12,7 +12,7 @@ public class TickingOffWithALink
     [Fact]
     public void records_who_came_and_reverts_it()
     {
-        var attended = come.TickOff(come.Door!, Id(1), isHere: true, Starts);
+        var attended = come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts);
         Assert.Equal(
             "recorded the attendance of reg-00000001 at the activity act-1, with the link for the door that per-00000009 made",
             new ActivityDefinition().AuditSentence("act-1", attended.Events.Single())
@@ -20,20 +20,20 @@ public class TickingOffWithALink
         Assert.Equal(RegistrationState.Attended, come.After(attended).Of(1).State);
         Assert.Equal(
             RegistrationState.Registered,
-            come.After(attended).After(it => it.TickOff(it.Door!, Id(1), isHere: false, Starts)).Of(1).State
+            come.After(attended).After(it => it.SetAttendanceByDoorLink(it.Door!, Id(1), isHere: false, Starts)).Of(1).State
         );
-        Assert.Equal("so", Word(come.After(attended).TickOff(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("so", Word(come.After(attended).SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
     }
 
     [Fact]
     public void needs_the_latest_link()
     {
         var later = come.After(it => it.MakeDoorLink(Editor(Kbt), "two", Noon));
-        Assert.Equal("activity.no_door_link", Word(later.TickOff(come.Door!, Id(1), isHere: true, Starts)));
-        Assert.Equal("yes", Word(later.TickOff(later.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("activity.no_door_link", Word(later.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("yes", Word(later.SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts)));
         Assert.Equal(
             "activity.no_door_link",
-            Word(later.After(it => it.WithdrawDoorLink(organiser)).TickOff(later.Door!, Id(1), isHere: true, Starts))
+            Word(later.After(it => it.WithdrawDoorLink(organiser)).SetAttendanceByDoorLink(later.Door!, Id(1), isHere: true, Starts))
         );
         Assert.Equal("activity.not_organiser", Word(later.WithdrawDoorLink(Editor(Bikuben))));
         Assert.Equal("activity.not_organiser", Word(later.MakeDoorLink(Editor(Bikuben), "three", Noon)));
@@ -42,32 +42,32 @@ public class TickingOffWithALink
     [Fact]
     public void ends_when_another_organiser_leaves()
     {
-        var left = come.After(it => it.Leave(Editor(Kbt), Kbt));
+        var left = come.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
 
-        Assert.Equal("activity.no_door_link", Word(left.TickOff(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("activity.no_door_link", Word(left.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
     }
 
     [Fact]
     public void goes_on_when_an_invited_centre_declines()
     {
         var declined = come.After(it => it.Change(new(null, null, null, [Bikuben], null, null)))
-            .After(it => it.Leave(Editor(Bikuben), Bikuben));
+            .After(it => it.DeclineOrWithdraw(Editor(Bikuben), Bikuben));
 
-        Assert.Equal("yes", Word(declined.TickOff(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal("yes", Word(declined.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
     }
 
     [Fact]
     public void is_possible_until_the_day_after()
     {
         DateTimeOffset midnight = new(2026, 9, 16, 22, 0, 0, TimeSpan.Zero);
-        Assert.Equal(midnight, come.DoorUntil);
-        Assert.Equal("yes", Word(come.TickOff(come.Door!, Id(1), isHere: true, midnight.AddTicks(-1))));
-        Assert.Equal("activity.no_door_link", Word(come.TickOff(come.Door!, Id(1), isHere: true, midnight)));
+        Assert.Equal(midnight, come.DoorLinkExpiresAt);
+        Assert.Equal("yes", Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight.AddTicks(-1))));
+        Assert.Equal("activity.no_door_link", Word(come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, midnight)));
         Assert.Equal("activity.is_over", Word(come.MakeDoorLink(organiser, "two", midnight)));
         DateTimeOffset opens = Starts.AddHours(-3);
         Assert.Equal(
             [false, true, true, false],
-            new[] { opens.AddTicks(-1), opens, midnight.AddTicks(-1), midnight }.Select(come.IsDoorOpen)
+            new[] { opens.AddTicks(-1), opens, midnight.AddTicks(-1), midnight }.Select(come.IsCheckInOpen)
         );
     }
 
@@ -76,13 +76,13 @@ public class TickingOffWithALink
     public void is_possible_with_the_same_link_on_a_new_date()
     {
         var postponed = come.Halted();
-        Assert.Null(postponed.DoorUntil);
-        Assert.False(postponed.IsDoorOpen(Starts));
-        Assert.Equal("activity.is_halted", Word(postponed.TickOff(come.Door!, Id(1), isHere: true, Starts)));
+        Assert.Null(postponed.DoorLinkExpiresAt);
+        Assert.False(postponed.IsCheckInOpen(Starts));
+        Assert.Equal("activity.is_halted", Word(postponed.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
 
         var moved = postponed.Reshaped(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts.AddDays(5));
 
-        Assert.Equal("yes", Word(moved.TickOff(come.Door!, Id(1), isHere: true, Starts.AddDays(30))));
-        Assert.True(moved.IsDoorOpen(Starts.AddDays(30)));
+        Assert.Equal("yes", Word(moved.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts.AddDays(30))));
+        Assert.True(moved.IsCheckInOpen(Starts.AddDays(30)));
     }
 }

@@ -48,13 +48,13 @@ public class TimingDaysWithAProgramme
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
 
-        var saved = conference.Save(
+        var saved = conference.EditAndReshape(
             Editor(Sagatun),
             null,
             change,
             To(ActivityShape.Physical),
             "hash",
-            ActivityContext.Nothing,
+            ActivityContext.Empty,
             Noon
         );
 
@@ -72,7 +72,7 @@ public class TimingDaysWithAProgramme
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
 
-        var patched = conference.After(conference.Change(Editor(Sagatun), null, change, ActivityContext.Nothing, Noon));
+        var patched = conference.After(conference.ChangeFactsSeatsAndRules(Editor(Sagatun), null, change, ActivityContext.Empty, Noon));
 
         Assert.Equal(days, DaysOf(patched));
         Assert.Equal(days, DaysOf(Saved(programme, To(ActivityShape.Physical))));
@@ -100,7 +100,7 @@ public class TimingDaysWithAProgramme
     {
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
         return conference.After(
-            conference.Save(Editor(Sagatun), null, change, shape, "hash", ActivityContext.Nothing, Noon)
+            conference.EditAndReshape(Editor(Sagatun), null, change, shape, "hash", ActivityContext.Empty, Noon)
         );
     }
 
@@ -130,8 +130,8 @@ public class TimingDaysWithAProgramme
         new(null, DateTime.ParseExact($"2026/10/{time}", "yyyy/M/d/H", CultureInfo.InvariantCulture));
 
     private static string DaysOf(Activity activity) =>
-        Text(activity.Schedule.Meetings.Select(it => (it.Starts, it.Ends)));
+        Text(activity.Schedule.MeetingDays.Select(it => (it.Starts, it.Ends)));
 
     private static string Text(IEnumerable<(DateTimeOffset Starts, DateTimeOffset Ends)> spans) =>
-        string.Join(' ', spans.Select(it => $"{Oslo.Local(it.Starts):d'/'H}-{Oslo.Local(it.Ends):d'/'H}"));
+        string.Join(' ', spans.Select(it => $"{Oslo.ToLocalTime(it.Starts):d'/'H}-{Oslo.ToLocalTime(it.Ends):d'/'H}"));
 }

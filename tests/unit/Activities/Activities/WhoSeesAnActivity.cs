@@ -38,23 +38,23 @@ public class WhoSeesAnActivity
     public void cannot_be_found_out_by_trying() =>
         Assert.All(
             [
-                Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Nothing, Noon),
-                Proposed.Accept(Editor(Bikuben), Kbt),
-                Proposed.Change(
+                Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Empty, Noon),
+                Proposed.AcceptCoOrganising(Editor(Bikuben), Kbt),
+                Proposed.ChangeFactsSeatsAndRules(
                     Editor(Bikuben),
                     7,
                     new(Profile with { Title = "" }, null, null, null, null, null),
-                    ActivityContext.Nothing,
+                    ActivityContext.Empty,
                     Noon
                 ),
-                Proposed.Leave(Editor(Bikuben), Bikuben),
+                Proposed.DeclineOrWithdraw(Editor(Bikuben), Bikuben),
                 Proposed.Confirm(Editor(Bikuben), 7, Noon),
-                Proposed.Open(Editor(Bikuben), 7, Noon),
-                Proposed.Hold(Editor(Bikuben), 7, Noon),
-                Proposed.Report(Editor(Bikuben), 7, Noon),
-                Proposed.Reshape(Editor(Bikuben), 7, To(ActivityShape.Digital) with { Reason = "" }, "", Noon),
+                Proposed.OpenRegistration(Editor(Bikuben), 7, Noon),
+                Proposed.MarkAsHeld(Editor(Bikuben), 7, Noon),
+                Proposed.MarkAsReported(Editor(Bikuben), 7, Noon),
+                Proposed.ChangeFormatOrSchedule(Editor(Bikuben), 7, To(ActivityShape.Digital) with { Reason = "" }, "", Noon),
                 Proposed.Register(Person(1), Id(1), Come(party: 99), [], Noon),
-                Proposed.Attend(Editor(Bikuben), Id(1), Noon),
+                Proposed.RecordAttendance(Editor(Bikuben), Id(1), Noon),
             ],
             it => Assert.Equal("activity.not_found", Word(it))
         );

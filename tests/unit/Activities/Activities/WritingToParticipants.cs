@@ -7,9 +7,9 @@ public class WritingToParticipants
     [Fact]
     public void is_for_organisers_of_a_public_activity()
     {
-        Assert.Equal("yes", Word(Opened.SendMessage(Editor(Kbt), "Ta med varme klær", "hash", Noon)));
-        Assert.Equal("activity.not_organiser", Word(Opened.SendMessage(Editor(Bikuben), "Hei", "hash", Noon)));
-        Assert.Equal("activity.not_confirmed", Word(Proposed.SendMessage(Editor(Sagatun), "Hei", "hash", Noon)));
-        Assert.Equal("activity.no_message", Word(Opened.SendMessage(Editor(Sagatun), " ", "hash", Noon)));
+        Assert.Equal("yes", Word(Opened.SendMessageToParticipants(Editor(Kbt), "Ta med varme klær", "hash", Noon)));
+        Assert.Equal("activity.not_organiser", Word(Opened.SendMessageToParticipants(Editor(Bikuben), "Hei", "hash", Noon)));
+        Assert.Equal("activity.not_confirmed", Word(Proposed.SendMessageToParticipants(Editor(Sagatun), "Hei", "hash", Noon)));
+        Assert.Equal("activity.no_message", Word(Opened.SendMessageToParticipants(Editor(Sagatun), " ", "hash", Noon)));
     }
 }

@@ -12,7 +12,7 @@ public class AskingForTheSourcesAtOnce
         SteppingClock clock = new(TestClock.Provider.GetUtcNow());
         using AgendaSourcesCopy copy = new(readModel, new(readModel), clock);
 
-        var callers = Task.WhenAll(Enumerable.Range(0, 20).Select(_ => copy.Current(CancellationToken.None)));
+        var callers = Task.WhenAll(Enumerable.Range(0, 20).Select(_ => copy.CurrentDirectory(CancellationToken.None)));
         readModel.Open();
 
         Assert.Single((await callers).Distinct(ReferenceEqualityComparer.Instance));

@@ -18,7 +18,7 @@ public class DoubtingAPlace
     [InlineData("Storgata 5, 2408 Elverum", PlaceDoubt.None)]
     [InlineData("biblioteket i hamar", PlaceDoubt.None)]
     public void needs_a_town_elsewhere(string? line, PlaceDoubt doubt) =>
-        Assert.Equal(doubt, ActivityPlace.WarningFor(Location.Elsewhere, line, house: null));
+        Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.Elsewhere, line, house: null));
 
     [Theory]
     [InlineData("Skoleveien 9, Elverum", PlaceDoubt.OutsideHouse)]
@@ -30,5 +30,5 @@ public class DoubtingAPlace
     [InlineData("Møterom Oslo", PlaceDoubt.None)]
     [InlineData("Storgt. 12 B, Hamar", PlaceDoubt.None)]
     public void allows_only_rooms_and_the_own_address_in_a_house(string? line, PlaceDoubt doubt) =>
-        Assert.Equal(doubt, ActivityPlace.WarningFor(Location.At(Planned.Centre.Id), line, Planned.Centre));
+        Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.At(Planned.Centre.Id), line, Planned.Centre));
 }

@@ -149,7 +149,7 @@ public class ListingWhatIsOn
                 new(new(2027, 2, 1), null, [new(new(18, 0), new(20, 0))])
             )
         );
-        Assert.Equal(new(2027, 2, 1), Assert.Single(CalendarSeries.Of(new(extra, Centre), [], Now).Others).Day);
+        Assert.Equal(new(2027, 2, 1), Assert.Single(CalendarSeries.BuildCalendar(new(extra, Centre), [], Now).Others).Day);
     }
 
     [Fact]
@@ -160,8 +160,8 @@ public class ListingWhatIsOn
         {
             Assert.All(Enumerable.Range(-2, 11).Select(today.AddDays), day =>
                 Assert.Equal(
-                    OfferingOccurrences.On(offering, day, today).Select(it => (it.Id, it.State)),
-                    offering.DatesOn(day, today).Select(it => (it.Id, it.State))
+                    OfferingOccurrences.DatesOn(offering, day, today).Select(it => (it.Id, it.State)),
+                    offering.OccurrencesStartingOn(day, today).Select(it => (it.Id, it.State))
                 )
             );
         }
@@ -174,7 +174,7 @@ public class ListingWhatIsOn
         var evening = Course with { Profile = Course.Profile with { Offering = cafe.Id } };
         AgendaSources sources = new([Centre], [cafe], [evening]);
 
-        var calendar = CalendarSeries.Of(sources.Offerings[0], sources.Activities, Now);
+        var calendar = CalendarSeries.BuildCalendar(sources.Offerings[0], sources.Activities, Now);
 
         Assert.Equal(evening.Starts, Assert.Single(calendar.Others).Starts);
     }
@@ -187,7 +187,7 @@ public class ListingWhatIsOn
         Assert.Equal(OccurrenceState.RingFirst, doubted.State);
         Assert.True(doubted.Modified > first.Modified);
 
-        static OfferingCalendar Calendar(int days) => CalendarSeries.Of(new(Cafe, Centre), [], Now.AddDays(days));
+        static OfferingCalendar Calendar(int days) => CalendarSeries.BuildCalendar(new(Cafe, Centre), [], Now.AddDays(days));
     }
 
     [Fact]
@@ -201,15 +201,15 @@ public class ListingWhatIsOn
         SelectedAgenda agenda = new(sources, new(Monday, Monday.AddDays(13)), Now);
         List<string> ids = [];
         for (
-            var page = agenda.Page(null, 1);
+            var page = agenda.UpcomingPage(null, 1);
             page is not null;
-            page = page.Next is { } next ? agenda.Page(next, 1) : null
+            page = page.Next is { } next ? agenda.UpcomingPage(next, 1) : null
         )
         {
             ids.AddRange(page.Items.Select(it => it.Id));
         }
 
         Assert.Equal(9, ids.Count);
-        Assert.Equal(agenda.Page(null, 100).Items.Select(it => it.Id), ids);
+        Assert.Equal(agenda.UpcomingPage(null, 100).Items.Select(it => it.Id), ids);
     }
 }

@@ -62,7 +62,7 @@ public class MeetingInAClosedCentre
     public void goes_on_at_its_changed_time_if_staff_say_so()
     {
         var later = Cafe.With(it =>
-            it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).GoingOn(Tuesday, goesOn: true)
+            it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).OverruleClosing(Tuesday, goesOn: true)
         );
         var dates = Listed(new(Monday, Monday.AddDays(6)), closed, [later]);
         Assert.Equal(
@@ -75,16 +75,16 @@ public class MeetingInAClosedCentre
     public void brings_back_no_date_that_staff_have_cancelled()
     {
         var times = Cafe.Facts.Times.With(new(Monday, Monday.AddDays(40), []));
-        Assert.Equal(times, times.GoingOn(Tuesday, goesOn: true));
+        Assert.Equal(times, times.OverruleClosing(Tuesday, goesOn: true));
     }
 
     [Fact]
     public void leaves_no_trace_when_going_on_is_taken_back() =>
         Assert.Equal(
             Cafe.Facts.Times,
-            Cafe.Facts.Times.GoingOn(Tuesday, goesOn: true)
-                .GoingOn(Tuesday, goesOn: true)
-                .GoingOn(Tuesday, goesOn: false)
+            Cafe.Facts.Times.OverruleClosing(Tuesday, goesOn: true)
+                .OverruleClosing(Tuesday, goesOn: true)
+                .OverruleClosing(Tuesday, goesOn: false)
         );
 
     [Theory]
@@ -144,8 +144,8 @@ public class MeetingInAClosedCentre
     public void is_announced_to_its_last_day()
     {
         var (first, last) = (Monday.AddDays(35), Monday.AddDays(100));
-        var days = DoorDays
-            .Exceptions(Centre.With(new(first, last, [], Reason: "Oppussing")).Hours!, Monday)
+        var days = OpeningDays
+            .UpcomingExceptions(Centre.With(new(first, last, [], Reason: "Oppussing")).Hours!, Monday)
             .Where(it => it.Reason == "Oppussing");
         Assert.Equal(Enumerable.Range(0, 66).Select(first.AddDays), days.Select(it => it.Date));
     }
@@ -168,7 +168,7 @@ public class MeetingInAClosedCentre
     [Fact]
     public void raises_the_sequence_of_its_calendar()
     {
-        var calendar = CalendarSeries.Of(new(Cafe, closed with { Changed = Now.AddHours(1) }), [], Now.AddHours(2));
+        var calendar = CalendarSeries.BuildCalendar(new(Cafe, closed with { LastChanged = Now.AddHours(1) }), [], Now.AddHours(2));
         Assert.Equal(Now.AddHours(1), calendar.Modified);
         Assert.Equal(
             [Tuesday, Tuesday.AddDays(2)],

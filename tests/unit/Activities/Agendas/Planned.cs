@@ -107,7 +107,7 @@ internal static class Planned
             IsFull: false
         );
 
-    public static DateTimeOffset At(DateOnly day, int hour) => Oslo.InstantAt(day.ToDateTime(new(hour, 0)));
+    public static DateTimeOffset At(DateOnly day, int hour) => Oslo.InstantOfLocalTime(day.ToDateTime(new(hour, 0)));
 
     public static CentreWithHours With(this CentreWithHours house, WeeklyException days) =>
         house with
@@ -126,5 +126,5 @@ internal static class Planned
         CentreWithHours house,
         OfferingView[] offerings,
         params ActivityView[] activities
-    ) => new SelectedAgenda(new([house], offerings, activities), selection, Now).Page(null, 1000).Items;
+    ) => new SelectedAgenda(new([house], offerings, activities), selection, Now).UpcomingPage(null, 1000).Items;
 }

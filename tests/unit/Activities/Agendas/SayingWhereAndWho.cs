@@ -68,9 +68,9 @@ public class SayingWhereAndWho
     )
     {
         OfferingPlace place = new("Hamar", null, address, [], isInHouse ? Location.At(Centre.Id) : null);
-        var moved = new WatchedFacts(Centre.Id, null, "Elverum", "Innlandet", "Nyveien 5, 2408 Elverum").AsHouse();
+        var moved = new WatchedFacts(Centre.Id, null, "Elverum", "Innlandet", "Nyveien 5, 2408 Elverum").AsCentreWithHours();
 
-        var followed = OfferingPlaces.Follow(place, Centre, moved);
+        var followed = OfferingPlaces.FollowCentreMove(place, Centre, moved);
 
         Assert.Equal((then, town), (followed.Address, followed.Town));
     }
@@ -81,8 +81,8 @@ public class SayingWhereAndWho
         OfferingPlace stored = new("Hamar", null, Centre.Address, [], Location.At(Centre.Id));
         var sent = stored with { Address = "Parkgata 1" };
 
-        Assert.Equal(sent with { Location = null }, OfferingPlaces.Settle(sent, stored, Centre).Value);
-        Assert.Equal("offering.not_in_house", OfferingPlaces.Settle(sent, stored: null, Centre).Refusal?.Code);
+        Assert.Equal(sent with { Location = null }, OfferingPlaces.ResolvePlaceToStore(sent, stored, Centre).Value);
+        Assert.Equal("offering.not_in_house", OfferingPlaces.ResolvePlaceToStore(sent, stored: null, Centre).Refusal?.Code);
     }
 
     [Fact]

@@ -37,7 +37,7 @@ public class WalkingIntoAClosedHouse
         AgendaSources sources = new([house], [cafe], [course]);
         int[] hours = [-1, 8, 12, 18, 19, 24, 25];
 
-        var named = hours.Select(it => sources.Directory.StreetAt(At(Tuesday, 0).AddHours(it)).Doors[0].WalkIn);
+        var named = hours.Select(it => sources.Directory.OpenCentresAt(At(Tuesday, 0).AddHours(it)).InDisplayOrder[0].WalkIn);
 
         Assert.Equal([null, "Kurs", null, "Kurs", "Kafé", "Kafé", null], named.Select(it => it?.Titles[0].Title));
     }
@@ -67,8 +67,8 @@ public class WalkingIntoAClosedHouse
             },
         ];
 
-        Assert.All(offerings, it => Assert.Empty(WalkIns.At(new([house], [it], []), At(Tuesday, 18))));
-        Assert.Empty(WalkIns.At(new([house.With(new(Tuesday, null, []))], [cafe], [course]), At(Tuesday, 18)));
+        Assert.All(offerings, it => Assert.Empty(WalkIns.ByCentreAt(new([house], [it], []), At(Tuesday, 18))));
+        Assert.Empty(WalkIns.ByCentreAt(new([house.With(new(Tuesday, null, []))], [cafe], [course]), At(Tuesday, 18)));
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public class WalkingIntoAClosedHouse
     {
         var borrowed = course with { Owner = other.Id };
 
-        var doors = new AgendaSources([other, house], [], [borrowed]).Directory.StreetAt(At(Tuesday, 18)).Doors;
+        var doors = new AgendaSources([other, house], [], [borrowed]).Directory.OpenCentresAt(At(Tuesday, 18)).InDisplayOrder;
 
         Assert.Equal(house.Id, doors[0].Centre);
         Assert.Equal(ForWhom.YoungPeople, Assert.Single(doors[0].WalkIn!.ForWhom));
@@ -88,9 +88,9 @@ public class WalkingIntoAClosedHouse
     {
         var directory = new AgendaSources([house], [], []).Directory;
 
-        Assert.Single(directory.OpenOn(Monday, [other.Id, house.Id], At(Monday, 14)));
-        Assert.Empty(directory.OpenOn(Monday, [house.Id], At(Monday, 15)));
-        Assert.Single(directory.OpenOn(Tuesday, [house.Id], At(Monday, 15)));
+        Assert.Single(directory.CentresOpenOn(Monday, [other.Id, house.Id], At(Monday, 14)));
+        Assert.Empty(directory.CentresOpenOn(Monday, [house.Id], At(Monday, 15)));
+        Assert.Single(directory.CentresOpenOn(Tuesday, [house.Id], At(Monday, 15)));
     }
 
     [Theory]
@@ -101,6 +101,6 @@ public class WalkingIntoAClosedHouse
     {
         AgendaSources sources = new([house with { Hours = house.Hours! with { Visits = visits } }], [], []);
 
-        Assert.Equal(isOpen, sources.Directory.OpenOn(Monday.AddDays(days), [house.Id], At(Monday, hour)).Any());
+        Assert.Equal(isOpen, sources.Directory.CentresOpenOn(Monday.AddDays(days), [house.Id], At(Monday, hour)).Any());
     }
 }

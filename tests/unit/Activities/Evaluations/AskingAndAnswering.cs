@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Evaluations;
 
 public class AskingAndAnswering
 {
-    private static readonly EvaluationAnswerContext withTicket = new(HasTicket: true);
+    private static readonly EvaluationAnswerContext withTicket = new(HasValidCodeOrSeat: true);
     private static readonly DateTimeOffset now = Held.Ends;
     private static readonly DateTimeOffset until = now.AddDays(14);
 
@@ -33,7 +33,7 @@ public class AskingAndAnswering
         Assert.Equal(
             "Alt i alt, kor nøgd er du?",
             Assert
-                .IsType<EvaluationPlanned>(Evaluation.None.Plan(Organiser, 0, plan, "nn", now).Events[0])
+                .IsType<EvaluationPlanned>(Evaluation.None.SetQuestions(Organiser, 0, plan, "nn", now).Events[0])
                 .Questions[0]
                 .Text
         );
@@ -43,9 +43,9 @@ public class AskingAndAnswering
     [Fact]
     public void is_planned_by_organisers_on_the_version_that_they_read()
     {
-        Assert.Equal("activity.not_organiser", Word(Evaluation.None.Plan(Participant, 0, plan, "nb", now)));
-        Assert.Equal("precondition.failed", Word(asked.Plan(Organiser, 0, plan, "nb", now)));
-        Assert.Equal("so", Word(asked.Plan(Organiser, 1, plan, "nb", now)));
+        Assert.Equal("activity.not_organiser", Word(Evaluation.None.SetQuestions(Participant, 0, plan, "nb", now)));
+        Assert.Equal("precondition.failed", Word(asked.SetQuestions(Organiser, 0, plan, "nb", now)));
+        Assert.Equal("so", Word(asked.SetQuestions(Organiser, 1, plan, "nb", now)));
     }
 
     public static TheoryData<string, EvaluationPlan> Misplanned =>
@@ -88,23 +88,23 @@ public class AskingAndAnswering
 
     [Theory, MemberData(nameof(Misplanned))]
     public void is_refused_where_it_makes_no_sense(string code, EvaluationPlan misplanned) =>
-        Assert.Equal(code, Word(Evaluation.None.Plan(Organiser, 0, misplanned, "nb", now)));
+        Assert.Equal(code, Word(Evaluation.None.SetQuestions(Organiser, 0, misplanned, "nb", now)));
 
     [Fact]
     public void keeps_what_it_asks_once_somebody_has_answered()
     {
-        var answered = asked.After(it => it.Answer(Participant, withTicket, [new("overall", 4, null)], now));
+        var answered = asked.After(it => it.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now));
         Assert.Equal(
             "evaluation.has_answers",
-            Word(answered.Plan(Organiser, 1, plan with { Questions = [Common("overall")] }, "nb", now))
+            Word(answered.SetQuestions(Organiser, 1, plan with { Questions = [Common("overall")] }, "nb", now))
         );
         Assert.Equal(
             "evaluation.has_answers",
-            Word(answered.Plan(Organiser, 1, plan with { HiddenBelow = 3 }, "nb", now))
+            Word(answered.SetQuestions(Organiser, 1, plan with { HiddenBelow = 3 }, "nb", now))
         );
         Assert.Equal(
             "yes",
-            Word(answered.Plan(Organiser, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now))
+            Word(answered.SetQuestions(Organiser, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now))
         );
     }
 
@@ -112,15 +112,15 @@ public class AskingAndAnswering
     public void takes_answers_from_the_beginning_until_it_is_closed()
     {
         ImmutableArray<GivenAnswer> answers = [new("overall", 4, null)];
-        Assert.Equal("evaluation.not_found", Word(Evaluation.None.Answer(Participant, withTicket, answers, now)));
+        Assert.Equal("evaluation.not_found", Word(Evaluation.None.RecordAnswers(Participant, withTicket, answers, now)));
         Assert.Equal(
             "evaluation.not_begun",
-            Word(asked.Answer(Participant with { HasBegun = false }, withTicket, answers, now))
+            Word(asked.RecordAnswers(Participant with { HasBegun = false }, withTicket, answers, now))
         );
-        Assert.Equal("yes", Word(asked.Answer(Participant, withTicket, answers, until.AddTicks(-1))));
-        Assert.Equal("evaluation.closed", Word(asked.Answer(Participant, withTicket, answers, until)));
-        Assert.Equal("evaluation.closed", Word(Closed(asked).Answer(Participant, withTicket, answers, now)));
-        Assert.Equal("evaluation.not_participant", Word(asked.Answer(Outsider, new(HasTicket: false), answers, now)));
+        Assert.Equal("yes", Word(asked.RecordAnswers(Participant, withTicket, answers, until.AddTicks(-1))));
+        Assert.Equal("evaluation.closed", Word(asked.RecordAnswers(Participant, withTicket, answers, until)));
+        Assert.Equal("evaluation.closed", Word(Closed(asked).RecordAnswers(Participant, withTicket, answers, now)));
+        Assert.Equal("evaluation.not_participant", Word(asked.RecordAnswers(Outsider, new(HasValidCodeOrSeat: false), answers, now)));
     }
 
     public static TheoryData<string, EvaluationAnswer[]> Answers =>
@@ -145,7 +145,7 @@ public class AskingAndAnswering
         Assert.Equal(
             word,
             Word(
-                asked.Answer(
+                asked.RecordAnswers(
                     Participant,
                     withTicket,
                     [.. answers.Select(it => new GivenAnswer(it.Key, it.Value, it.Text))],
@@ -160,12 +160,12 @@ public class AskingAndAnswering
         Assert.Equal("activity.not_organiser", Word(asked.Close(Participant)));
         Assert.Equal("evaluation.not_found", Word(Evaluation.None.Close(Organiser)));
         Assert.Equal("so", Word(Closed(asked).Close(Organiser)));
-        Assert.Equal("so", Word(asked.Due(Organiser, until.AddTicks(-1))));
-        Assert.Equal("yes", Word(asked.Due(Organiser, until)));
-        Assert.Equal("so", Word(Closed(asked).Due(Organiser, until.AddDays(1))));
-        Assert.Equal("evaluation.closed", Word(Closed(asked).Plan(Organiser, 2, plan, "nb", now)));
-        Assert.Equal("evaluation.closed", Word(Closed(asked).MakeCodes(Organiser, 1)));
-        Assert.Equal("evaluation.not_found", Word(Evaluation.None.MakeCodes(Organiser, 1)));
+        Assert.Equal("so", Word(asked.CloseIfDue(Organiser, until.AddTicks(-1))));
+        Assert.Equal("yes", Word(asked.CloseIfDue(Organiser, until)));
+        Assert.Equal("so", Word(Closed(asked).CloseIfDue(Organiser, until.AddDays(1))));
+        Assert.Equal("evaluation.closed", Word(Closed(asked).SetQuestions(Organiser, 2, plan, "nb", now)));
+        Assert.Equal("evaluation.closed", Word(Closed(asked).IssueAnswerCodes(Organiser, 1)));
+        Assert.Equal("evaluation.not_found", Word(Evaluation.None.IssueAnswerCodes(Organiser, 1)));
     }
 
     /// <summary>
@@ -178,7 +178,7 @@ public class AskingAndAnswering
         {
             Random random = new(seed);
             var (k, evaluation) = (random.Next(3, 9), Evaluation.None);
-            evaluation = evaluation.After(state => state.Plan(Organiser, 0, plan with { HiddenBelow = k }, "nb", now));
+            evaluation = evaluation.After(state => state.SetQuestions(Organiser, 0, plan with { HiddenBelow = k }, "nb", now));
             List<ImmutableArray<GivenAnswer>> given = [];
             for (var left = random.Next(3 * k); left > 0; left--)
             {
@@ -189,15 +189,15 @@ public class AskingAndAnswering
                     new("room", null, $"hash{random.Next(3)}"),
                 ];
                 given.Add(answers);
-                evaluation = evaluation.After(state => state.Answer(Participant, withTicket, answers, now));
-                Assert.All(evaluation.Questions, question => Assert.Null(evaluation.Shown(question.Key)));
+                evaluation = evaluation.After(state => state.RecordAnswers(Participant, withTicket, answers, now));
+                Assert.All(evaluation.Questions, question => Assert.Null(evaluation.VisibleTally(question.Key)));
             }
 
             evaluation = JournalJson.Read<Evaluation>(JournalJson.Write(Closed(evaluation)));
             foreach (var question in evaluation.Questions)
             {
                 GivenAnswer[] said = [.. given.SelectMany(all => all).Where(one => one.Key == question.Key)];
-                var shown = evaluation.Shown(question.Key);
+                var shown = evaluation.VisibleTally(question.Key);
                 Assert.Equal(said.Length >= k, shown is not null);
                 Assert.Equal(shown is null ? 0 : said.Length, shown?.Answered ?? 0);
                 Assert.Equal(
@@ -222,13 +222,13 @@ public class AskingAndAnswering
         var four = Enumerable
             .Range(0, 4)
             .Aggregate(asked, (it, i) =>
-                it.After(state => state.Answer(Participant, withTicket, [new("overall", 4, null)], now))
+                it.After(state => state.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now))
             );
-        Assert.Null(Closed(four).Shown("overall"));
+        Assert.Null(Closed(four).VisibleTally("overall"));
         Assert.Equal(
             5,
-            Closed(four.After(it => it.Answer(Participant, withTicket, [new("overall", 4, null)], now)))
-                .Shown("overall")!
+            Closed(four.After(it => it.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now)))
+                .VisibleTally("overall")!
                 .Answered
         );
     }
@@ -239,34 +239,34 @@ public class AskingAndAnswering
     {
         var service = Organiser with { IsCommissioned = true };
         var few = plan with { HiddenBelow = 3 };
-        Assert.Equal("evaluation.hidden_below_five", Word(Evaluation.None.Plan(service, 0, few, "nb", now)));
+        Assert.Equal("evaluation.hidden_below_five", Word(Evaluation.None.SetQuestions(service, 0, few, "nb", now)));
         var four = Enumerable
             .Range(0, 4)
             .Aggregate(Planned(few), (it, i) =>
-                it.After(state => state.Answer(Participant, withTicket, [new("overall", 4, null)], now))
+                it.After(state => state.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now))
             );
-        Assert.Equal("yes", Word(four.Plan(service, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now)));
-        Assert.NotNull(Closed(four).Shown("overall"));
-        Assert.Null(four.After(it => it.Close(service)).Shown("overall"));
-        var five = four.After(it => it.Answer(Participant, withTicket, [new("overall", 4, null)], now));
-        Assert.NotNull(five.After(it => it.Due(service, until)).Shown("overall"));
+        Assert.Equal("yes", Word(four.SetQuestions(service, 1, plan with { Until = new(until.AddDays(1), null) }, "nb", now)));
+        Assert.NotNull(Closed(four).VisibleTally("overall"));
+        Assert.Null(four.After(it => it.Close(service)).VisibleTally("overall"));
+        var five = four.After(it => it.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now));
+        Assert.NotNull(five.After(it => it.CloseIfDue(service, until)).VisibleTally("overall"));
     }
 
     [Fact]
     public void shows_results_to_organisers_when_it_is_closed_and_to_others_when_the_activity_is_reported()
     {
-        Assert.Equal("evaluation.no_results", asked.Hidden(Organiser)?.Code);
-        Assert.Equal("evaluation.no_results", asked.Hidden(Outsider with { State = ActivityState.Reported })?.Code);
-        Assert.Null(Closed(asked).Hidden(Organiser));
-        Assert.Equal("evaluation.no_results", Closed(asked).Hidden(Participant)?.Code);
-        Assert.Null(Closed(asked).Hidden(Outsider with { State = ActivityState.Reported }));
+        Assert.Equal("evaluation.no_results", asked.CheckResultsVisible(Organiser)?.Code);
+        Assert.Equal("evaluation.no_results", asked.CheckResultsVisible(Outsider with { State = ActivityState.Reported })?.Code);
+        Assert.Null(Closed(asked).CheckResultsVisible(Organiser));
+        Assert.Equal("evaluation.no_results", Closed(asked).CheckResultsVisible(Participant)?.Code);
+        Assert.Null(Closed(asked).CheckResultsVisible(Outsider with { State = ActivityState.Reported }));
     }
 
     [Fact]
     public void a_question_that_is_too_long_is_refused()
     {
         var wordy = plan with { Questions = [new("own", QuestionKind.Text, new string('a', 5000), [])] };
-        Assert.Equal("text.too_long", Word(Evaluation.None.Plan(Organiser, 0, wordy, "nb", now)));
+        Assert.Equal("text.too_long", Word(Evaluation.None.SetQuestions(Organiser, 0, wordy, "nb", now)));
     }
 
     [Fact]
@@ -283,7 +283,7 @@ public class AskingAndAnswering
     private static PlannedQuestion Common(string key) => new(key, null, null, []);
 
     private static Evaluation Planned(EvaluationPlan evaluationPlan) =>
-        Evaluation.None.After(state => state.Plan(Organiser, 0, evaluationPlan, "nb", now));
+        Evaluation.None.After(state => state.SetQuestions(Organiser, 0, evaluationPlan, "nb", now));
 
     private static Evaluation Closed(Evaluation evaluation) => evaluation.After(state => state.Close(Organiser));
 

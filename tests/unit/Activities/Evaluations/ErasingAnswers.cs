@@ -30,29 +30,29 @@ public class ErasingAnswers
 
     [Fact]
     public void waits_until_it_is_closed() =>
-        Assert.Equal("evaluation.not_closed", open.Redact(organiser, ["a"], "Navn").Refusal?.Code);
+        Assert.Equal("evaluation.not_closed", open.RedactAnswers(organiser, ["a"], "Navn").Refusal?.Code);
 
     [Theory, InlineData("hidden"), InlineData("unknown")]
     public void does_not_tell_a_hidden_answer_from_none(string hash) =>
-        Assert.Equal("evaluation.no_such_answer", closed.Redact(organiser, [hash], "Navn").Refusal?.Code);
+        Assert.Equal("evaluation.no_such_answer", closed.RedactAnswers(organiser, [hash], "Navn").Refusal?.Code);
 
     [Theory, InlineData("b", "b"), InlineData(null, "a b hidden")]
     public void erases_once_and_keeps_the_counts(string? hash, string expected)
     {
-        var erased = closed.With(closed.Redact(organiser, hash is null ? null : [hash], "Navn").Events);
-        Assert.Equal((expected, 3), (string.Join(' ', erased.Redacted), erased.Shown("best")!.Answered));
-        Assert.True(erased.Redact(organiser, hash is null ? null : [hash], "Navn") is { Refusal: null, Events: [] });
+        var erased = closed.With(closed.RedactAnswers(organiser, hash is null ? null : [hash], "Navn").Events);
+        Assert.Equal((expected, 3), (string.Join(' ', erased.Redacted), erased.VisibleTally("best")!.Answered));
+        Assert.True(erased.RedactAnswers(organiser, hash is null ? null : [hash], "Navn") is { Refusal: null, Events: [] });
     }
 
     [Fact]
     public void keeps_what_is_left_in_its_place_until_that_is_erased_too()
     {
-        var shortened = closed.With(closed.Redact(organiser, ["b"], "Navn", replacement: "0").Events);
+        var shortened = closed.With(closed.RedactAnswers(organiser, ["b"], "Navn", replacement: "0").Events);
 
-        Assert.Equal(["a", "0", "0"], shortened.Shown("best")!.Texts.Where(it => !shortened.Redacted.Contains(it)));
-        Assert.Equal(3, shortened.Shown("best")!.Answered);
-        Assert.Equal("evaluation.no_such_answer", shortened.Redact(organiser, ["b"], "Navn").Refusal?.Code);
-        Assert.Contains("0", shortened.With(shortened.Redact(organiser, hashes: null, "Navn").Events).Redacted);
+        Assert.Equal(["a", "0", "0"], shortened.VisibleTally("best")!.Texts.Where(it => !shortened.Redacted.Contains(it)));
+        Assert.Equal(3, shortened.VisibleTally("best")!.Answered);
+        Assert.Equal("evaluation.no_such_answer", shortened.RedactAnswers(organiser, ["b"], "Navn").Refusal?.Code);
+        Assert.Contains("0", shortened.With(shortened.RedactAnswers(organiser, hashes: null, "Navn").Events).Redacted);
     }
 
     [Theory]
@@ -61,7 +61,7 @@ public class ErasingAnswers
     [InlineData("Ring +47 912 34 567 (Per)", "+47 912 34 567|Per", "Ring […] ([…])")]
     [InlineData("Det var ikke bra", "ikke", "Det var […] bra")]
     public void removes_only_whole_words_and_shows_each_gap(string answer, string words, string expected) =>
-        Assert.Equal(expected, ShortenedAnswer.Of(answer, [.. words.Split('|')]).Value);
+        Assert.Equal(expected, ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Value);
 
     [Theory]
     [InlineData("Jeg var utrygg", "u")]
@@ -70,5 +70,5 @@ public class ErasingAnswers
     [InlineData("[…] var grei", "[…]")]
     [InlineData("Kari, var grei", " ")]
     public void refuses_words_that_the_answer_lacks(string answer, string words) =>
-        Assert.Equal("evaluation.no_such_words", ShortenedAnswer.Of(answer, [.. words.Split('|')]).Refusal?.Code);
+        Assert.Equal("evaluation.no_such_words", ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code);
 }

@@ -22,20 +22,20 @@ internal static class Previews
 
     public static ImmutableArray<ImportedRow> Of(string text)
     {
-        var table = ListedTable.In(text)!;
+        var table = ListedTable.FindIn(text)!;
         RowReader reader = new(table, "nb", Today, OfferingAccess.ContactFirst);
-        var home = Whereabouts.Sought("Hamar")!.Place;
+        var home = PlaceLocator.FindSoughtPlace("Hamar")!.Place;
         var towns =
             from name in table
-                .Rows.SelectMany(it => reader.TownsIn(it, reader.FieldsOf(it)))
+                .Rows.SelectMany(it => reader.TownNamesToLookUp(it, reader.CorrectableFieldsOf(it)))
                 .Distinct(StringComparer.OrdinalIgnoreCase)
-            let found = Whereabouts.Sought(name)
+            let found = PlaceLocator.FindSoughtPlace(name)
             where found is { IsGuess: false }
-            select (name, new KnownTown([found.Name, .. found.Others], (int)found.Place.DistanceTo(home)));
-        RowPlaces places = new(Centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
-        var rows = table.Rows.Select(it => reader.Read(it, reader.FieldsOf(it), places)).ToArray();
-        return rows.WithResults(DuplicateOfferings.Find(rows.ListedFacts(), [], Today), (row, match) =>
-            row.Compared(match)
+            select (name, new KnownTown([found.Name, .. found.OtherCandidates], (int)found.Place.DistanceTo(home)));
+        RowPlaceResolver places = new(Centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
+        var rows = table.Rows.Select(it => reader.ToImportedRow(it, reader.CorrectableFieldsOf(it), places)).ToArray();
+        return rows.WithResults(DuplicateOfferings.Find(rows.FactsOfIncludedRows(), [], Today), (row, match) =>
+            row.WithComparisonResult(match)
         );
     }
 
@@ -61,5 +61,5 @@ internal static class Previews
                 )
         );
 
-    public static string Times(byte[] file) => Times(ListFiles.Read(file).File!.Text);
+    public static string Times(byte[] file) => Times(ListFiles.Read(file).File!.TableText);
 }

@@ -25,7 +25,7 @@ public class ReadingAList
 
         Assert.Equal(
             Plain,
-            ListFiles.Read([.. hasMark ? encoding.GetPreamble() : [], .. encoding.GetBytes(Plain)]).File?.Text
+            ListFiles.Read([.. hasMark ? encoding.GetPreamble() : [], .. encoding.GetBytes(Plain)]).File?.TableText
         );
     }
 
@@ -50,12 +50,12 @@ public class ReadingAList
     public void finds_the_same_rows(string text) =>
         Assert.Equal(
             ["Åpen kafé/mandag 10-14/Storgata 5", "Selvhjelp på kvelden/tirsdag 18-20/Møterom 2"],
-            Rows(ListedTable.In(text))
+            Rows(ListedTable.FindIn(text))
         );
 
     [Fact]
     public void reads_letters_as_macs_write_them() =>
-        Assert.Equal("Åpen kafé", ListedTable.In(Plain.Normalize(NormalizationForm.FormD))!.Rows[0].Cells[0]);
+        Assert.Equal("Åpen kafé", ListedTable.FindIn(Plain.Normalize(NormalizationForm.FormD))!.Rows[0].Cells[0]);
 
     [Fact]
     public void reads_texts_that_are_filled_with_zeros() =>
@@ -63,23 +63,23 @@ public class ReadingAList
             Plain,
             ListFiles
                 .Read(Encoding.UTF8.GetBytes(Plain.Replace("mandag", "mandag\0\0", StringComparison.Ordinal)))
-                .File?.Text
+                .File?.TableText
         );
 
     [Fact]
     public void keeps_the_other_letters_of_a_file_with_a_broken_one() =>
-        Assert.Equal($"\uFFFD{Plain}", ListFiles.Read([0xC3, .. Encoding.UTF8.GetBytes(Plain)]).File?.Text);
+        Assert.Equal($"\uFFFD{Plain}", ListFiles.Read([0xC3, .. Encoding.UTF8.GetBytes(Plain)]).File?.TableText);
 
     [Fact]
     public void keeps_the_row_numbers_of_the_file() =>
         Assert.Equal(
             [4, 6],
-            ListedTable.In("Ukeplan\n\nNavn;Dag\nKafé;mandag\n\nTur;tirsdag")!.Rows.Select(it => it.Number)
+            ListedTable.FindIn("Ukeplan\n\nNavn;Dag\nKafé;mandag\n\nTur;tirsdag")!.Rows.Select(it => it.Number)
         );
 
     [Fact]
     public void loses_no_row_after_a_stray_quotation_mark() =>
-        Assert.Equal(2, ListedTable.In("Navn\tDag\n\"Kafé\tmandag\nTur\ttirsdag")!.Rows.Length);
+        Assert.Equal(2, ListedTable.FindIn("Navn\tDag\n\"Kafé\tmandag\nTur\ttirsdag")!.Rows.Length);
 
     [Theory]
     [InlineData(
@@ -91,23 +91,23 @@ public class ReadingAList
     public void reads_a_plan_with_a_column_for_each_day(string text) =>
         Assert.Equal(
             ["Åpen kafé/10–14", "Tur/10–14", "Selvhjelp/18–20"],
-            ListedTable.In(text)!.Rows.Select(it => $"{it.Cells[0]}/{it.Cells[1].Split(' ')[^1]}")
+            ListedTable.FindIn(text)!.Rows.Select(it => $"{it.Cells[0]}/{it.Cells[1].Split(' ')[^1]}")
         );
 
     [Fact]
     public void joins_the_days_of_a_plan_and_separates_the_things_in_a_cell()
     {
-        var rows = ListedTable.In("Mandag;Tirsdag;Onsdag\n10–12 Kafé 12–14 Tur;10–12 Kafé;Kafé")!.Rows;
+        var rows = ListedTable.FindIn("Mandag;Tirsdag;Onsdag\n10–12 Kafé 12–14 Tur;10–12 Kafé;Kafé")!.Rows;
         Assert.Equal(
             ["Kafé/Mandag, Tirsdag 10–12", "Tur/Mandag 12–14", "Kafé/Onsdag"],
-            rows.Select(it => string.Join('/', it.Texts))
+            rows.Select(it => string.Join('/', it.NonEmptyCellTexts))
         );
-        Assert.Equal(["2, mandag", "2, mandag", "2, onsdag"], rows.Select(it => it.Name));
+        Assert.Equal(["2, mandag", "2, mandag", "2, onsdag"], rows.Select(it => it.DisplayNumber));
         Assert.Equal(3, rows.Select(it => it.Number).Distinct().Count());
     }
 
     [Fact]
-    public void needs_headings() => Assert.Null(ListedTable.In("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
+    public void needs_headings() => Assert.Null(ListedTable.FindIn("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
 
     [Theory]
     [
@@ -124,7 +124,7 @@ public class ReadingAList
             string.Join(
                 '/',
                 new[] { ListColumn.Title, ListColumn.When, ListColumn.Place }.Select(about =>
-                    string.Join(' ', table.Texts(row, about))
+                    string.Join(' ', table.TextsInColumns(row, about))
                 )
             )
         );

@@ -66,7 +66,7 @@ public class ReadingDaysAndTimes
     )]
     public void understands(string typed, string times)
     {
-        var read = WhenInWords.Read(typed, today);
+        var read = ParsedSchedule.Read(typed, today);
 
         Assert.Null(read.Question);
         Assert.Equal(
@@ -134,7 +134,7 @@ public class ReadingDaysAndTimes
     [InlineData("mandag 18-20 unntatt ferier", "UnknownWord", "unntatt")]
     public void asks_instead_of_guessing(string typed, string question, string about)
     {
-        var read = WhenInWords.Read(typed, today);
+        var read = ParsedSchedule.Read(typed, today);
 
         Assert.Equal((question, about), (read.Question?.Kind.ToString(), string.Join('|', read.Question?.About ?? [])));
     }
@@ -152,7 +152,7 @@ public class ReadingDaysAndTimes
     [InlineData("2026-12-22", "fra 11/1", "2027-01-11 ")]
     public void gives_a_year_to_a_date_without_one_and_says_so(string day, string typed, string period)
     {
-        var read = WhenInWords.Read($"mandag 18-20 {typed}", DateOnly.Parse(day, CultureInfo.InvariantCulture));
+        var read = ParsedSchedule.Read($"mandag 18-20 {typed}", DateOnly.Parse(day, CultureInfo.InvariantCulture));
 
         Assert.Equal(
             period,
@@ -168,7 +168,7 @@ public class ReadingDaysAndTimes
         InlineData("mandag fra 11.1. 18-20")
     ]
     public void takes_no_hour_for_a_year(string typed) =>
-        Assert.Equal(new DateOnly(2027, 1, 11), WhenInWords.Read(typed, today).Times.From);
+        Assert.Equal(new DateOnly(2027, 1, 11), ParsedSchedule.Read(typed, today).Times.From);
 
     /// <summary>2026 and 2032 have 53 weeks.</summary>
     [Theory]
@@ -181,7 +181,7 @@ public class ReadingDaysAndTimes
     public void gives_even_or_odd_weeks_for_as_long_as_it_lasts(string typed, int remainder)
     {
         var days = Enumerable.Range(0, 150).Select(it => new DateOnly(2026, 1, 1).AddDays(it * 3));
-        var read = days.Select(day => (Day: day, Read: WhenInWords.Read(typed, day)))
+        var read = days.Select(day => (Day: day, Read: ParsedSchedule.Read(typed, day)))
             .Where(it => it.Read.Question is null)
             .ToArray();
 
@@ -195,7 +195,7 @@ public class ReadingDaysAndTimes
                 .Where(day => time.Days.Contains(day.DayOfWeek));
             Assert.Equal(
                 all.Where(day => ISOWeek.GetWeekOfYear(day) % 2 == remainder),
-                all.Where(day => times.Applies(day) && time.Falls(day, times.From))
+                all.Where(day => times.AppliesOn(day) && time.FallsOn(day, times.From))
             );
             Assert.Equal(RemarkKind.EndsWithWeek53, Assert.Single(sample.Read.Remarks).Kind);
         });

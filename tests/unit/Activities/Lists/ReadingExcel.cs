@@ -15,7 +15,7 @@ public class ReadingExcel
         var file = Excel(Data(head, Row("Kor;tirsdag;18-20", hidden), Row("Kafé;mandag;10-12", "hidden='false'")));
 
         Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(file));
-        Assert.Equal(2, Assert.Single(ListFiles.Read(file).File!.Unseen.Rows));
+        Assert.Equal(2, Assert.Single(ListFiles.Read(file).File!.HiddenParts.RowNumbers));
     }
 
     [Theory]
@@ -32,9 +32,9 @@ public class ReadingExcel
             .Read(Excel(columns + Data(Row("Navn;Dag;Tid;Info", style: 3), Row($"Kafé;mandag;10-12;{note}")), ";;;"))
             .File!;
 
-        Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(file.Text));
-        Assert.DoesNotContain("Hemmelig", file.Text, StringComparison.Ordinal);
-        Assert.Single(file.Unseen.Columns.Concat(file.Unseen.RowsWithText));
+        Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(file.TableText));
+        Assert.DoesNotContain("Hemmelig", file.TableText, StringComparison.Ordinal);
+        Assert.Single(file.HiddenParts.ColumnIndexes.Concat(file.HiddenParts.RowsWithHiddenText));
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public class ReadingExcel
                             + "<conditionalFormatting sqref='A2:D9'><cfRule dxfId='0'/></conditionalFormatting>"
                     )
                 )
-                .File!.Unseen.HasRules
+                .File!.HiddenParts.HasStrikethroughRules
         );
 
     [Fact]
@@ -144,13 +144,13 @@ public class ReadingExcel
     [InlineData("\"kr\"\\ #,##0.00", "1200", "kr 1 200,00"), InlineData("000\\ 00\\ 000", "91234567", "912 34 567")]
     [InlineData("", "4.791234567E9", "4791234567")]
     public void shows_a_number_as_its_format_does(string format, string value, string shown) =>
-        Assert.Equal($"{shown}\n", ListFiles.Read(Excel(Data(Row($"<c s='4'><v>{value}</v></c>")), format)).File!.Text);
+        Assert.Equal($"{shown}\n", ListFiles.Read(Excel(Data(Row($"<c s='4'><v>{value}</v></c>")), format)).File!.TableText);
 
     [Fact]
     public void counts_dates_from_1904() =>
         Assert.Equal(
             "12.01.2026\n",
-            ListFiles.Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'")).File!.Text
+            ListFiles.Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'")).File!.TableText
         );
 
     [Theory]
@@ -178,7 +178,7 @@ public class ReadingExcel
             )
             .File!;
 
-        Assert.Equal(("Vår", "Høst"), (file.Name, Assert.Single(file.Others)));
+        Assert.Equal(("Vår", "Høst"), (file.TableName, Assert.Single(file.OtherTableNames)));
     }
 
     [Fact]

@@ -260,13 +260,13 @@ public class ReadingRows
         InlineData("0.00", null),
         InlineData("Gratis!", null)
     ]
-    public void writes_a_price_in_kroner(string typed, string? price) => Assert.Equal(price, CellWords.PriceOf(typed));
+    public void writes_a_price_in_kroner(string typed, string? price) => Assert.Equal(price, CellWords.NormalisePrice(typed));
 
     [Fact]
     public void publishes_no_column_that_is_called_internal() =>
         Assert.Equal(
             "Info (intern)",
-            Assert.Single(ListedTable.In("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.Unused)
+            Assert.Single(ListedTable.FindIn("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.UnknownHeadings)
         );
 
     [Theory]
@@ -278,10 +278,10 @@ public class ReadingRows
     public void stays_in_the_centres_own_place_of_a_name(string place, string town, string read)
     {
         var centre = Previews.Centre with { Place = "Våler", Contact = new(Address: "Prøvegata 1, 2436 Våler") };
-        KnownTown both = new(["Våler, Østfold", "Våler, Innlandet"], 142) { Nearest = "Våler, Innlandet" };
+        KnownTown both = new(["Våler, Østfold", "Våler, Innlandet"], 142) { NearestNamesake = "Våler, Innlandet" };
 
-        var found = new RowPlaces(centre, new Dictionary<string, KnownTown> { ["Våler"] = both })
-            .Of(place, "", town)
+        var found = new RowPlaceResolver(centre, new Dictionary<string, KnownTown> { ["Våler"] = both })
+            .Resolve(place, "", town)
             .Place!;
 
         Assert.Equal(read, $"{found.Town}|{found.Address}");

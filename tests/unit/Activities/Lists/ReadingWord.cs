@@ -105,8 +105,8 @@ public class ReadingWord
             )
             .File!;
 
-        Assert.Equal(["Velkommen!", Footnote], file.Around.ToArray());
-        Assert.Equal("Kafé RhythmElsewhere", Previews.Times(file.Text));
+        Assert.Equal(["Velkommen!", Footnote], file.SurroundingParagraphs.ToArray());
+        Assert.Equal("Kafé RhythmElsewhere", Previews.Times(file.TableText));
     }
 
     [Fact]

@@ -46,7 +46,7 @@ public class BeingInAFamilysCalendar
         );
 
         var entries = OfferingCalendarEndpoints
-            .Entries(CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)
+            .Entries(CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)
             .ToArray();
 
         Assert.Equal(3, entries.Length);

@@ -36,17 +36,17 @@ public class DecidingOnAnOffering
     public void counts_writing_as_checking_but_not_changing()
     {
         Assert.Equal(new DateOnly(2026, 12, 21), published.Facts!.Checked);
-        var changed = After(published, published.Change(editor, group with { Price = "20 kroner" }, now.AddDays(40)));
+        var changed = After(published, published.ReplaceFacts(editor, group with { Price = "20 kroner" }, now.AddDays(40)));
         Assert.Equal(new DateOnly(2026, 12, 21), changed.Facts!.Checked);
-        Assert.Equal(new DateOnly(2027, 1, 30), After(changed, changed.Check(editor, new(2027, 1, 30))).Facts!.Checked);
+        Assert.Equal(new DateOnly(2027, 1, 30), After(changed, changed.MarkAsChecked(editor, new(2027, 1, 30))).Facts!.Checked);
     }
 
     [Fact]
     public void happens_once_however_often_it_is_asked_for()
     {
-        Assert.Empty(published.Change(editor, group, now).Events);
-        Assert.Empty(published.Move(editor, OfferingState.Published, now).Events);
-        Assert.Empty(published.Check(editor, new(2026, 12, 21)).Events);
+        Assert.Empty(published.ReplaceFacts(editor, group, now).Events);
+        Assert.Empty(published.ChangeState(editor, OfferingState.Published, now).Events);
+        Assert.Empty(published.MarkAsChecked(editor, new(2026, 12, 21)).Events);
     }
 
     [Theory]
@@ -54,34 +54,34 @@ public class DecidingOnAnOffering
     [InlineData(OfferingState.Ended, null)]
     [InlineData(OfferingState.Draft, "offering.not_from_here")]
     public void moves_a_published_one_only_forward(OfferingState to, string? refusal) =>
-        Assert.Equal(refusal, published.Move(editor, to, now).Refusal?.Code);
+        Assert.Equal(refusal, published.ChangeState(editor, to, now).Refusal?.Code);
 
     [Fact]
     public void lets_what_has_ended_rest()
     {
-        var ended = After(published, published.Move(editor, OfferingState.Ended, now));
-        Assert.Equal(OfferingRefusals.Ended, ended.Move(editor, OfferingState.Published, now).Refusal);
-        Assert.Equal(OfferingRefusals.Ended, ended.Change(editor, group with { Price = "1" }, now).Refusal);
+        var ended = After(published, published.ChangeState(editor, OfferingState.Ended, now));
+        Assert.Equal(OfferingRefusals.Ended, ended.ChangeState(editor, OfferingState.Published, now).Refusal);
+        Assert.Equal(OfferingRefusals.Ended, ended.ReplaceFacts(editor, group with { Price = "1" }, now).Refusal);
     }
 
     [Fact]
     public void corrects_only_the_texts_of_what_has_ended()
     {
-        var ended = After(published, published.Move(editor, OfferingState.Ended, now));
+        var ended = After(published, published.ChangeState(editor, OfferingState.Ended, now));
         var right = group with { Price = "1", Texts = [new("nn", "Gruppa", "")] };
-        var corrected = After(ended, ended.Correct(editor, Prepared(right), now));
+        var corrected = After(ended, ended.ChangeSeriesOrCorrectTexts(editor, Prepared(right), now));
 
         Assert.Equal((OfferingState.Ended, "1"), (corrected.State, corrected.Facts!.Price));
-        Assert.Empty(corrected.Correct(editor, Prepared(right), now).Events);
+        Assert.Empty(corrected.ChangeSeriesOrCorrectTexts(editor, Prepared(right), now).Events);
         Assert.Equal(
             OfferingRefusals.Ended,
-            ended.Correct(editor, Prepared(right with { Times = WeeklyTimes.None }), now).Refusal
+            ended.ChangeSeriesOrCorrectTexts(editor, Prepared(right with { Times = WeeklyTimes.None }), now).Refusal
         );
         Assert.Equal(
             OfferingRefusals.NotAnEditor,
-            ended.Correct(editor with { Role = Role.Reader }, Prepared(right), now).Refusal
+            ended.ChangeSeriesOrCorrectTexts(editor with { Role = Role.Reader }, Prepared(right), now).Refusal
         );
-        Assert.Equal(OfferingRefusals.NotFound, ended.Correct(stranger, Prepared(right), now).Refusal);
+        Assert.Equal(OfferingRefusals.NotFound, ended.ChangeSeriesOrCorrectTexts(stranger, Prepared(right), now).Refusal);
     }
 
     [Theory]
@@ -99,11 +99,11 @@ public class DecidingOnAnOffering
             Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "Sykdom")),
         };
         var (hashed, left) = (
-            OfferingTexts.Hashed(facts),
-            OfferingTexts.Of(facts).Where(it => it.Body != lost).ToDictionary(it => it.Hash)
+            OfferingTexts.ReplaceWithHashes(facts),
+            OfferingTexts.ToStoredTexts(facts).Where(it => it.Body != lost).ToDictionary(it => it.Hash)
         );
 
-        var restored = OfferingTexts.AfterRestore(hashed, OfferingTexts.Whole(hashed, left.GetValueOrDefault));
+        var restored = OfferingTexts.MarkUncheckedIfTextsLost(hashed, OfferingTexts.WithTexts(hashed, left.GetValueOrDefault));
 
         Assert.Equal((price, isChecked), (restored.Price, restored.Checked is not null));
         Assert.True(restored.Times.Exceptions.Single().IsClosing);
@@ -112,7 +112,7 @@ public class DecidingOnAnOffering
     [Fact]
     public void is_for_the_editors_of_its_centre()
     {
-        Assert.Equal(OfferingRefusals.NotAnEditor, published.Change(stranger, group with { Price = "1" }, now).Refusal);
+        Assert.Equal(OfferingRefusals.NotAnEditor, published.ReplaceFacts(stranger, group with { Price = "1" }, now).Refusal);
         Assert.Equal(
             OfferingRefusals.NotAnEditor,
             Offering.None.Create(stranger, new("sagatun"), Prepared(group), publish: false, now).Refusal
@@ -121,8 +121,8 @@ public class DecidingOnAnOffering
             Offering.None,
             Offering.None.Create(editor, new("sagatun"), Prepared(group), publish: false, now)
         );
-        Assert.Equal(OfferingRefusals.NotFound, draft.Move(stranger, OfferingState.Published, now).Refusal);
-        Assert.False(draft.IsSeenBy(Caller.Public));
+        Assert.Equal(OfferingRefusals.NotFound, draft.ChangeState(stranger, OfferingState.Published, now).Refusal);
+        Assert.False(draft.IsVisibleTo(Caller.Public));
     }
 
     [Fact]
@@ -139,12 +139,12 @@ public class DecidingOnAnOffering
             "offering.counted_early",
             published.Count(editor, new(2027, 2, 2), 3, new(2027, 2, 1)).Refusal?.Code
         );
-        var year = Assert.Single(OfferingCounts.Years(counted.Counts, new(2027, 2, 1)));
+        var year = Assert.Single(OfferingCounts.PastYearTotals(counted.Counts, new(2027, 2, 1)));
         Assert.Equal((2026, 5, 2), (year.Year, year.People, year.Days));
-        Assert.Empty(OfferingCounts.Years(Counted(counted, new(2026, 12, 28), 1).Counts, new(2027, 2, 1)));
-        Assert.Empty(OfferingCounts.For(stranger, new("sagatun"), counted.Counts));
-        Assert.Equal(3, OfferingCounts.For(editor, new("sagatun"), counted.Counts).Length);
-        Assert.Equal(2, After(counted, counted.Restore(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length);
+        Assert.Empty(OfferingCounts.PastYearTotals(Counted(counted, new(2026, 12, 28), 1).Counts, new(2027, 2, 1)));
+        Assert.Empty(OfferingCounts.VisibleTo(stranger, new("sagatun"), counted.Counts));
+        Assert.Equal(3, OfferingCounts.VisibleTo(editor, new("sagatun"), counted.Counts).Length);
+        Assert.Equal(2, After(counted, counted.RestoreDate(editor, Prepared(group), new(2027, 1, 4), now)).Counts.Length);
     }
 
     [Fact]
@@ -167,19 +167,19 @@ public class DecidingOnAnOffering
             Place = group.Place with { Venue = Name, Address = Name },
             Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: Name)),
         };
-        Assert.DoesNotContain(Name, JournalJson.Write(OfferingTexts.Hashed(written)), StringComparison.Ordinal);
+        Assert.DoesNotContain(Name, JournalJson.Write(OfferingTexts.ReplaceWithHashes(written)), StringComparison.Ordinal);
     }
 
     [Fact]
     public void forgets_a_month_later_why_a_date_was_cancelled()
     {
         var times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "hash"));
-        var cancelled = After(published, published.Change(editor, group with { Times = times }, now));
-        Assert.Equal(new DateTimeOffset(2027, 1, 27, 23, 0, 0, TimeSpan.Zero), times.ForgetsAt);
-        Assert.Empty(cancelled.Tidy(new(2027, 1, 27)).Events);
-        var tidied = After(cancelled, cancelled.Tidy(new(2027, 1, 28)));
+        var cancelled = After(published, published.ReplaceFacts(editor, group with { Times = times }, now));
+        Assert.Equal(new DateTimeOffset(2027, 1, 27, 23, 0, 0, TimeSpan.Zero), times.NextForgetTime);
+        Assert.Empty(cancelled.RemoveOldExceptions(new(2027, 1, 27)).Events);
+        var tidied = After(cancelled, cancelled.RemoveOldExceptions(new(2027, 1, 28)));
         Assert.Empty(tidied.Facts!.Times.Exceptions);
-        Assert.Empty(tidied.Tidy(new(2027, 1, 28)).Events);
+        Assert.Empty(tidied.RemoveOldExceptions(new(2027, 1, 28)).Events);
     }
 
     [Fact]
@@ -195,16 +195,16 @@ public class DecidingOnAnOffering
                 now
             )
         );
-        Assert.False(inner.IsSeenBy(stranger));
-        Assert.True(inner.IsSeenBy(stranger, isMember: true));
+        Assert.False(inner.IsVisibleTo(stranger));
+        Assert.True(inner.IsVisibleTo(stranger, isMember: true));
         Assert.False(inner.IsPublic);
-        Assert.Equal("offering.no_network", (group with { MembersOf = [] }).Error(new(2026, 12, 21))?.Code);
+        Assert.Equal("offering.no_network", (group with { MembersOf = [] }).CheckValid(new(2026, 12, 21))?.Code);
     }
 
     [Fact]
     public void needs_a_title_a_place_that_exists_and_times_with_a_date()
     {
-        static string? Code(OfferingFacts facts) => facts.Error(new(2026, 12, 21))?.Code;
+        static string? Code(OfferingFacts facts) => facts.CheckValid(new(2026, 12, 21))?.Code;
         Assert.Null(Code(group));
         Assert.Equal("offering.no_text", Code(group with { Texts = [] }));
         Assert.Equal("offering.language_twice", Code(group with { Texts = [new("nb", "A", ""), new("nb", "B", "")] }));
@@ -223,5 +223,5 @@ public class DecidingOnAnOffering
             ? decision.Events.Aggregate(before, (state, change) => state.With(change))
             : throw new InvalidOperationException(decision.Refusal.Code);
 
-    private static PreparedOffering Prepared(OfferingFacts facts) => new(facts, Hashed: facts, Stored: null);
+    private static PreparedOffering Prepared(OfferingFacts facts) => new(facts, HashedFacts: facts, StoredFacts: null);
 }

@@ -43,12 +43,12 @@ public class ShowingAnOffering
     public void in_calendars_lasts_only_while_it_is_published(OfferingState state, int series)
     {
         OfferingView view = new(new(Id), Version: 1, draft.Owner, state, group, now, Years: [], Counts: []);
-        Assert.Equal(series, CalendarSeries.Of(new(view, null), [], now).Series.Length);
+        Assert.Equal(series, CalendarSeries.BuildCalendar(new(view, null), [], now).Series.Length);
     }
 
     [Fact]
     public void to_members_waits_until_it_is_published() =>
-        Assert.False(draftForMembers.IsSeenBy(TestCaller.Editor(new("kbt")), isMember: true));
+        Assert.False(draftForMembers.IsVisibleTo(TestCaller.Editor(new("kbt")), isMember: true));
 
     [Theory]
     [InlineData(false, true)]

@@ -13,16 +13,16 @@ public class AgreeingToMinutes
     [Fact]
     public void is_for_those_who_took_part()
     {
-        Assert.Equal("yes", Word(WithMinutes.Agree(Kari, Participant, hash)));
-        Assert.Equal("proceedings.not_found", Word(WithMinutes.Agree(Kari, Outsider, hash)));
+        Assert.Equal("yes", Word(WithMinutes.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("proceedings.not_found", Word(WithMinutes.AgreeToMinutes(Kari, Outsider, hash)));
         Assert.Equal(
             "minutes.not_participant",
-            Word(WithMinutes.Agree(Kari, Outsider with { State = ActivityState.Reported }, hash))
+            Word(WithMinutes.AgreeToMinutes(Kari, Outsider with { State = ActivityState.Reported }, hash))
         );
-        Assert.Equal("minutes.not_participant", Word(WithMinutes.Agree(Kari, Organiser, hash)));
+        Assert.Equal("minutes.not_participant", Word(WithMinutes.AgreeToMinutes(Kari, Organiser, hash)));
         Assert.Equal(
             "registration.person_required",
-            Word(WithMinutes.Agree(Held.Editor(Held.Sagatun), Organiser, hash))
+            Word(WithMinutes.AgreeToMinutes(Held.Editor(Held.Sagatun), Organiser, hash))
         );
     }
 
@@ -30,26 +30,26 @@ public class AgreeingToMinutes
     public void waits_until_it_was_held() =>
         Assert.Equal(
             "minutes.not_held",
-            Word(WithMinutes.Agree(Kari, Participant with { State = ActivityState.Full }, hash))
+            Word(WithMinutes.AgreeToMinutes(Kari, Participant with { State = ActivityState.Full }, hash))
         );
 
     [Fact]
     public void needs_minutes() =>
-        Assert.Equal("proceedings.not_found", Word(ActivityProceedings.None.Agree(Kari, Participant, hash)));
+        Assert.Equal("proceedings.not_found", Word(ActivityProceedings.None.AgreeToMinutes(Kari, Participant, hash)));
 
     [Fact]
     public void is_to_what_was_read()
     {
         var revised = WithMinutes.After(it =>
-            it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
+            it.WritePart(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
         );
-        Assert.Equal("minutes.changed", Word(revised.Agree(Kari, Participant, hash)));
-        Assert.Equal("yes", Word(revised.Agree(Kari, Participant, revised.Minutes!.Hash.ToUpperInvariant())));
+        Assert.Equal("minutes.changed", Word(revised.AgreeToMinutes(Kari, Participant, hash)));
+        Assert.Equal("yes", Word(revised.AgreeToMinutes(Kari, Participant, revised.Minutes!.Hash.ToUpperInvariant())));
     }
 
     [Fact]
     public void twice_changes_nothing() =>
-        Assert.Equal("so", Word(Agreed(WithMinutes, 1).Agree(Kari, Participant, hash)));
+        Assert.Equal("so", Word(Agreed(WithMinutes, 1).AgreeToMinutes(Kari, Participant, hash)));
 
     [Fact]
     public void lapses_when_they_say_something_else_and_returns_when_they_do_not()
@@ -57,7 +57,7 @@ public class AgreeingToMinutes
         var three = Agreed(WithMinutes, 1, 2, 3);
         Assert.Equal(3, three.Agreed);
         var revised = three.After(it =>
-            it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
+            it.WritePart(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
         );
         Assert.Equal((0, 3), (revised.Agreed, revised.Agreements.Count));
         Assert.Equal(1, Agreed(revised, 2).Agreed);
@@ -76,7 +76,7 @@ public class AgreeingToMinutes
             if (random.Next(12) == 0)
             {
                 proceedings = proceedings.After(state =>
-                    state.Write(Organiser, state.Minutes!.Version, Text(PartId.Minutes, "Referat", $"{random.Next(4)}"))
+                    state.WritePart(Organiser, state.Minutes!.Version, Text(PartId.Minutes, "Referat", $"{random.Next(4)}"))
                 );
             }
             else
@@ -97,7 +97,7 @@ public class AgreeingToMinutes
     private static ActivityProceedings Agreed(ActivityProceedings proceedings, params int[] numbers) =>
         numbers.Aggregate(proceedings, (state, number) =>
             state.After(one =>
-                one.Agree(Held.Person(number), Participant with { Seat = Held.Id(number) }, one.Minutes!.Hash)
+                one.AgreeToMinutes(Held.Person(number), Participant with { Seat = Held.Id(number) }, one.Minutes!.Hash)
             )
         );
 }

@@ -6,11 +6,11 @@ namespace NetworkBackend.Tests.Proceedings;
 
 public class ErasingEarlierVersions
 {
-    private static readonly Part raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with { Version = 1 };
-    private static readonly Part now = Text(PartId.Minutes, "Referat", "En deltaker fortalte.") with { Version = 2 };
+    private static readonly ProceedingsPart raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with { Version = 1 };
+    private static readonly ProceedingsPart now = Text(PartId.Minutes, "Referat", "En deltaker fortalte.") with { Version = 2 };
     private static readonly ActivityProceedings corrected = ActivityProceedings
-        .None.After(it => it.Write(Organiser, 0, raw))
-        .After(it => it.Write(Organiser, 1, now));
+        .None.After(it => it.WritePart(Organiser, 0, raw))
+        .After(it => it.WritePart(Organiser, 1, now));
 
     [Fact]
     public void erases_the_stored_text() =>
@@ -24,7 +24,7 @@ public class ErasingEarlierVersions
     public void is_for_organisers() =>
         Assert.Equal(
             "activity.not_organiser",
-            Word(corrected.Redact(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
+            Word(corrected.RedactEarlierVersions(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
         );
 
     [Fact]
@@ -35,8 +35,8 @@ public class ErasingEarlierVersions
     public void leaves_the_current_text_when_all_earlier_ones_go()
     {
         var changed = corrected
-            .After(it => it.Write(Organiser, 2, Text(PartId.Minutes, "Referat", "Noe annet.")))
-            .After(it => it.Write(Organiser, 3, now));
+            .After(it => it.WritePart(Organiser, 2, Text(PartId.Minutes, "Referat", "Noe annet.")))
+            .After(it => it.WritePart(Organiser, 3, now));
 
         var erased = Assert.IsType<PartRedacted>(Erase(changed, null, raw, now, now with { Version = 4 }).Events[0]);
 
@@ -48,7 +48,7 @@ public class ErasingEarlierVersions
     public void needs_a_reason() =>
         Assert.Equal(
             "proceedings.no_reason",
-            Word(corrected.Redact(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
+            Word(corrected.RedactEarlierVersions(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
         );
 
     [Fact]
@@ -58,12 +58,12 @@ public class ErasingEarlierVersions
     public void prevents_that_the_text_comes_back() =>
         Assert.Equal(
             "proceedings.text_redacted",
-            Word(corrected.After(it => Erase(it, 1, raw)).Write(Organiser, 2, raw))
+            Word(corrected.After(it => Erase(it, 1, raw)).WritePart(Organiser, 2, raw))
         );
 
     private static Decision<ProceedingsEvent> Erase(
         ActivityProceedings proceedings,
         int? version,
-        params Part[] versions
-    ) => proceedings.Redact(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
+        params ProceedingsPart[] versions
+    ) => proceedings.RedactEarlierVersions(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);
 }

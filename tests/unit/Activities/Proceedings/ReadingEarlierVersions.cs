@@ -9,10 +9,10 @@ public class ReadingEarlierVersions
 {
     private static readonly ActivityStanding reported = Organiser with { State = ActivityState.Reported };
     private static readonly ActivityProceedings corrected = WithMinutes.After(it =>
-        it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
+        it.WritePart(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
     );
     private static readonly ActivityProceedings correctedTwice = corrected.After(it =>
-        it.Write(reported, 2, Text(PartId.Minutes, "Referat", "Ti var der."))
+        it.WritePart(reported, 2, Text(PartId.Minutes, "Referat", "Ti var der."))
     );
 
     [Fact]
@@ -34,8 +34,8 @@ public class ReadingEarlierVersions
             1,
             First(
                 ActivityProceedings
-                    .None.After(it => it.Write(reported, 0, Text(PartId.Minutes, "Referat", "En.")))
-                    .After(it => it.Write(reported, 1, Text(PartId.Minutes, "Referat", "To."))),
+                    .None.After(it => it.WritePart(reported, 0, Text(PartId.Minutes, "Referat", "En.")))
+                    .After(it => it.WritePart(reported, 1, Text(PartId.Minutes, "Referat", "To."))),
                 Outsider with
                 {
                     State = ActivityState.Reported,
@@ -43,5 +43,5 @@ public class ReadingEarlierVersions
             )
         );
 
-    private static int First(ActivityProceedings of, ActivityStanding standing) => of.FirstSeen(of.Minutes!, standing);
+    private static int First(ActivityProceedings of, ActivityStanding standing) => of.FirstVisibleVersion(of.Minutes!, standing);
 }

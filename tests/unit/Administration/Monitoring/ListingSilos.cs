@@ -17,7 +17,7 @@ public class ListingSilos
     [InlineData(SiloStatus.Stopping, null, SiloState.Stopping)]
     [InlineData(SiloStatus.Dead, null, SiloState.Dead)]
     public void calls_a_member_active_only_if_it_has_responded(SiloStatus status, int? grains, SiloState state) =>
-        Assert.Equal(state, SiloRoll.View(Member(11111, 1, status), grains).State);
+        Assert.Equal(state, SiloOverview.ToView(Member(11111, 1, status), grains).State);
 
     [Fact]
     public void knows_version_and_start_of_a_dead_one() =>
@@ -25,11 +25,11 @@ public class ListingSilos
             new(
                 "10.0.0.1:11111",
                 SiloState.Dead,
-                typeof(SiloRoll).Assembly.GetName().Version!.ToString(3),
+                typeof(SiloOverview).Assembly.GetName().Version!.ToString(3),
                 started,
                 null
             ),
-            SiloRoll.View(Member(11111, 1, SiloStatus.Dead), null)
+            SiloOverview.ToView(Member(11111, 1, SiloStatus.Dead), null)
         );
 
     [Theory]
@@ -37,7 +37,7 @@ public class ListingSilos
     [InlineData("")]
     [InlineData(null)]
     public void guesses_nothing_from_the_name_of_an_earlier_release(string? name) =>
-        Assert.Equal((null, null), SiloLabel.Read(name));
+        Assert.Equal((null, null), SiloLabel.Parse(name));
 
     [Fact]
     public void leaves_out_a_dead_one_that_was_replaced_at_its_address()
@@ -56,9 +56,9 @@ public class ListingSilos
             Member(11111, 5, SiloStatus.Active),
             Member(11112, 9, SiloStatus.Dead),
         ];
-        Assert.Equal(latest, SiloRoll.Latest([.. replaced, .. Enumerable.Reverse(latest)]));
+        Assert.Equal(latest, SiloOverview.LatestPerAddress([.. replaced, .. Enumerable.Reverse(latest)]));
     }
 
     private static ClusterMember Member(int port, int generation, SiloStatus status) =>
-        new(SiloAddress.New(IPAddress.Parse("10.0.0.1"), port, generation), status, SiloLabel.Of(started));
+        new(SiloAddress.New(IPAddress.Parse("10.0.0.1"), port, generation), status, SiloLabel.Generate(started));
 }

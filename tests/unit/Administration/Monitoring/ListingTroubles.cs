@@ -37,8 +37,8 @@ public class ListingTroubles
     [Fact]
     public void no_mail_server_and_backups_elsewhere_are_no_trouble()
     {
-        Assert.Empty(TroubleRules.Find(healthy with { Mail = MailState.Off }, now));
-        Assert.Empty(TroubleRules.Find(With(database with { Backups = BackupState.Elsewhere }), now));
+        Assert.Empty(TroubleRules.FindTroubles(healthy with { Mail = MailState.Off }, now));
+        Assert.Empty(TroubleRules.FindTroubles(With(database with { Backups = BackupState.Elsewhere }), now));
     }
 
     [Theory, InlineData(0, false), InlineData(48, false), InlineData(49, true), InlineData(-1000, true)]
@@ -46,7 +46,7 @@ public class ListingTroubles
     {
         var status = With(database with { Backups = BackupState.Missing, FirstEvent = now.AddHours(-hours) });
 
-        Assert.Equal(isUrgent, Assert.Single(TroubleRules.Find(status, now)).IsUrgent());
+        Assert.Equal(isUrgent, Assert.Single(TroubleRules.FindTroubles(status, now)).IsUrgent());
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public class ListingTroubles
         ProxyFaults faults = new(TestClock.Provider);
         faults.Note(ProxyFault.Host);
 
-        var troubles = faults.AddTo(TroubleRules.Find(healthy with { Silos = [dead] }, now)).ToArray();
+        var troubles = faults.AddTo(TroubleRules.FindTroubles(healthy with { Silos = [dead] }, now)).ToArray();
 
         Assert.Equal([TroubleKind.SiloLost, TroubleKind.ProxyMisconfigured], troubles);
         Assert.DoesNotContain(troubles, it => it.IsUrgent());
@@ -66,7 +66,7 @@ public class ListingTroubles
 
     private static void AssertUrgent(TroubleKind expected, InstallationStatus status)
     {
-        Assert.Equal(expected, Assert.Single(TroubleRules.Find(status, now)));
+        Assert.Equal(expected, Assert.Single(TroubleRules.FindTroubles(status, now)));
         Assert.True(expected.IsUrgent());
     }
 }

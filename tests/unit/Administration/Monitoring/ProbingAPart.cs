@@ -14,7 +14,7 @@ public class ProbingAPart
 
         Assert.Equal(
             (false, null),
-            await impatient.Ask(
+            await impatient.Probe(
                 token => token.CanBeCanceled ? Task.FromResult("cancellable") : hanging,
                 CancellationToken.None
             )
@@ -25,16 +25,16 @@ public class ProbingAPart
     public async Task reports_a_silo_that_is_gone() =>
         Assert.Equal(
             (false, null),
-            await patient.Ask(_ => Task.FromException<string>(new SiloUnavailableException()), CancellationToken.None)
+            await patient.Probe(_ => Task.FromException<string>(new SiloUnavailableException()), CancellationToken.None)
         );
 
     [Fact]
     public async Task does_not_report_a_bug_as_an_outage() =>
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
-            patient.Ask(_ => Task.FromException<string>(new InvalidOperationException()), CancellationToken.None)
+            patient.Probe(_ => Task.FromException<string>(new InvalidOperationException()), CancellationToken.None)
         );
 
     [Fact]
     public async Task ends_when_its_caller_does() =>
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => patient.Ask(_ => hanging, new(true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => patient.Probe(_ => hanging, new(true)));
 }

@@ -257,5 +257,5 @@ public class FindingNumbers(ITestOutputHelper output)
             $"Sjå {number}; det gjeld alle 14 kommunane.",
         ];
 
-    private static ImmutableArray<Finding> Run(string text) => PersonalDataCheck.Run(text, secret);
+    private static ImmutableArray<Finding> Run(string text) => PersonalDataCheck.Scan(text, secret);
 }

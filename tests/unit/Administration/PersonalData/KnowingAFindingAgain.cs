@@ -48,7 +48,7 @@ public class KnowingAFindingAgain
 
     [Fact]
     public void needs_the_secret() =>
-        Assert.Empty(Ids(Text).Intersect(PersonalDataCheck.Run(Text, [9]).Select(it => it.Id)));
+        Assert.Empty(Ids(Text).Intersect(PersonalDataCheck.Scan(Text, [9]).Select(it => it.Id)));
 
     [Fact]
     public void says_nothing_of_what_was_found() => Assert.All(Ids(Text), it => Assert.Matches("^[0-9a-f]{32}$", it));
@@ -64,7 +64,7 @@ public class KnowingAFindingAgain
         string[] Health(string text) =>
             [
                 .. PersonalDataCheck
-                    .Run(text, secret)
+                    .Scan(text, secret)
                     .Where(it => it.Kind == FindingKind.HealthOfAPerson)
                     .Select(it => it.Id),
             ];
@@ -78,5 +78,5 @@ public class KnowingAFindingAgain
         );
     }
 
-    private static string[] Ids(string text) => [.. PersonalDataCheck.Run(text, secret).Select(it => it.Id)];
+    private static string[] Ids(string text) => [.. PersonalDataCheck.Scan(text, secret).Select(it => it.Id)];
 }

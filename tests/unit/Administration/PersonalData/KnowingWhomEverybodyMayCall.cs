@@ -27,5 +27,5 @@ public class KnowingWhomEverybodyMayCall
     public void is_not_everybody(string text) => Assert.Single(Unknown(text));
 
     private static IEnumerable<string> Unknown(string text) =>
-        PersonalDataCheck.Passages(text).Select(it => it.What).Where(it => !known.Has(it));
+        PersonalDataCheck.FindPassages(text).Select(it => it.What).Where(it => !known.NeedsNoReview(it));
 }

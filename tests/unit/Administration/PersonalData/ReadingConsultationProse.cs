@@ -41,7 +41,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
         var alarms = Pages
             .SelectMany(page =>
                 PersonalDataCheck
-                    .Run(page.Text, secret)
+                    .Scan(page.Text, secret)
                     .Select(it => $"{page.Name}: {it.Kind} “{it.Excerpt}”: {it.Reason}")
             )
             .ToList();
@@ -68,7 +68,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     [Fact]
     public void takes_organisations_places_and_titles_for_no_person()
     {
-        var wrong = Statements.OfNobody.SelectMany(it => PersonalDataCheck.Run(it, secret)).ToList();
+        var wrong = Statements.OfNobody.SelectMany(it => PersonalDataCheck.Scan(it, secret)).ToList();
         Note($"personal data, statements about nobody: {Statements.OfNobody.Count}, {wrong.Count} false alarms");
         output.WriteLine(string.Join('\n', wrong));
         Assert.InRange(wrong.Count, 0, MostFalseStatements);
@@ -91,7 +91,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
         Assert.Equal(
             "Kari Nordmann og Ola Nordmann ble innlagt",
             Assert
-                .Single(PersonalDataCheck.Run("Både Kari Nordmann og Ola Nordmann ble innlagt i mai.", secret))
+                .Single(PersonalDataCheck.Scan("Både Kari Nordmann og Ola Nordmann ble innlagt i mai.", secret))
                 .Excerpt
         );
 
@@ -101,7 +101,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
         Assert.Equal(
             ["Kari Nordmann", "Ola Nordmann", "29 99 88 77"],
             PersonalDataCheck
-                .Run("Kari Nordmann og Ola Nordmann, 29 99 88 77, ble innlagt.", secret)
+                .Scan("Kari Nordmann og Ola Nordmann, 29 99 88 77, ble innlagt.", secret)
                 .Select(it => it.Excerpt)
         );
 
@@ -111,7 +111,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
         return new[] { $"{what}\n\n{page}", $"{page[..middle]}\n\n{what}{page[middle..]}", $"{page}\n{what}\n" }.All(
             text =>
                 PersonalDataCheck
-                    .Run(text, secret)
+                    .Scan(text, secret)
                     .Any(finding =>
                         finding.From < text.IndexOf(what, StringComparison.Ordinal) + what.Length
                         && finding.To > text.IndexOf(what, StringComparison.Ordinal)

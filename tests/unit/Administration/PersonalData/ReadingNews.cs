@@ -80,11 +80,11 @@ public class ReadingNews
         Assert.InRange(
             Statements.OfPersons.Count(IsAskedAbout),
             Statements.OfPersons.Count(it =>
-                PersonalDataCheck.Passages(it).Any(passage => passage.Passage.Kind == FindingKind.HealthOfAPerson)
+                PersonalDataCheck.FindPassages(it).Any(passage => passage.Passage.Kind == FindingKind.HealthOfAPerson)
             ) - 2,
             Statements.OfPersons.Count
         );
 
     private static bool IsAskedAbout(string text) =>
-        PersonalDataCheck.Passages(text, isNews: true).Any(it => it.Passage.Kind == FindingKind.HealthOfAPerson);
+        PersonalDataCheck.FindPassages(text, isNews: true).Any(it => it.Passage.Kind == FindingKind.HealthOfAPerson);
 }

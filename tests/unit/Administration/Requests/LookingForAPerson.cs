@@ -12,7 +12,7 @@ public class LookingForAPerson
     [InlineData("øberg", "René Öberg")]
     [InlineData("kari", "Kari 🌻 Nordmann")]
     public void finds_parts_of_a_name_in_any_order_and_letter_case(string words, string name) =>
-        Assert.True(new SearchedPerson(words).Fits(name, null, null));
+        Assert.True(new PersonSearchTerm(words).Matches(name, null, null));
 
     [Theory]
     [InlineData("kari hansen", "Kari Nordmann")]
@@ -20,7 +20,7 @@ public class LookingForAPerson
     [InlineData("", "Kari Nordmann")]
     [InlineData(" , ", "Kari Nordmann")]
     public void needs_every_part_and_one_at_least(string words, string name) =>
-        Assert.False(new SearchedPerson(words).Fits(name, null, null));
+        Assert.False(new PersonSearchTerm(words).Matches(name, null, null));
 
     [Theory]
     [InlineData("91 23 45 67", "+47 912 34 567")]
@@ -29,14 +29,14 @@ public class LookingForAPerson
     [InlineData("91234567", "41234567 / 91234567")]
     [InlineData("+46 70 123 45 67", "0046701234567")]
     public void finds_a_telephone_number_however_it_is_written(string words, string phone) =>
-        Assert.True(new SearchedPerson(words).Fits("Kari", null, phone));
+        Assert.True(new PersonSearchTerm(words).Matches("Kari", null, phone));
 
     [Theory]
     [InlineData("9123456", "91234567")]
     [InlineData("23456789", "912345678 9")]
     [InlineData("12349123", "41234 / 91234567")]
     public void needs_the_whole_number(string words, string phone) =>
-        Assert.False(new SearchedPerson(words).Fits("Kari", null, phone));
+        Assert.False(new PersonSearchTerm(words).Matches("Kari", null, phone));
 
     [Theory]
     [InlineData("Nordmann, kari", "Kari Åse Nordmann", true)]
@@ -51,13 +51,13 @@ public class LookingForAPerson
     [InlineData("kari -", "Kari - Nordmann", false)]
     [InlineData("nord mann", "Kari Nordmann", false)]
     public void among_all_centres_needs_two_whole_words_of_the_name(string words, string name, bool fits) =>
-        Assert.Equal(fits, new SearchedPerson(words, needsFullName: true).Fits(name, address: null, phone: null));
+        Assert.Equal(fits, new PersonSearchTerm(words, needsFullName: true).Matches(name, address: null, phone: null));
 
     [Fact]
     public void needs_the_whole_address()
     {
-        SearchedPerson search = new(" Kari@Example.org ");
-        Assert.True(search.Fits(null, "kari@example.org", null));
-        Assert.False(search.Fits("kari@example.org", "kari@example.org.uk", null));
+        PersonSearchTerm search = new(" Kari@Example.org ");
+        Assert.True(search.Matches(null, "kari@example.org", null));
+        Assert.False(search.Matches("kari@example.org", "kari@example.org.uk", null));
     }
 }

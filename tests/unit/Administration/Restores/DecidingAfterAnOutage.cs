@@ -21,7 +21,7 @@ public class DecidingAfterAnOutage
     [InlineData("Kari leder, Kari er syk", "Kari leder, en er syk", true)]
     [InlineData("[Oss](https://example.org/kari)", "[Oss](https://example.org/)", true)]
     public void logs_a_field_only_if_it_has_lost_a_word(string before, string after, bool isLogged) =>
-        Assert.Equal(isLogged, FieldText.WithRemovedWords([new("body", before)], [new("body", after)]).Any());
+        Assert.Equal(isLogged, FieldText.FieldsWithRemovedWords([new("body", before)], [new("body", after)]).Any());
 
     [Fact]
     public void closes_the_added_days_and_keeps_the_reason_of_the_others()
@@ -31,9 +31,9 @@ public class DecidingAfterAnOutage
             .None.With(new(today, today.AddDays(4), []))
             .With(new(today.AddDays(3), null, [], AsUsual: true));
 
-        var steps = ClosedDayRemovals.Between(backup, longer, today).Where(it => !it.IsReversed);
+        var steps = ClosedDayRemovals.RemovalsBetween(backup, longer, today).Where(it => !it.IsReversed);
         var restored = steps.Aggregate(backup, (week, step) =>
-            ClosedDayRemovals.Repeat(week, Removal.Parse(step.Step), today)
+            ClosedDayRemovals.RepeatClosing(week, Removal.Parse(step.StepKey), today)
         );
 
         Assert.Equal(
@@ -48,7 +48,7 @@ public class DecidingAfterAnOutage
         LoggedRemoval whole = new(
             7,
             "person/p:per-1",
-            new Removal("sign-in-unlinked", "vår id").Step,
+            new Removal("sign-in-unlinked", "vår id").StepKey,
             IsReversed: false
         );
 
@@ -63,12 +63,12 @@ public class DecidingAfterAnOutage
     {
         var offered = OpenWith(new(new(1, []), null, null))
             .Come([1, 2])
-            .After(it => it.Cancel(Id(1), isOwn: true, Noon));
+            .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon));
         var late = Starts.AddHours(-1);
 
-        Assert.Equal(Starts, offered.After(it => it.RenewAnswers(late, [], late)).Of(2).OfferUntil);
-        Assert.Empty(offered.RenewAnswers(resumed: Noon, [], late).Events);
-        Assert.Empty(offered.RenewAnswers(Starts, [], Starts).Events);
+        Assert.Equal(Starts, offered.After(it => it.RestartAnswerDeadlines(late, [], late)).Of(2).OfferUntil);
+        Assert.Empty(offered.RestartAnswerDeadlines(resumed: Noon, [], late).Events);
+        Assert.Empty(offered.RestartAnswerDeadlines(Starts, [], Starts).Events);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public class DecidingAfterAnOutage
         var resumed = asked.Of(1).ChooseUntil!.Value.AddDays(1);
 
         Assert.True(
-            asked.After(it => it.RenewAnswers(resumed, [], resumed)).After(it => it.Due(resumed)).Of(1).IsActive
+            asked.After(it => it.RestartAnswerDeadlines(resumed, [], resumed)).After(it => it.ApplyDueChanges(resumed)).Of(1).IsNeitherCancelledNorAttended
         );
     }
 

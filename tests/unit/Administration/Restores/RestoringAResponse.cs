@@ -13,7 +13,7 @@ public class RestoringAResponse
     {
         var response = Restored(backup.Judge(backup.Says(Varres, Verdict.Abstain)));
 
-        Assert.Equal(response.Sections.Length, response.Verdicts.Single().LapsedOn(response.Sections).Length);
+        Assert.Equal(response.Sections.Length, response.Verdicts.Single().LapsedSections(response.Sections).Length);
     }
 
     [Fact]
@@ -21,7 +21,7 @@ public class RestoringAResponse
     {
         var reservation = backup.Says(Varres, Verdict.SignExcept) with { TextHash = "hash" };
 
-        Assert.Empty(Restored(backup.Judge(reservation, "Ikke om tvang.")).Signatures);
+        Assert.Empty(Restored(backup.Judge(reservation, "Ikke om tvang.")).ValidSignatures);
     }
 
     [Fact]
@@ -43,11 +43,11 @@ public class RestoringAResponse
     {
         ResponseRemovals removals = new();
         var steps = removals
-            .In(new(backup, lost.Events, backup.After(lost), Leader(Varres), Today: default))
+            .RemovalsIn(new(backup, lost.Events, backup.After(lost), Leader(Varres), Today: default))
             .Where(it => !it.IsReversed);
         return steps
             .Aggregate(backup, (state, step) =>
-                state.After(removals.Repeat(state, step, new("consultation/h:con-1", Noon)))
+                state.After(removals.RepeatRemoval(state, step, new("consultation/h:con-1", Noon)))
             )
             .Response;
     }

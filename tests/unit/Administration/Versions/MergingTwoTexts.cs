@@ -12,7 +12,7 @@ public class MergingTwoTexts
     [InlineData("En.\n\nTo.", "To.", "En.\n\nTo.", "To.")]
     public void joins_changes_to_different_paragraphs(string before, string mine, string theirs, string both)
     {
-        var merged = MergedText.Of(SectionHistory.Compared(before, mine, theirs));
+        var merged = MergedText.Of(SectionHistory.CompareThreeWay(before, mine, theirs));
         Assert.Equal(both, merged.Both);
         Assert.Empty(merged.Places);
     }
@@ -21,7 +21,7 @@ public class MergingTwoTexts
     public void keeps_the_whole_paragraphs_of_both_where_they_collide()
     {
         var merged = MergedText.Of(
-            SectionHistory.Compared(
+            SectionHistory.CompareThreeWay(
                 "Først.\n\nVi sier ja til loven.\n\nTil slutt.",
                 "Først.\n\nVi sier nei til loven.\n\nTil slutt.",
                 "Først.\n\nVi sier kanskje til loven.\n\nTil slutt."
@@ -38,7 +38,7 @@ public class MergingTwoTexts
     public void shows_a_paragraph_as_each_wrote_it_and_keeps_changes_elsewhere()
     {
         var merged = MergedText.Of(
-            SectionHistory.Compared(
+            SectionHistory.CompareThreeWay(
                 "Fem sentre.\n\nMindre tvang.",
                 "Seks sentre.\n\nMye mindre tvang i helse.",
                 "Fem sentre.\n\nMindre tvang fullt ut."
@@ -56,7 +56,7 @@ public class MergingTwoTexts
     [InlineData("bolig\narbeid", "hjem\narbeid", "bolig\njobb", 0)]
     public void collides_within_one_sentence_only(string before, string mine, string theirs, int conflicts)
     {
-        var parts = SectionHistory.PartsOf(Merge.Of(before, mine, theirs).BySentences());
+        var parts = SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts());
 
         Assert.Equal(conflicts, MergedText.Of(parts).Places.Length);
     }
@@ -66,7 +66,7 @@ public class MergingTwoTexts
     public void keeps_two_texts_that_have_nothing_in_common() =>
         Assert.Equal(
             "Min tekst.\n\nDeres tekst.",
-            MergedText.Of(SectionHistory.Compared("", "Min tekst.", "Deres tekst.")).Both
+            MergedText.Of(SectionHistory.CompareThreeWay("", "Min tekst.", "Deres tekst.")).Both
         );
 
     /// <summary>Whatever two people write, the form has each of their new words.</summary>
@@ -82,7 +82,7 @@ public class MergingTwoTexts
             var before = Text();
             var mine = $"{Text()}mitt{Text()}";
             var theirs = $"{Text()}deres{Text()}";
-            var both = MergedText.Of(SectionHistory.Compared(before, mine, theirs)).Both;
+            var both = MergedText.Of(SectionHistory.CompareThreeWay(before, mine, theirs)).Both;
             Assert.Contains("mitt", both, StringComparison.Ordinal);
             Assert.Contains("deres", both, StringComparison.Ordinal);
         }

@@ -13,24 +13,24 @@ public class BeginningAnAnswer
     {
         Assert.Equal("consultation.not_owner", Word(Discovered.Open(Editor(Varres), Noon, NothingMissing)));
         var opened = Discovered.After(
-            Discovered.Open(Editor(Varres), Noon, NothingMissing with { Coordinates = true })
+            Discovered.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true })
         );
         var begun = opened.After(it =>
-            it.Begin(Editor(Varres), opened, response, new([], Coordinates: true), [Section(1, "Ja.")], Noon)
+            it.Begin(Editor(Varres), opened, response, new([], IsNationalCoordinator: true), [Section(1, "Ja.")], Noon)
         );
 
         Assert.Equal((Varres, Varres), (begun.Owner, begun.Response.Lead));
         Assert.Equal(
             "consultation.not_owner",
             Word(
-                begun.Change(
+                begun.ChangeAndResumeSignOff(
                     Editor(Sagatun),
                     null,
                     new("Ny", null, null, null, null, null, null),
                     Noon,
                     NothingMissing with
                     {
-                        Coordinates = true,
+                        IsNationalCoordinator = true,
                     }
                 )
             )
@@ -40,24 +40,24 @@ public class BeginningAnAnswer
     [Fact]
     public void is_refused_by_each_centre_for_itself()
     {
-        Assert.Equal("consultation.not_found", Word(Consultation.None.Decline(Editor(Kbt), Kbt)));
-        Assert.Equal("verdict.not_your_centre", Word(Discovered.Decline(Editor(Varres), Kbt)));
-        Assert.Equal("role.editor_required", Word(Discovered.Decline(Reader(Kbt), Kbt)));
-        var declined = Discovered.After(Discovered.Decline(Editor(Kbt), Kbt));
-        Assert.Equal("so", Word(declined.Decline(Editor(Kbt), Kbt)));
-        Assert.Equal("yes", Word(declined.Open(Editor(Varres), Noon, NothingMissing with { Coordinates = true })));
-        Assert.Empty(declined.After(declined.Reconsider(Editor(Kbt), Kbt)).Declined);
-        Assert.Equal("so", Word(Discovered.Reconsider(Editor(Kbt), Kbt)));
+        Assert.Equal("consultation.not_found", Word(Consultation.None.DeclineToRespond(Editor(Kbt), Kbt)));
+        Assert.Equal("verdict.not_your_centre", Word(Discovered.DeclineToRespond(Editor(Varres), Kbt)));
+        Assert.Equal("role.editor_required", Word(Discovered.DeclineToRespond(Reader(Kbt), Kbt)));
+        var declined = Discovered.After(Discovered.DeclineToRespond(Editor(Kbt), Kbt));
+        Assert.Equal("so", Word(declined.DeclineToRespond(Editor(Kbt), Kbt)));
+        Assert.Equal("yes", Word(declined.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true })));
+        Assert.Empty(declined.After(declined.WithdrawDecline(Editor(Kbt), Kbt)).Declined);
+        Assert.Equal("so", Word(Discovered.WithdrawDecline(Editor(Kbt), Kbt)));
     }
 
     [Fact]
     public void is_possible_again_after_somebody_closed_it_without_an_answer()
     {
         var closed = Discovered.After(Discovered.Close(Editor(Kbt)));
-        Assert.Equal("consultation.is_closed", Word(closed.Decline(Editor(Kbt), Kbt)));
+        Assert.Equal("consultation.is_closed", Word(closed.DeclineToRespond(Editor(Kbt), Kbt)));
         Assert.Equal(
             ConsultationState.Open,
-            closed.After(closed.Open(Editor(Varres), Noon, NothingMissing with { Coordinates = true })).State
+            closed.After(closed.Open(Editor(Varres), Noon, NothingMissing with { IsNationalCoordinator = true })).State
         );
         Assert.Equal("consultation.is_closed", Word(closed.Open(Editor(Kbt), Deadline.AddDays(1), NothingMissing)));
     }
@@ -72,7 +72,7 @@ public class BeginningAnAnswer
     public void of_a_hearing_that_is_there_already_is_noticed(string? url, string? reference, bool isSame) =>
         Assert.Equal(
             isSame,
-            SameHearing.Is(
+            HearingMatcher.IsSameHearing(
                 Profile with
                 {
                     Reference = "26/4711",
@@ -92,7 +92,7 @@ public class BeginningAnAnswer
     [InlineData(1, 0, 0, 0)]
     public void leaves_time_for_every_step(int days, int freeze, int comments, int signOff)
     {
-        var rule = Planning.Fitted(Deadline, PlanRule.Usual, Deadline.AddDays(-days).AddHours(-1));
+        var rule = Planning.FitRuleToTimeLeft(Deadline, PlanRule.Usual, Deadline.AddDays(-days).AddHours(-1));
         Assert.Equal((freeze, comments, signOff), (rule.DraftFreezeDays, rule.CommentStopDays, rule.SignOffStopDays));
         Assert.True(Planning.IsInOrder(rule));
     }
@@ -106,9 +106,9 @@ public class BeginningAnAnswer
         );
         Assert.Equal(
             "yes",
-            Word(begun.Response.Comment(Work(Editor(Bikuben), begun.Plan, now.AddHours(20)), 1, null, "Nei.", "hash"))
+            Word(begun.Response.Comment(Work(Editor(Bikuben), begun.EnforcedTimeLimits, now.AddHours(20)), 1, null, "Nei.", "hash"))
         );
-        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan, now.AddDays(1))));
+        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits, now.AddDays(1))));
         Assert.Equal("yes", Word(signing.Judge(signing.Says(Bikuben), now: now.AddDays(2))));
     }
 }
@@ -120,15 +120,15 @@ public class WaitingForSignatures
         Consultation consultation
     ) =>
         consultation
-            .Response.StepsFor(centre, consultation.Plan, consultation.Deadline, false)
+            .Response.PendingStepsFor(centre, consultation.EnforcedTimeLimits, consultation.Deadline, false)
             .Select(step => step.Type);
 
     [Fact]
     public void goes_on_when_the_deadline_moves_to_tomorrow()
     {
-        var now = Signing.Plan.SignOffStop.AddDays(-10);
+        var now = Signing.EnforcedTimeLimits.SignOffStop.AddDays(-10);
         var moved = Signing.After(
-            Signing.Change(
+            Signing.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(now.AddDays(1), null), null, null, null),
@@ -136,7 +136,7 @@ public class WaitingForSignatures
                 NothingMissing
             )
         );
-        Assert.DoesNotContain(moved.Due(now).Events, it => it is SignOffEnded);
+        Assert.DoesNotContain(moved.ApplyDueSteps(now).Events, it => it is SignOffEnded);
         Assert.Equal("yes", Word(moved.Judge(moved.Says(Varres), now: now.AddHours(5))));
     }
 
@@ -147,7 +147,7 @@ public class WaitingForSignatures
         Assert.Contains(WaitingTypes.Signature, TasksOf(Bikuben, signed));
         Assert.DoesNotContain(
             WaitingTypes.Signature,
-            TasksOf(Bikuben, signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1))))
+            TasksOf(Bikuben, signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1))))
         );
     }
 

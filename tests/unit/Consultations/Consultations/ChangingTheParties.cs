@@ -15,7 +15,7 @@ public class ChangingTheParties
     [Fact]
     public void lets_a_new_party_write_what_all_write()
     {
-        var divided = Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(2, "Vår del.", Varres)));
+        var divided = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(2, "Vår del.", Varres)));
         var joined = divided.After(Add(divided, Sagatun));
 
         Assert.Equal("yes", Word(joined.Write(Sagatun, 1, "Nytt.")));
@@ -25,7 +25,7 @@ public class ChangingTheParties
 
     [Fact]
     public void lets_a_new_party_sign_after_the_lead_ended_the_sign_off() =>
-        Assert.Equal(3, ended.After(Add(ended, Sagatun)).Signed(Sagatun).Response.Signatures.Count());
+        Assert.Equal(3, ended.After(Add(ended, Sagatun)).Signed(Sagatun).Response.ValidSignatures.Count());
 
     [Fact]
     public void is_refused_to_the_wrong_caller_and_after_submission()
@@ -33,7 +33,7 @@ public class ChangingTheParties
         var submitted = ended.After(ended.Submit());
         var full = Begun with { Response = Begun.Response with { Centres = [.. Enumerable.Repeat(Kbt, 201)] } };
 
-        Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.Plan), Sagatun)));
+        Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Work(Leader(Varres), Begun.EnforcedTimeLimits), Sagatun)));
         Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Work(Leader(Varres)), Varres, isCentre: true)));
         Assert.Equal(
             "response.not_a_party",
@@ -63,7 +63,7 @@ public class ChangingTheParties
         var left = ended.After(ended.Leave(Leader(Varres), Varres));
 
         Assert.Equal("response.not_ready", Word(left.Submit()));
-        Assert.Equal(ResponseState.Abandoned, left.After(left.Due(Deadline)).Response.State);
+        Assert.Equal(ResponseState.Abandoned, left.After(left.ApplyDueSteps(Deadline)).Response.State);
         Assert.Equal("yes", Word(ended.After(ended.Leave(Leader(Bikuben), Bikuben)).Submit()));
     }
 
@@ -75,7 +75,7 @@ public class ChangingTheParties
 
         Assert.Equal(
             "consultation.not_owner",
-            Word(left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing))
+            Word(left.ChangeAndResumeSignOff(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon, NothingMissing))
         );
     }
 
@@ -87,19 +87,19 @@ public class ChangingTheParties
             .After(it => it.HandOver(Work(Editor(Kbt)), Sagatun, isCentre: true));
         var seen = twice.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1)).Response;
 
-        Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.UnseenBy(Varres)));
-        Assert.Equal(2, seen.UnseenBy(Bikuben).Length);
+        Assert.Equal(new(PartyChangeKind.Leads, Sagatun), Assert.Single(seen.ChangesUnseenBy(Varres)));
+        Assert.Equal(2, seen.ChangesUnseenBy(Bikuben).Length);
     }
 
     [Fact]
     public void reopens_what_the_quorum_rule_abandoned_with_time_to_sign()
     {
         var now = Deadline.AddDays(-1);
-        var abandoned = Signing.After(Signing.Due(now));
+        var abandoned = Signing.After(Signing.ApplyDueSteps(now));
         var reopened = abandoned.After(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", now));
 
-        Assert.Equal(ResponseState.Drafting, reopened.After(reopened.Due(now.AddHours(20))).Response.State);
-        Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.UnseenBy(Varres)).Kind);
+        Assert.Equal(ResponseState.Drafting, reopened.After(reopened.ApplyDueSteps(now.AddHours(20))).Response.State);
+        Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.ChangesUnseenBy(Varres)).Kind);
         Assert.Equal(
             "consultation.deadline_passed",
             Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1)))
@@ -122,7 +122,7 @@ public class ChangingTheParties
     public void a_restore_takes_the_party_off_again_without_a_notice()
     {
         var restored = Begun.After(
-            new ResponseRemovals().Repeat(Begun, new("party-taken-off", Varres.Value), context: null!)
+            new ResponseRemovals().RepeatRemoval(Begun, new("party-taken-off", Varres.Value), context: null!)
         );
 
         Assert.DoesNotContain(Varres, restored.Response.Centres);
@@ -144,5 +144,5 @@ public class ChangingTheParties
         text.RemoveParty(Editor(Kbt), party, new([], text.Response));
 
     private static Decision<ConsultationEvent> Add(Consultation to, OrganisationId party) =>
-        to.Response.AddParty(Work(Editor(Kbt), to.Plan), party);
+        to.Response.AddParty(Work(Editor(Kbt), to.EnforcedTimeLimits), party);
 }

@@ -19,11 +19,11 @@ public class CorrectingTheHeadline
             var text = Reopened(leadFinishes) with { Profile = Profile with { Reference = read } };
 
             var changed = text.After(
-                text.Change(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
+                text.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering with { Reference = printed }, Noon, NothingMissing)
             );
 
-            Assert.Equal(staysSigned, changed.Response.Signatures.Any());
-            Assert.Equal(staysSigned, changed.CheckHeadline(fromOldPage) is null);
+            Assert.Equal(staysSigned, changed.Response.ValidSignatures.Any());
+            Assert.Equal(staysSigned, changed.CheckHeadlineUnchanged(fromOldPage) is null);
         });
     }
 
@@ -32,7 +32,7 @@ public class CorrectingTheHeadline
     {
         ConsultationChanged stored = new(Profile with { Title = "Mer tvang" }, Deadline, PlanRule.Usual);
 
-        Assert.Single(Reopened(leadFinishes: false).With(stored).Response.Signatures);
+        Assert.Single(Reopened(leadFinishes: false).With(stored).Response.ValidSignatures);
     }
 
     [Fact]
@@ -40,10 +40,10 @@ public class CorrectingTheHeadline
     {
         var late = Late(leadFinishes: true);
 
-        var changed = late.After(late.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
+        var changed = late.After(late.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering, dayAfter, NothingMissing));
 
         Assert.Equal(("26/2", ConsultationState.Closed), (changed.Profile.Reference, changed.State));
-        Assert.Empty(changed.Response.Signatures);
+        Assert.Empty(changed.Response.ValidSignatures);
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public class CorrectingTheHeadline
         Assert.All([Late(leadFinishes: false), abandoned, handedOver], it =>
             Assert.Equal(
                 "consultation.is_closed",
-                Word(it.Change(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
+                Word(it.ChangeAndResumeSignOff(Editor(Kbt), null, renumbering, dayAfter, NothingMissing))
             )
         );
     }
@@ -63,13 +63,13 @@ public class CorrectingTheHeadline
     private static Consultation Late(bool leadFinishes)
     {
         var text = Reopened(leadFinishes);
-        return text.After(text.Due(dayAfter));
+        return text.After(text.ApplyDueSteps(dayAfter));
     }
 
     private static Consultation Reopened(bool leadFinishes) =>
         Begin(TwoOfThree, leadFinishes: leadFinishes)
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.Unlimited)))
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)))
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Planning.Unlimited), "Feil sak", "hash"));
+            .After(it => it.Reopen(Work(Editor(Kbt), Planning.UnlimitedPlan), "Feil sak", "hash"));
 }

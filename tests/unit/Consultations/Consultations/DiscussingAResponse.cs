@@ -9,11 +9,11 @@ namespace NetworkBackend.Tests.Consultations;
 public class DiscussingAResponse
 {
     private static readonly Consultation discussed = Begun
-        .After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
-        .After(it => it.Propose(Work(Editor(Bikuben), Begun.Plan), new(0, 1, 1, 0, 2, "stored")))
-        .After(it => it.Comment(Work(Editor(Bikuben), Begun.Plan), 1, null, "Er vi enige?", "stored"));
+        .After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Varres)))
+        .After(it => it.Propose(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")))
+        .After(it => it.Comment(Work(Editor(Bikuben), Begun.EnforcedTimeLimits), 1, null, "Er vi enige?", "stored"));
 
-    private static readonly DateTimeOffset stop = discussed.Plan.CommentStop;
+    private static readonly DateTimeOffset stop = discussed.EnforcedTimeLimits.CommentStop;
 
     [Theory]
     [InlineData("public", "response.not_found", "response.not_found")]
@@ -96,7 +96,7 @@ public class DiscussingAResponse
             outcome,
             Word(
                 discussed.Response.Propose(
-                    Work(Editor(Varres), discussed.Plan),
+                    Work(Editor(Varres), discussed.EnforcedTimeLimits),
                     new(0, section, version, 0, 2, "stored")
                 )
             )
@@ -111,7 +111,7 @@ public class DiscussingAResponse
     public void says_something_about_a_section(int section, int? thread, string text, string outcome) =>
         Assert.Equal(
             outcome,
-            Word(discussed.Response.Comment(Work(Editor(Varres), discussed.Plan), section, thread, text, "stored"))
+            Word(discussed.Response.Comment(Work(Editor(Varres), discussed.EnforcedTimeLimits), section, thread, text, "stored"))
         );
 
     [Theory]
@@ -119,7 +119,7 @@ public class DiscussingAResponse
     [InlineData(1, "yes")]
     [InlineData(2, "comment.not_found")]
     public void settles_what_somebody_said(int comment, string outcome) =>
-        Assert.Equal(outcome, Word(discussed.Response.Resolve(Work(Editor(Varres)), comment)));
+        Assert.Equal(outcome, Word(discussed.Response.ResolveThread(Work(Editor(Varres)), comment)));
 
     [Theory]
     [InlineData("accept")]
@@ -150,20 +150,20 @@ public class DiscussingAResponse
 
     [Fact]
     public void rejects_with_a_reason() =>
-        Assert.Equal("response.no_reason", Word(discussed.Response.Reject(Work(Editor(Varres)), 1, " ", "hash")));
+        Assert.Equal("response.no_reason", Word(discussed.Response.RejectAmendment(Work(Editor(Varres)), 1, " ", "hash")));
 
     [Fact]
     public void accepts_into_the_version_that_it_was_carried_to()
     {
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
-        Assert.Equal("section.written_meanwhile", Word(discussed.Response.Accept(Work(Editor(Varres)), 1, 1, carried)));
-        var accepted = discussed.After(it => it.Accept(Work(Editor(Varres)), 1, 2, carried)).Response;
+        Assert.Equal("section.written_meanwhile", Word(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 1, carried)));
+        var accepted = discussed.After(it => it.AcceptAmendment(Work(Editor(Varres)), 1, 2, carried)).Response;
         Assert.Equal(
             (3, carried.Hash, "Del 1"),
             (accepted.Sections[0].Version, accepted.Sections[0].Hash, accepted.Sections[0].Title)
         );
         Assert.Equal([Varres], accepted.Sections[0].Contributors.AsEnumerable());
-        var already = Assert.Single(discussed.Response.Accept(Work(Editor(Varres)), 1, 2, null).Events);
+        var already = Assert.Single(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 2, null).Events);
         Assert.Equal(new AmendmentAccepted(1), already);
     }
 
@@ -190,28 +190,28 @@ public class DiscussingAResponse
         DateTimeOffset now
     )
     {
-        var notOpen = consultation.NotOpenTo(by, now);
+        var notOpen = consultation.CheckOpenForWork(by, now);
         return step switch
         {
             "propose" => consultation.Response.Propose(
-                Work(by, consultation.Plan, now, notOpen),
+                Work(by, consultation.EnforcedTimeLimits, now, notOpen),
                 new(0, 1, 2, 0, 2, "stored")
             ),
             "comment" => consultation.Response.Comment(
-                Work(by, consultation.Plan, now, notOpen),
+                Work(by, consultation.EnforcedTimeLimits, now, notOpen),
                 1,
                 1,
                 "Ja.",
                 "stored"
             ),
-            "resolve" => consultation.Response.Resolve(Work(by, notOpen: notOpen), 1),
-            "accept" => consultation.Response.Accept(
+            "resolve" => consultation.Response.ResolveThread(Work(by, notOpen: notOpen), 1),
+            "accept" => consultation.Response.AcceptAmendment(
                 Work(by, notOpen: notOpen),
                 1,
                 2,
                 Section(1, "Ni støtter forslaget.")
             ),
-            _ => consultation.Response.Reject(Work(by, notOpen: notOpen), 1, "Nei", "hash"),
+            _ => consultation.Response.RejectAmendment(Work(by, notOpen: notOpen), 1, "Nei", "hash"),
         };
     }
 }

@@ -13,7 +13,7 @@ public class ExtendingTheSignOff
     {
         var resumed = Changed(Signing.Signed(new[] { Kbt, Varres }[..signers]), laterStop, lastEvening);
 
-        Assert.Equal((ResponseState.Signing, signers), (resumed.Response.State, resumed.Response.Signatures.Count()));
+        Assert.Equal((ResponseState.Signing, signers), (resumed.Response.State, resumed.Response.ValidSignatures.Count()));
         Assert.Equal("yes", Word(resumed.Judge(resumed.Says(Bikuben), now: lastEvening)));
     }
 
@@ -34,21 +34,21 @@ public class ExtendingTheSignOff
     {
         var ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
 
-        Assert.False(Changed(ended, laterStop, lastEvening).Response.TakesVerdicts);
+        Assert.False(Changed(ended, laterStop, lastEvening).Response.AcceptsVerdicts);
     }
 
     [Fact]
     public void a_text_that_the_lead_gave_up_after_the_stop_stays_abandoned()
     {
         var signed = Signing.Signed(Kbt, Varres);
-        var givenUp = signed.After(signed.Due(lastEvening)).After(it => it.Abandon(Editor(Kbt), "Nei", "hash"));
+        var givenUp = signed.After(signed.ApplyDueSteps(lastEvening)).After(it => it.Abandon(Editor(Kbt), "Nei", "hash"));
 
         Assert.Equal(ResponseState.Abandoned, Changed(givenUp, laterStop, lastEvening).Response.State);
     }
 
     private static Consultation Changed(Consultation text, ConsultationChange change, DateTimeOffset now)
     {
-        var stopped = text.After(text.Due(now));
-        return stopped.After(stopped.Change(Editor(Kbt), basedOn: null, change, now, NothingMissing));
+        var stopped = text.After(text.ApplyDueSteps(now));
+        return stopped.After(stopped.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing));
     }
 }

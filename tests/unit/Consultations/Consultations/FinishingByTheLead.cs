@@ -18,7 +18,7 @@ public class FinishingByTheLead
         List<ResponseStep> tasks = [];
         foreach (var days in new[] { 8, 7, 2, 1 })
         {
-            text = text.After(text.Due(Deadline.AddDays(-days)));
+            text = text.After(text.ApplyDueSteps(Deadline.AddDays(-days)));
             tasks.Add(TasksOf(Bikuben, text).Single());
             Assert.Empty(TasksOf(Varres, text));
         }
@@ -30,9 +30,9 @@ public class FinishingByTheLead
     [Fact]
     public void the_deadline_closes_the_hearing_and_leaves_only_the_leads_task()
     {
-        var late = asked.After(asked.Due(dayAfter));
+        var late = asked.After(asked.ApplyDueSteps(dayAfter));
 
-        Assert.Equal((ConsultationState.Closed, null), (late.State, late.NextDue));
+        Assert.Equal((ConsultationState.Closed, null), (late.State, late.NextDueAt));
         Assert.Empty(TasksOf(Varres, late));
         Assert.Equal(WaitingTypes.Finishing, TasksOf(Kbt, late).Single().Type);
         Assert.Empty(TasksOf(Kbt, late.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))));
@@ -58,7 +58,7 @@ public class FinishingByTheLead
     {
         var answered = asked.After(asked.Judge(asked.Says(Varres, Verdict.Abstain) with { Read = [] }));
 
-        Assert.DoesNotContain(Varres, answered.Response.Unanswered);
+        Assert.DoesNotContain(Varres, answered.Response.PartiesWithPendingVerdict);
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public class FinishingByTheLead
         Assert.Equal("yes", Correct(Person(Kbt), finding));
 
         string Correct(Caller by, params FindingId[] confirmed) =>
-            Word(asked.Response.Write(Work(by), 1, written, confirmed: confirmed));
+            Word(asked.Response.WriteSection(Work(by), 1, written, confirmed: confirmed));
     }
 
     [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
@@ -95,7 +95,7 @@ public class FinishingByTheLead
     {
         var signed = asked.Signed(new[] { Varres, Bikuben }[..signers]);
 
-        Assert.Equal(title, SubmissionAnnouncement.Of(signed, signed.Made()).Title);
+        Assert.Equal(title, SubmissionAnnouncement.Compose(signed, signed.Made()).Title);
     }
 
     [Fact]
@@ -114,9 +114,9 @@ public class FinishingByTheLead
             .After(asked.Judge(verdict, "Ikke alt."))
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
-            .After(it => it.Reopen(Work(Editor(Kbt), Planning.Unlimited), "Likevel", "hash"));
+            .After(it => it.Reopen(Work(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
 
-        Assert.Equal(isSigned, resumed.Response.Signatures.Any());
+        Assert.Equal(isSigned, resumed.Response.ValidSignatures.Any());
     }
 
     [Fact]
@@ -130,9 +130,9 @@ public class FinishingByTheLead
             .Signed(Varres)
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
-            .After(it => it.Reopen(Work(Editor(Kbt), Planning.Unlimited), "Likevel", "hash"));
+            .After(it => it.Reopen(Work(Editor(Kbt), Planning.UnlimitedPlan), "Likevel", "hash"));
 
-        Assert.Empty(resumed.Response.Signatures);
+        Assert.Empty(resumed.Response.ValidSignatures);
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public class FinishingByTheLead
 
         Assert.Equal(due, TasksOf(Varres, draft).Single().Until);
         Assert.Equal(due, TasksOf(Kbt, draft).Single().Until);
-        Assert.Equal(due, ResponseTasks.Of(draft, Kbt, isAsked: true, Noon).Single().Until);
+        Assert.Equal(due, ResponseTasks.ForParty(draft, Kbt, isAsked: true, Noon).Single().Until);
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -154,7 +154,7 @@ public class FinishingByTheLead
     {
         var now = isLate ? dayAfter : Noon;
         var signed = asked.Signed(Varres);
-        var text = signed.After(signed.Due(now));
+        var text = signed.After(signed.ApplyDueSteps(now));
         var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(7), null) };
 
         Assert.True(StaysSigned(later));
@@ -163,7 +163,7 @@ public class FinishingByTheLead
         Assert.False(StaysSigned(later with { Reference = "27/999" }));
 
         bool StaysSigned(ConsultationChange change) =>
-            text.After(text.Change(Editor(Kbt), basedOn: null, change, now, NothingMissing)).Response.Signatures.Any();
+            text.After(text.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, now, NothingMissing)).Response.ValidSignatures.Any();
     }
 
     [Theory, InlineData(Verdict.Dissent, "Nei."), InlineData(Verdict.Abstain, null)]
@@ -173,7 +173,7 @@ public class FinishingByTheLead
 
         var answered = signed.After(signed.Judge(signed.Says(Varres, verdict), words));
 
-        Assert.True(answered.Response.ForSignersOnly);
+        Assert.True(answered.Response.IsForSignersOnly);
         Assert.Equal([Kbt, Varres], answered.Response.Named.Select(it => it.Centre));
     }
 
@@ -182,7 +182,7 @@ public class FinishingByTheLead
     {
         var signed = asked.Signed(Varres);
         var change = ConsultationChange.None with { Title = "Mer tvang" };
-        var renamed = signed.After(signed.Change(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
+        var renamed = signed.After(signed.ChangeAndResumeSignOff(Editor(Kbt), basedOn: null, change, Noon, NothingMissing));
 
         var corrected = Corrected(renamed.Signed(Varres), "Vi avviser forslaget.");
 
@@ -193,7 +193,7 @@ public class FinishingByTheLead
     public void a_late_correction_asks_only_the_parties_whose_answer_it_sets_aside()
     {
         var text = Corrected(asked.Signed(Bikuben), "Vi avviser forslaget.").Signed(Varres);
-        var late = text.After(text.Due(dayAfter));
+        var late = text.After(text.ApplyDueSteps(dayAfter));
 
         var corrected = Corrected(late, "Vi avviser alt.");
 
@@ -205,8 +205,8 @@ public class FinishingByTheLead
     private static Consultation Corrected(Consultation text, string words) => text.After(text.Write(Kbt, 1, words));
 
     private static Consultation Asked(Quorum quorum) =>
-        Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Work(Editor(Kbt), Planning.Unlimited)));
+        Begin(quorum, leadFinishes: true).After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)));
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];
+        [.. ResponseTasks.ForParty(text, party, isAsked: false, Noon)];
 }

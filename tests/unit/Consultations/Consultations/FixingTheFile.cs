@@ -13,7 +13,7 @@ public class FixingTheFile
     private static readonly Caller lead = Editor(Kbt);
     private static readonly DateTimeOffset nextYear = Deadline.AddYears(1);
     private static readonly Consultation signed = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Work(lead, Planning.Unlimited)))
+        .After(it => it.BeginSigning(Work(lead, Planning.UnlimitedPlan)))
         .Signed(Kbt, Varres);
 
     private static readonly Consultation finished = signed.After(signed.FixFile());
@@ -24,12 +24,12 @@ public class FixingTheFile
         AllowedActions ofLead = new(finished, lead, Noon);
         AllowedActions ofReader = new(finished, lead with { Role = Role.Reader }, Noon);
 
-        Assert.True(ofLead.Leads);
-        Assert.Empty(ofLead.WritableSections());
-        Assert.Contains(1, ofLead.OwnSections());
-        Assert.False(ofReader.Leads);
-        Assert.Empty(ofReader.OwnSections());
-        Assert.False(new AllowedActions(finished, Leader(Varres), Noon).Leads);
+        Assert.True(ofLead.IsLead);
+        Assert.Empty(ofLead.WritableSectionNumbers());
+        Assert.Contains(1, ofLead.SectionNumbersAsContributor());
+        Assert.False(ofReader.IsLead);
+        Assert.Empty(ofReader.SectionNumbersAsContributor());
+        Assert.False(new AllowedActions(finished, Leader(Varres), Noon).IsLead);
     }
 
     [Fact]
@@ -43,11 +43,11 @@ public class FixingTheFile
         Assert.Empty(ActionsBesideSending(Leader(Varres)));
         var none = ConsultationChange.None;
         Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
-            Assert.Equal("response.file_fixed", Word(finished.Change(Caller.System, null, it, Noon, NothingMissing)))
+            Assert.Equal("response.file_fixed", Word(finished.ChangeAndResumeSignOff(Caller.System, null, it, Noon, NothingMissing)))
         );
 
         static IEnumerable<ResponseAction> ActionsBesideSending(Caller by) =>
-            new AllowedActions(finished, by, Noon).OnResponse().Where(it => it != ResponseAction.ConfirmSending);
+            new AllowedActions(finished, by, Noon).ForResponse().Where(it => it != ResponseAction.ConfirmSending);
     }
 
     [Theory, InlineData(false), InlineData(true)]
@@ -55,27 +55,27 @@ public class FixingTheFile
     {
         var ready = leadFinishes ? signed : Signing.Signed(Kbt, Varres, Bikuben);
         var text = ready.After(ready.FixFile());
-        var late = text.After(text.Due(nextYear));
+        var late = text.After(text.ApplyDueSteps(nextYear));
         Assert.Null(late.Response.Submission);
         Assert.Equal(WaitingTypes.Sending, TasksOf(Kbt, late, nextYear).Single().Type);
 
-        var sent = late.After(late.ConfirmSending(lead, sentFile: null, nextYear));
+        var sent = late.After(late.ConfirmFileWasSent(lead, sentFile: null, nextYear));
 
         Assert.Equal((nextYear, Noon), (sent.Response.Submission!.At, sent.Response.Submission.FixedAt));
         Assert.Empty(TasksOf(Kbt, sent, nextYear));
-        Assert.Equal("so", Word(sent.ConfirmSending(lead, sentFile: null, nextYear)));
+        Assert.Equal("so", Word(sent.ConfirmFileWasSent(lead, sentFile: null, nextYear)));
         Assert.Equal("response.is_submitted", Word(sent.Response.DiscardFile(lead, nextYear)));
     }
 
     [Fact]
     public void only_the_lead_confirms_and_only_the_current_file()
     {
-        Assert.Equal("response.not_lead", Word(finished.ConfirmSending(Leader(Varres), sentFile: null, Noon)));
+        Assert.Equal("response.not_lead", Word(finished.ConfirmFileWasSent(Leader(Varres), sentFile: null, Noon)));
         Assert.Equal("response.not_lead", Word(finished.Response.DiscardFile(Leader(Varres), Noon)));
-        Assert.Equal("response.not_found", Word(finished.ConfirmSending(Leader(Sagatun), sentFile: null, Noon)));
+        Assert.Equal("response.not_found", Word(finished.ConfirmFileWasSent(Leader(Sagatun), sentFile: null, Noon)));
         Assert.Equal(
             "submission.file_discarded",
-            Word(finished.ConfirmSending(lead, new FileHash(new('b', 64)), Noon))
+            Word(finished.ConfirmFileWasSent(lead, new FileHash(new('b', 64)), Noon))
         );
     }
 
@@ -83,11 +83,11 @@ public class FixingTheFile
     public void opening_again_gives_no_party_a_new_task_or_a_missed_reminder()
     {
         var lastHour = Deadline.AddHours(-1);
-        var waiting = finished.After(finished.Due(lastHour));
+        var waiting = finished.After(finished.ApplyDueSteps(lastHour));
 
         var opened = waiting.After(it => it.DiscardFile(lead, lastHour));
 
-        Assert.Equal("so", Word(opened.Due(lastHour)));
+        Assert.Equal("so", Word(opened.ApplyDueSteps(lastHour)));
         Assert.Equal("so", Word(opened.Response.DiscardFile(lead, lastHour)));
         Assert.Empty(TasksOf(Varres, opened, lastHour));
         Assert.All([waiting, opened], it =>
@@ -116,7 +116,7 @@ public class FixingTheFile
     [InlineData("party-left", "sagatun", true), InlineData("signature-withdrawn", "bikuben,1", true)]
     public void a_restore_discards_the_file_if_it_repeats_a_withdrawal(string step, string subject, bool staysFixed)
     {
-        var repeated = new ResponseRemovals().Repeat(finished, new(step, subject), new(Stream, Noon));
+        var repeated = new ResponseRemovals().RepeatRemoval(finished, new(step, subject), new(Stream, Noon));
 
         Assert.Equal(staysFixed, StaysFixed(repeated));
     }
@@ -126,8 +126,8 @@ public class FixingTheFile
         Assert.False(StaysFixed(finished.Response.InheritLead(Kbt, Varres)));
 
     private static bool StaysFixed(Decision<ConsultationEvent> decision) =>
-        finished.After(finished.DiscardingOutdatedFile(decision, Stream, Noon)).Response.FixedFile is not null;
+        finished.After(finished.DiscardFileIfOutdated(decision, Stream, Noon)).Response.FixedFile is not null;
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text, DateTimeOffset now) =>
-        [.. ResponseTasks.Of(text, party, isAsked: false, now)];
+        [.. ResponseTasks.ForParty(text, party, isAsked: false, now)];
 }

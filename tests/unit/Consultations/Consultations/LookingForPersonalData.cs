@@ -16,8 +16,8 @@ public class LookingForPersonalData
     public void finds_it_where_it_is_written()
     {
         var (placedFinding, at) = (
-            found.Response.Findings.Single(),
-            Findings.Of(new("con-aaaaaaaaaaaa"), 1, "Del 1", $"{Called}\n").Single()
+            found.Response.PersonalDataFindings.Single(),
+            Findings.Scan(new("con-aaaaaaaaaaaa"), 1, "Del 1", $"{Called}\n").Single()
         );
         Assert.Equal(
             (FindingKind.TelephoneNumber, 1, ResponseFindings.IdOf(at), "22 33 44 55"),
@@ -33,22 +33,22 @@ public class LookingForPersonalData
         var signed = Sign(found).Signed(Kbt, Varres, Bikuben);
         Assert.Equal(ResponseState.Signing, signed.Response.State);
         Assert.Equal("response.findings_open", Word(signed.Submit()));
-        Assert.Equal("finding.person_required", Word(signed.Response.Confirm(Work(Editor(Kbt)), finding)));
-        Assert.Equal("finding.not_found", Word(signed.Response.Confirm(Work(Person(Kbt)), new("fnd-aaaaaaaaaaaa"))));
-        Assert.Equal("response.not_found", Word(signed.Response.Confirm(Work(Person(Sagatun)), finding)));
-        var confirmed = signed.After(it => it.Confirm(Work(Person(Kbt)), finding));
+        Assert.Equal("finding.person_required", Word(signed.Response.ConfirmFinding(Work(Editor(Kbt)), finding)));
+        Assert.Equal("finding.not_found", Word(signed.Response.ConfirmFinding(Work(Person(Kbt)), new("fnd-aaaaaaaaaaaa"))));
+        Assert.Equal("response.not_found", Word(signed.Response.ConfirmFinding(Work(Person(Sagatun)), finding)));
+        var confirmed = signed.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding));
         Assert.Equal(ResponseState.Ready, confirmed.Response.State);
-        Assert.Equal("so", Word(confirmed.Response.Confirm(Work(Person(Varres)), finding)));
+        Assert.Equal("so", Word(confirmed.Response.ConfirmFinding(Work(Person(Varres)), finding)));
     }
 
     [Fact]
     public void is_for_those_who_write_it()
     {
-        var narrow = Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)));
-        var id = narrow.Response.Findings.Single().Finding.Id;
-        Assert.Equal("section.not_contributor", Word(narrow.Response.Confirm(Work(Person(Varres)), id)));
-        Assert.Equal("yes", Word(narrow.Response.Confirm(Work(Person(Bikuben)), id)));
-        Assert.Equal("yes", Word(narrow.Response.Confirm(Work(Person(Kbt)), id)));
+        var narrow = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)));
+        var id = narrow.Response.PersonalDataFindings.Single().Finding.Id;
+        Assert.Equal("section.not_contributor", Word(narrow.Response.ConfirmFinding(Work(Person(Varres)), id)));
+        Assert.Equal("yes", Word(narrow.Response.ConfirmFinding(Work(Person(Bikuben)), id)));
+        Assert.Equal("yes", Word(narrow.Response.ConfirmFinding(Work(Person(Kbt)), id)));
     }
 
     [Fact]
@@ -57,13 +57,13 @@ public class LookingForPersonalData
         var signing = Signing.Signed(Kbt, Varres);
         var dissent = signing.Says(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var answered = signing.After(signing.Judge(dissent, Called));
-        var id = answered.Response.Findings.Single().Finding.Id;
+        var id = answered.Response.PersonalDataFindings.Single().Finding.Id;
         Assert.Equal(ResponseState.Signing, answered.Response.State);
-        Assert.Equal("finding.others_words", Word(answered.Response.Confirm(Work(Person(Kbt)), id)));
-        Assert.Equal(ResponseState.Ready, answered.After(it => it.Confirm(Work(Person(Bikuben)), id)).Response.State);
+        Assert.Equal("finding.others_words", Word(answered.Response.ConfirmFinding(Work(Person(Kbt)), id)));
+        Assert.Equal(ResponseState.Ready, answered.After(it => it.ConfirmFinding(Work(Person(Bikuben)), id)).Response.State);
     }
 
     [Fact]
@@ -72,23 +72,23 @@ public class LookingForPersonalData
         var signing = Sign(Begin(TwoOfThree, hides: true));
         var dissent = signing.Says(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var hidden = signing.After(signing.Judge(dissent, Called));
-        var placedFinding = hidden.Response.Findings.Single();
-        Assert.Empty(hidden.Response.Shown(Editor(Kbt)));
-        Assert.Equal([placedFinding], hidden.Response.Shown(Editor(Bikuben)));
-        Assert.Equal("finding.not_found", Word(hidden.Response.Confirm(Work(Person(Kbt)), placedFinding.Finding.Id)));
+        var placedFinding = hidden.Response.PersonalDataFindings.Single();
+        Assert.Empty(hidden.Response.FindingsShownTo(Editor(Kbt)));
+        Assert.Equal([placedFinding], hidden.Response.FindingsShownTo(Editor(Bikuben)));
+        Assert.Equal("finding.not_found", Word(hidden.Response.ConfirmFinding(Work(Person(Kbt)), placedFinding.Finding.Id)));
     }
 
     [Fact]
     public void holds_up_what_the_sign_off_decided()
     {
         var signed = Sign(found).Signed(Kbt, Varres);
-        var over = signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1)));
+        var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal((ResponseState.Signing, SignOffOutcome.Met), (over.Response.State, over.Response.SignOff));
         Assert.Equal("response.findings_open", Word(over.Submit()));
-        Assert.Equal(ResponseState.Ready, over.After(it => it.Confirm(Work(Person(Kbt)), finding)).Response.State);
+        Assert.Equal(ResponseState.Ready, over.After(it => it.ConfirmFinding(Work(Person(Kbt)), finding)).Response.State);
     }
 
     /// <summary>Who says no and does nothing more has not the last word on what the others signed.</summary>
@@ -105,17 +105,17 @@ public class LookingForPersonalData
         var signing = Sign(begun).Signed(Kbt, Varres);
         var dissent = signing.Says(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var over = signing.After(signing.Judge(dissent, Called));
-        over = over.After(over.Due(over.Plan.SignOffStop.AddDays(1)));
+        over = over.After(over.ApplyDueSteps(over.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal(names ? ResponseState.Signing : ResponseState.Ready, over.Response.State);
-        Assert.Equal(names ? [Bikuben] : [], over.Response.BlockedBy.AsEnumerable());
+        Assert.Equal(names ? [Bikuben] : [], over.Response.PendingReviewers.AsEnumerable());
         if (names)
         {
             Assert.Equal(
                 ResponseState.Ready,
-                over.After(it => it.Confirm(Work(Person(Kbt)), it.Findings.Single().Finding.Id)).Response.State
+                over.After(it => it.ConfirmFinding(Work(Person(Kbt)), it.PersonalDataFindings.Single().Finding.Id)).Response.State
             );
         }
     }
@@ -156,11 +156,11 @@ public class LookingForPersonalData
     {
         var dissent = Signing.Says(Bikuben, Verdict.Dissent) with
         {
-            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+            Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
         };
         var reopened = Signing
             .After(Signing.Judge(dissent, Called))
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Uenighet", "hash"));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Uenighet", "hash"));
         Assert.Equal(
             ResponseState.Frozen,
             reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State
@@ -172,8 +172,8 @@ public class LookingForPersonalData
         Caller by,
         LockingStep step,
         params FindingId[] confirmed
-    ) => state.Response.Advance(Work(by, state.Plan), new(step, [.. confirmed]));
+    ) => state.Response.ConfirmFindingsAndAdvance(Work(by, state.EnforcedTimeLimits), new(step, [.. confirmed]));
 
     private static Consultation Sign(Consultation begun) =>
-        begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan)));
+        begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits)));
 }

@@ -9,7 +9,7 @@ public class PlanningBack
     public void counts_days_at_the_same_hour_in_norway()
     {
         // From summer time back into winter time: the same hour there is another one in UTC.
-        var plan = Planning.Of(new(2026, 4, 2, 10, 0, 0, TimeSpan.Zero), new(21, 10, 3, []));
+        var plan = Planning.CalculatePlan(new(2026, 4, 2, 10, 0, 0, TimeSpan.Zero), new(21, 10, 3, []));
         Assert.Equal(new DateTimeOffset(2026, 3, 12, 11, 0, 0, TimeSpan.Zero), plan.DraftFreeze);
         Assert.Equal(new DateTimeOffset(2026, 3, 23, 11, 0, 0, TimeSpan.Zero), plan.CommentStop);
         Assert.Equal(new DateTimeOffset(2026, 3, 30, 10, 0, 0, TimeSpan.Zero), plan.SignOffStop);
@@ -19,21 +19,21 @@ public class PlanningBack
     public void takes_an_hour_that_the_clock_leaves_out_when_it_would_have_come() =>
         Assert.Equal(
             new DateTimeOffset(2026, 3, 29, 1, 30, 0, TimeSpan.Zero),
-            Planning.Of(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
+            Planning.CalculatePlan(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
         );
 
     [Fact]
     public void takes_the_first_of_an_hour_that_the_clock_shows_twice() =>
         Assert.Equal(
             new DateTimeOffset(2026, 10, 25, 0, 30, 0, TimeSpan.Zero),
-            Planning.Of(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
+            Planning.CalculatePlan(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
         );
 
     [Fact]
     public void moves_with_the_deadline()
     {
         var moved = Begun.After(
-            Begun.Change(
+            Begun.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(14), null), null, null, null),
@@ -42,10 +42,10 @@ public class PlanningBack
             )
         );
         Assert.Equal(
-            (Begun.Plan.DraftFreeze.AddDays(14), Begun.Plan.SignOffStop.AddDays(14)),
-            (moved.Plan.DraftFreeze, moved.Plan.SignOffStop)
+            (Begun.EnforcedTimeLimits.DraftFreeze.AddDays(14), Begun.EnforcedTimeLimits.SignOffStop.AddDays(14)),
+            (moved.EnforcedTimeLimits.DraftFreeze, moved.EnforcedTimeLimits.SignOffStop)
         );
-        Assert.Equal(moved.Plan.DraftFreeze, moved.NextDue);
+        Assert.Equal(moved.EnforcedTimeLimits.DraftFreeze, moved.NextDueAt);
     }
 
     [Theory]
@@ -55,7 +55,7 @@ public class PlanningBack
         Assert.Equal(
             "consultation.plan_out_of_order",
             Word(
-                Consultation.None.Discover(
+                Consultation.None.Register(
                     Editor(Kbt),
                     Found with
                     {
@@ -73,59 +73,59 @@ public class WhatTheClockDoes
     [Fact]
     public void freezes_the_draft_when_planned()
     {
-        Assert.Equal("so", Word(Begun.Due(Begun.Plan.DraftFreeze.AddMicroseconds(-1))));
-        Assert.Equal(ResponseState.Frozen, Begun.After(Begun.Due(Begun.Plan.DraftFreeze)).Response.State);
+        Assert.Equal("so", Word(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze.AddMicroseconds(-1))));
+        Assert.Equal(ResponseState.Frozen, Begun.After(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze)).Response.State);
     }
 
     [Fact]
     public void does_not_freeze_again_what_was_reopened_after_that()
     {
-        var later = Begun.Plan.DraftFreeze.AddDays(1);
-        var frozen = Begun.After(Begun.Due(later));
-        var reopened = frozen.After(it => it.Reopen(Work(Editor(Kbt), frozen.Plan, later), "Nytt forslag", "hash"));
-        Assert.Equal("so", Word(reopened.Due(later.AddDays(1))));
+        var later = Begun.EnforcedTimeLimits.DraftFreeze.AddDays(1);
+        var frozen = Begun.After(Begun.ApplyDueSteps(later));
+        var reopened = frozen.After(it => it.Reopen(Work(Editor(Kbt), frozen.EnforcedTimeLimits, later), "Nytt forslag", "hash"));
+        Assert.Equal("so", Word(reopened.ApplyDueSteps(later.AddDays(1))));
         Assert.Equal(ResponseState.Drafting, reopened.Response.State);
     }
 
     [Fact]
     public void takes_verdicts_at_the_very_last_instant_and_none_after()
     {
-        var stop = Signing.Plan.SignOffStop;
+        var stop = Signing.EnforcedTimeLimits.SignOffStop;
         Assert.Equal("yes", Word(Signing.Judge(Signing.Says(Varres), now: stop)));
         Assert.Equal("response.sign_off_over", Word(Signing.Judge(Signing.Says(Varres), now: stop.AddMicroseconds(1))));
-        Assert.DoesNotContain(Signing.Due(stop).Events, it => it is SignOffEnded);
-        Assert.Contains(Signing.Due(stop.AddMicroseconds(1)).Events, it => it is SignOffEnded);
+        Assert.DoesNotContain(Signing.ApplyDueSteps(stop).Events, it => it is SignOffEnded);
+        Assert.Contains(Signing.ApplyDueSteps(stop.AddMicroseconds(1)).Events, it => it is SignOffEnded);
     }
 
     [Fact]
     public void reminds_only_those_who_have_not_answered_once_for_each_time()
     {
         var asked = Signing.Signed(Varres);
-        var first = Planning.Reminders(asked.Deadline, asked.Rule)[0];
+        var first = Planning.ReminderTimes(asked.Deadline, asked.Rule)[0];
         Assert.Equal(
             [Kbt, Bikuben],
-            Assert.IsType<CentresReminded>(Assert.Single(asked.Due(first).Events)).Centres.AsEnumerable()
+            Assert.IsType<CentresReminded>(Assert.Single(asked.ApplyDueSteps(first).Events)).Centres.AsEnumerable()
         );
-        Assert.Equal("so", Word(asked.After(asked.Due(first)).Due(first.AddHours(1))));
+        Assert.Equal("so", Word(asked.After(asked.ApplyDueSteps(first)).ApplyDueSteps(first.AddHours(1))));
     }
 
     /// <summary>Nobody is reminded of what was asked just now, nor twice at once of what passed while nothing ran.</summary>
     [Fact]
     public void reminds_of_nothing_that_passed_before_the_signing_and_once_of_what_passed_since()
     {
-        var reminders = Planning.Reminders(Deadline, PlanRule.Usual);
-        var late = Begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan, reminders[0].AddHours(1))));
-        Assert.Equal("so", Word(late.Due(reminders[0].AddHours(2))));
-        var missed = Assert.IsType<CentresReminded>(Assert.Single(Signing.Due(reminders[2].AddHours(1)).Events));
+        var reminders = Planning.ReminderTimes(Deadline, PlanRule.Usual);
+        var late = Begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
+        Assert.Equal("so", Word(late.ApplyDueSteps(reminders[0].AddHours(2))));
+        var missed = Assert.IsType<CentresReminded>(Assert.Single(Signing.ApplyDueSteps(reminders[2].AddHours(1)).Events));
         Assert.Equal(reminders[2], missed.For);
     }
 
     [Fact]
     public void opens_again_what_the_deadline_closed_when_that_is_moved()
     {
-        var closed = Opened.After(Opened.Due(Deadline.AddDays(1)));
+        var closed = Opened.After(Opened.ApplyDueSteps(Deadline.AddDays(1)));
         var moved = closed.After(
-            closed.Change(
+            closed.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
@@ -138,7 +138,7 @@ public class WhatTheClockDoes
         Assert.Equal(
             "consultation.is_closed",
             Word(
-                byHand.Change(
+                byHand.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
                     new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
@@ -153,9 +153,9 @@ public class WhatTheClockDoes
     public void decides_when_the_stop_is_moved_to_before_the_drafting_began()
     {
         var later = Noon.AddDays(50);
-        var reopened = Signing.After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan, later), "Nytt", "hash"));
+        var reopened = Signing.After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash"));
         var moved = reopened.After(
-            reopened.Change(
+            reopened.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(later.AddDays(1), null), null, null, PlanRule.Usual),
@@ -163,7 +163,7 @@ public class WhatTheClockDoes
                 NothingMissing
             )
         );
-        Assert.Equal(ResponseState.Abandoned, moved.After(moved.Due(later)).Response.State);
+        Assert.Equal(ResponseState.Abandoned, moved.After(moved.ApplyDueSteps(later)).Response.State);
     }
 
     [Fact]
@@ -171,14 +171,14 @@ public class WhatTheClockDoes
     {
         var by = NetworkBackend.Callers.Caller.System;
         var brought = Consultation.None.After(
-            Consultation.None.Discover(by, Found, NothingMissing, Deadline.AddYears(1))
+            Consultation.None.Register(by, Found, NothingMissing, Deadline.AddYears(1))
         );
         Assert.Equal(
             (ConsultationState.Discovered, null),
-            (brought.After(brought.Due(Deadline.AddYears(2))).State, brought.NextDue)
+            (brought.After(brought.ApplyDueSteps(Deadline.AddYears(2))).State, brought.NextDueAt)
         );
         var moved = brought.After(
-            brought.Change(
+            brought.ChangeAndResumeSignOff(
                 by,
                 null,
                 new(null, null, null, new(Deadline.AddYears(3), null), null, null, null),
@@ -186,7 +186,7 @@ public class WhatTheClockDoes
                 NothingMissing
             )
         );
-        Assert.Equal(ConsultationState.Closed, moved.After(moved.Due(Deadline.AddYears(4))).State);
+        Assert.Equal(ConsultationState.Closed, moved.After(moved.ApplyDueSteps(Deadline.AddYears(4))).State);
     }
 
     [Fact]
@@ -204,7 +204,7 @@ public class WhatTheClockDoes
         var brought = Opened.After(it =>
             it.Begin(NetworkBackend.Callers.Caller.System, Opened, response, NothingMissing, [], Deadline.AddDays(1))
         );
-        Assert.Equal(ResponseState.Drafting, brought.After(brought.Due(Deadline.AddYears(1))).Response.State);
+        Assert.Equal(ResponseState.Drafting, brought.After(brought.ApplyDueSteps(Deadline.AddYears(1))).Response.State);
     }
 
     [Fact]
@@ -212,33 +212,33 @@ public class WhatTheClockDoes
     {
         var reopened = Signing
             .Signed(Varres, Bikuben)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Feil tall", "hash"));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
         var again = reopened
             .After(reopened.Write(Kbt, 2, "Vi har store innvendinger."))
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Signing.Plan)));
-        var reminder = Planning.Reminders(again.Deadline, again.Rule)[0];
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Signing.EnforcedTimeLimits)));
+        var reminder = Planning.ReminderTimes(again.Deadline, again.Rule)[0];
         Assert.Equal(
             [Kbt, Varres, Bikuben],
-            Assert.IsType<CentresReminded>(Assert.Single(again.Due(reminder).Events)).Centres.AsEnumerable()
+            Assert.IsType<CentresReminded>(Assert.Single(again.ApplyDueSteps(reminder).Events)).Centres.AsEnumerable()
         );
     }
 
     [Fact]
     public void closes_the_hearing_after_its_last_instant()
     {
-        Assert.Equal("so", Word(Opened.Due(Deadline)));
-        Assert.Equal(ConsultationState.Closed, Opened.After(Opened.Due(Deadline.AddMicroseconds(1))).State);
+        Assert.Equal("so", Word(Opened.ApplyDueSteps(Deadline)));
+        Assert.Equal(ConsultationState.Closed, Opened.After(Opened.ApplyDueSteps(Deadline.AddMicroseconds(1))).State);
     }
 
     [Fact]
     public void comes_to_the_same_whether_somebody_was_there_or_not()
     {
-        var late = Begun.After(Begun.Due(Deadline.AddDays(1)));
+        var late = Begun.After(Begun.ApplyDueSteps(Deadline.AddDays(1)));
         var step = Begun;
-        while (step.NextDue is { } next && next <= Deadline.AddDays(1))
+        while (step.NextDueAt is { } next && next <= Deadline.AddDays(1))
         {
-            step = step.After(step.Due(next));
+            step = step.After(step.ApplyDueSteps(next));
         }
 
         Assert.Equal((ConsultationState.Closed, ResponseState.Abandoned), (late.State, late.Response.State));

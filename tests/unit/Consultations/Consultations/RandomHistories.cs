@@ -104,7 +104,7 @@ public class RandomHistories
         private JointResponse Response => _it.Response;
 
         /// <summary>The stories work on after the deadline, but not on a fixed file.</summary>
-        private Refusal? ClosedRefusal => _fixedLetter is null ? null : _it.NotOpenTo(Editor(_lead), _now);
+        private Refusal? ClosedRefusal => _fixedLetter is null ? null : _it.CheckOpenForWork(Editor(_lead), _now);
 
         private string Letter =>
             JournalJson.Write(
@@ -113,7 +113,7 @@ public class RandomHistories
                     _it.Profile,
                     Response.Lead,
                     Response.Named,
-                    Text = Response.Parts.Select(it => it.Hash),
+                    Text = Response.CurrentSections.Select(it => it.Hash),
                 }
             );
 
@@ -124,7 +124,7 @@ public class RandomHistories
                 5 => Take("freeze", Response.Freeze(Work(Editor(_lead), notOpen: ClosedRefusal))),
                 6 or 7 => Take(
                     "sign",
-                    Response.BeginSigning(Work(Editor(_lead), _it.Plan, _now, notOpen: ClosedRefusal))
+                    Response.BeginSigning(Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal))
                 ),
                 8 or 9 or 10 => Judge(),
                 11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
@@ -136,7 +136,7 @@ public class RandomHistories
                 23 when _random.Next(2) == 0 => Rename(),
                 _ => Take(
                     "move",
-                    _it.Change(
+                    _it.ChangeAndResumeSignOff(
                         Editor(_lead),
                         null,
                         new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null),
@@ -160,19 +160,19 @@ public class RandomHistories
                 return "an edit is lost, or there are two of one";
             }
 
-            if (Response.Lead != _lead || centres.Any(it => Response.Concerns(Reader(it)) != _parties.Contains(it)))
+            if (Response.Lead != _lead || centres.Any(it => Response.IsVisibleTo(Reader(it)) != _parties.Contains(it)))
             {
                 return "somebody else leads, or has access";
             }
 
-            var outsider = new ResponseViews(null!, TestClock.Provider).View(
+            var outsider = new ResponseViews(null!, TestClock.Provider).BuildView(
                 default,
                 new(_it, 0),
                 Caller.Public,
                 coordinates: false
             );
             var isPublic =
-                outsider.Response is not null || SubmissionOutbox.MessageFor(Consultation.None, _it) is not null;
+                outsider.Response is not null || SubmissionOutbox.OutboxMessageForChange(Consultation.None, _it) is not null;
             if (isPublic != (_sent is not null))
             {
                 return "it is public without being sent, or sent without being public";
@@ -204,12 +204,12 @@ public class RandomHistories
             var all =
                 _said.Count == Response.Centres.Length
                 && _said.All(it => signers.Contains(it.Key) || IsCurrentNo(it.Value.Verdict, it.Value.Read));
-            return !signers.SetEquals(Response.Signatures.Select(it => it.Centre))
+            return !signers.SetEquals(Response.ValidSignatures.Select(it => it.Centre))
                     ? "a signature stands on a text that its centre did not read, or does not stand though it did"
                 : Response.HasQuorum != quorum ? "the quorum is wrong"
                 : Response.State is ResponseState.Ready or ResponseState.Submitted
                 && !quorum
-                && !(Response.ForSignersOnly && signers.Count > 0)
+                && !(Response.IsForSignersOnly && signers.Count > 0)
                     ? "it rests on a signature that has left"
                 : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.None && !(quorum && all)
                     ? "it is ready, and should not be"
@@ -238,10 +238,10 @@ public class RandomHistories
             var number = isNew ? _written.Count + 1 : _random.Next(_written.Count) + 1;
             var text = texts[_random.Next(texts.Length)];
             var basedOn = isNew ? 0 : _written[number - 1].Count - (_random.Next(4) == 0 ? 1 : 0);
-            var what = Response.IsAsking && by == _lead ? "correct" : "write";
+            var what = Response.IsSigningWhileEditable && by == _lead ? "correct" : "write";
             return Take(
                 what,
-                Response.Write(
+                Response.WriteSection(
                     Work(Editor(isNew ? _lead : by), notOpen: ClosedRefusal),
                     basedOn,
                     Section(number, text)
@@ -277,7 +277,7 @@ public class RandomHistories
             return Take(
                 "judge",
                 Response.Judge(
-                    Work(Leader(centre), _it.Plan, _now, notOpen: ClosedRefusal),
+                    Work(Leader(centre), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal),
                     given,
                     verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null
                 ),
@@ -292,7 +292,7 @@ public class RandomHistories
             {
                 return Take(
                     "add",
-                    Response.AddParty(Work(Editor(_lead), _it.Plan, _now, notOpen: ClosedRefusal), centre),
+                    Response.AddParty(Work(Editor(_lead), _it.EnforcedTimeLimits, _now, notOpen: ClosedRefusal), centre),
                     () => _parties.Add(centre)
                 );
             }
@@ -325,7 +325,7 @@ public class RandomHistories
             var fillsIn = change.Reference is not null && _it.Profile.Reference is "";
             return Take(
                 "rename",
-                _it.Change(Editor(_lead), null, change, _now, NothingMissing),
+                _it.ChangeAndResumeSignOff(Editor(_lead), null, change, _now, NothingMissing),
                 fillsIn ? null : _said.Clear
             );
         }
@@ -339,17 +339,17 @@ public class RandomHistories
 
             return _random.Next(2) == 0
                 ? Take("discard", Response.DiscardFile(Editor(_lead), _now), () => _fixedLetter = null)
-                : Take("send", _it.ConfirmSending(Editor(_lead), sentFile: null, _now), NoteSent);
+                : Take("send", _it.ConfirmFileWasSent(Editor(_lead), sentFile: null, _now), NoteSent);
         }
 
         private void NoteSent() => _sent = [.. _written.Select(it => it[^1])];
 
         private string Confirm()
         {
-            var open = Response.Findings.Where(it => !Response.Confirmed.Contains(it.Finding.Id)).ToArray();
+            var open = Response.PersonalDataFindings.Where(it => !Response.Confirmed.Contains(it.Finding.Id)).ToArray();
             return open is []
                 ? "nothing found"
-                : Take("confirm", Response.Confirm(Work(Person(_lead)), open[0].Finding.Id), () =>
+                : Take("confirm", Response.ConfirmFinding(Work(Person(_lead)), open[0].Finding.Id), () =>
                     _confirmed.Add(open[0].Section!.Value)
                 );
         }
@@ -357,7 +357,7 @@ public class RandomHistories
         private string Clock()
         {
             _now = _now.AddHours(_random.Next(1, 24 * 10));
-            return Take("clock", _it.Due(_now));
+            return Take("clock", _it.ApplyDueSteps(_now));
         }
 
         private string Take(string what, Decision<ConsultationEvent> decision, Action? model = null)

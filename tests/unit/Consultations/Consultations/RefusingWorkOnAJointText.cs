@@ -25,7 +25,7 @@ public class RefusingWorkOnAJointText
     {
         var untitled = Found with { Profile = Profile with { Title = "" } };
 
-        Refuses(Exists, Discovered.Discover(Editor(Varres), untitled, NothingMissing, Noon));
+        Refuses(Exists, Discovered.Register(Editor(Varres), untitled, NothingMissing, Noon));
         Refuses(NotTheOwner, Discover(untitled with { Owner = Varres }));
         Refuses(notATime, Discover(untitled with { Deadline = skippedHour }));
         Refuses(notATime, Discover(untitled with { HeldAt = skippedHour }));
@@ -37,7 +37,7 @@ public class RefusingWorkOnAJointText
         Refuses(RemindersOutOfReach, Discover(Found with { Rule = PlanRule.Usual with { ReminderDays = [0] } }));
 
         static Decision<ConsultationEvent> Discover(NewConsultation request) =>
-            Consultation.None.Discover(lead, request, NothingMissing, Noon);
+            Consultation.None.Register(lead, request, NothingMissing, Noon);
     }
 
     [Fact]
@@ -48,24 +48,24 @@ public class RefusingWorkOnAJointText
 
         Refuses(
             NotTheOwner,
-            Signing.Change(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
+            Signing.ChangeAndResumeSignOff(Editor(Varres), 99, renaming with { Deadline = skippedHour }, Noon, NothingMissing)
         );
         Refuses(
             notATime,
-            Signing.Change(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
+            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = skippedHour, Issuer = "" }, Noon, NothingMissing)
         );
-        Refuses(notATime, Signing.Change(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
-        Refuses(notATime, Signing.Change(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing));
-        Refuses(NoIssuer, Signing.Change(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
+        Refuses(notATime, Signing.ChangeAndResumeSignOff(lead, 99, renaming with { HeldAt = skippedHour }, Noon, NothingMissing));
+        Refuses(notATime, Signing.ChangeAndResumeSignOff(lead, 99, renaming with { NotesDue = skippedHour }, Noon, NothingMissing));
+        Refuses(NoIssuer, Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Issuer = "" }, Noon, NothingMissing));
         Refuses(
             DeadlinePast,
-            Signing.Change(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
+            Signing.ChangeAndResumeSignOff(lead, 99, renaming with { Deadline = new(Noon, null) }, Noon, NothingMissing)
         );
-        Refuses(Stale(Signing.Revision), Signing.Change(lead, 99, ConsultationChange.None, Noon, NothingMissing));
-        Refuses(IsClosed, closedByHand.Change(lead, null, renaming, Noon, NothingMissing));
-        Refuses(IsSubmitted, closedByHand.Change(Caller.System, null, renaming, Noon, NothingMissing));
-        Refuses(BeingSigned, ready.After(ready.Due(late)).Change(lead, null, renaming, late, NothingMissing));
-        Refuses(IsClosed, Opened.After(Opened.Due(late)).Change(lead, null, renaming, late, NothingMissing));
+        Refuses(Stale(Signing.Revision), Signing.ChangeAndResumeSignOff(lead, 99, ConsultationChange.None, Noon, NothingMissing));
+        Refuses(IsClosed, closedByHand.ChangeAndResumeSignOff(lead, null, renaming, Noon, NothingMissing));
+        Refuses(IsSubmitted, closedByHand.ChangeAndResumeSignOff(Caller.System, null, renaming, Noon, NothingMissing));
+        Refuses(BeingSigned, ready.After(ready.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing));
+        Refuses(IsClosed, Opened.After(Opened.ApplyDueSteps(late)).ChangeAndResumeSignOff(lead, null, renaming, late, NothingMissing));
     }
 
     [Fact]
@@ -93,14 +93,14 @@ public class RefusingWorkOnAJointText
         var text = Begun.Response;
         var full = text with { Sections = [.. Enumerable.Repeat(text.Sections[0], JointResponse.MostSections)] };
 
-        Refuses(IsClosed, Signing.Response.Write(Work(lead, notOpen: IsClosed), 1, Section(1, "Ja.")));
-        Refuses(NotTheLead, text.Write(Work(Editor(Varres)), 0, Section(3, "Ja.", Sagatun)));
-        Refuses(ContributorsAreTheLeads, text.Write(Work(Editor(Varres)), 9, Section(1, "Ja.", Sagatun)));
-        Refuses(ContributorNotThere, text.Write(Work(lead), 9, Section(1, "Ja.", Sagatun)));
-        Refuses(NoSection, text.Write(Work(lead), 1, Section(9, "Ja.")));
-        Refuses(NotTheNextSection(201), full.Write(Work(lead), 0, Section(202, "Ja.")));
-        Refuses(TooManySections, full.Write(Work(lead), 0, Section(201, "Ja.")));
-        Refuses(CommonRefusals.AlreadyExists(1), text.Write(Work(lead), 0, text.Sections[0]));
+        Refuses(IsClosed, Signing.Response.WriteSection(Work(lead, notOpen: IsClosed), 1, Section(1, "Ja.")));
+        Refuses(NotTheLead, text.WriteSection(Work(Editor(Varres)), 0, Section(3, "Ja.", Sagatun)));
+        Refuses(ContributorsAreTheLeads, text.WriteSection(Work(Editor(Varres)), 9, Section(1, "Ja.", Sagatun)));
+        Refuses(ContributorNotThere, text.WriteSection(Work(lead), 9, Section(1, "Ja.", Sagatun)));
+        Refuses(NoSection, text.WriteSection(Work(lead), 1, Section(9, "Ja.")));
+        Refuses(NotTheNextSection(201), full.WriteSection(Work(lead), 0, Section(202, "Ja.")));
+        Refuses(TooManySections, full.WriteSection(Work(lead), 0, Section(201, "Ja.")));
+        Refuses(CommonRefusals.AlreadyExists(1), text.WriteSection(Work(lead), 0, text.Sections[0]));
     }
 
     [Fact]
@@ -121,11 +121,11 @@ public class RefusingWorkOnAJointText
         Refuses(NotSigning, Begun.Judge(given, now: Deadline));
         Refuses(SignOffOver, Signing.Judge(given, "Ord", Deadline));
         Refuses(WordsOfNothing, Signing.Judge(given with { Read = [] }, "Ord"));
-        Refuses(NotRead("1, 2"), Signing.Judge(given with { Read = [] }));
+        Refuses(SectionsNotRead("1, 2"), Signing.Judge(given with { Read = [] }));
         Refuses(TooManyFindings, Signing.Judge(given));
 
         static Decision<ConsultationEvent> WhileClosed(Caller by, CentreVerdict verdict) =>
-            submitted.Response.Judge(Work(by, submitted.Plan, notOpen: IsClosed), verdict, text: null);
+            submitted.Response.Judge(Work(by, submitted.EnforcedTimeLimits, notOpen: IsClosed), verdict, text: null);
     }
 
     [Fact]
@@ -133,20 +133,20 @@ public class RefusingWorkOnAJointText
     {
         var amended = Signing.Response with { OpenAmendments = [new(2, 1, 1, 0, 1, "hash")], Amendments = 2 };
 
-        Assert.Equal(IsClosed, amended.CannotDecide(Work(lead, notOpen: IsClosed), 3));
-        Assert.Equal(NoAmendment, amended.CannotDecide(Work(lead), 0));
-        Assert.Equal(AmendmentDecided, amended.CannotDecide(Work(lead), 1));
-        Assert.Equal(NotDiscussed, amended.CannotDecide(Work(lead), 2));
-        Assert.Equal(NotTheLead, (amended with { LeadFinishes = true }).CannotDecide(Work(Editor(Varres)), 2));
-        Refuses(IsClosed, submitted.Response.Resolve(Work(lead, notOpen: IsClosed), 1));
-        Refuses(NotUnderWay, submitted.Response.Resolve(Work(lead), 1));
-        Refuses(NoThread, Begun.Response.Resolve(Work(lead), 0));
+        Assert.Equal(IsClosed, amended.CheckCanDecideAmendment(Work(lead, notOpen: IsClosed), 3));
+        Assert.Equal(NoAmendment, amended.CheckCanDecideAmendment(Work(lead), 0));
+        Assert.Equal(AmendmentDecided, amended.CheckCanDecideAmendment(Work(lead), 1));
+        Assert.Equal(NotDiscussed, amended.CheckCanDecideAmendment(Work(lead), 2));
+        Assert.Equal(NotTheLead, (amended with { LeadFinishes = true }).CheckCanDecideAmendment(Work(Editor(Varres)), 2));
+        Refuses(IsClosed, submitted.Response.ResolveThread(Work(lead, notOpen: IsClosed), 1));
+        Refuses(NotUnderWay, submitted.Response.ResolveThread(Work(lead), 1));
+        Refuses(NoThread, Begun.Response.ResolveThread(Work(lead), 0));
         Refuses(NotDiscussed, Comment(Signing, Deadline));
         Refuses(CommentsOver, Comment(Begun, Deadline));
         Refuses(NoSection, Comment(Begun, Noon));
 
         static Decision<ConsultationEvent> Comment(Consultation text, DateTimeOffset now) =>
-            text.Response.Comment(Work(lead, text.Plan, now), section: 9, thread: null, "Ord", "hash");
+            text.Response.Comment(Work(lead, text.EnforcedTimeLimits, now), section: 9, thread: null, "Ord", "hash");
     }
 
     [Fact]
@@ -156,11 +156,11 @@ public class RefusingWorkOnAJointText
         var finding = section.Findings[0].Id;
         var abandoned = Begun.Response with { Sections = [section], State = ResponseState.Abandoned };
 
-        Refuses(IsClosed, Begun.Response.Confirm(Work(lead, notOpen: IsClosed), finding));
-        Refuses(NoFinding, Begun.Response.Confirm(Work(lead), finding));
-        Refuses(FindingNeedsAPerson, abandoned.Confirm(Work(Editor(Varres)), finding));
-        Refuses(NotAContributor, abandoned.Confirm(Work(Person(Varres)), finding));
-        Refuses(NotUnderWay, abandoned.Confirm(Work(Person(Kbt)), finding));
+        Refuses(IsClosed, Begun.Response.ConfirmFinding(Work(lead, notOpen: IsClosed), finding));
+        Refuses(NoFinding, Begun.Response.ConfirmFinding(Work(lead), finding));
+        Refuses(FindingNeedsAPerson, abandoned.ConfirmFinding(Work(Editor(Varres)), finding));
+        Refuses(NotAContributor, abandoned.ConfirmFinding(Work(Person(Varres)), finding));
+        Refuses(NotUnderWay, abandoned.ConfirmFinding(Work(Person(Kbt)), finding));
     }
 
     [Fact]
@@ -169,15 +169,15 @@ public class RefusingWorkOnAJointText
         var wrong = Sent with { Channel = "To\nlinjer", PublishedUrl = "ingen", IsUnsent = true };
         var opEd = ready.Response with { Kind = JointTextKind.OpEd };
 
-        Assert.Equal(NotTheLead, submitted.Response.CannotSubmit(Work(Editor(Varres), notOpen: IsClosed), wrong));
-        Assert.Equal(IsSubmitted, submitted.Response.CannotSubmit(Work(lead, notOpen: IsClosed), wrong));
-        Assert.Equal(IsClosed, Signing.Response.CannotSubmit(Work(lead, notOpen: IsClosed), wrong));
-        Assert.Equal(NotReady, Signing.Response.CannotSubmit(Work(lead), wrong));
-        Assert.Equal(NotOneLine, opEd.CannotSubmit(Work(lead), wrong));
-        Assert.Equal(PublishedNotAnAddress, opEd.CannotSubmit(Work(lead), wrong with { Channel = "Post" }));
-        Assert.Equal(NotPrinted, opEd.CannotSubmit(Work(lead), Sent with { IsUnsent = true }));
-        Assert.NotNull(opEd.CannotSubmit(Work(lead), Sent with { Contact = new(new('a', 201), null, null) }));
-        Assert.NotNull(opEd.CannotSubmit(Work(lead), Sent with { Channel = new('a', 301) }));
+        Assert.Equal(NotTheLead, submitted.Response.CheckCanSubmit(Work(Editor(Varres), notOpen: IsClosed), wrong));
+        Assert.Equal(IsSubmitted, submitted.Response.CheckCanSubmit(Work(lead, notOpen: IsClosed), wrong));
+        Assert.Equal(IsClosed, Signing.Response.CheckCanSubmit(Work(lead, notOpen: IsClosed), wrong));
+        Assert.Equal(NotReady, Signing.Response.CheckCanSubmit(Work(lead), wrong));
+        Assert.Equal(NotOneLine, opEd.CheckCanSubmit(Work(lead), wrong));
+        Assert.Equal(PublishedNotAnAddress, opEd.CheckCanSubmit(Work(lead), wrong with { Channel = "Post" }));
+        Assert.Equal(NotPrinted, opEd.CheckCanSubmit(Work(lead), Sent with { IsUnsent = true }));
+        Assert.NotNull(opEd.CheckCanSubmit(Work(lead), Sent with { Contact = new(new('a', 201), null, null) }));
+        Assert.NotNull(opEd.CheckCanSubmit(Work(lead), Sent with { Channel = new('a', 301) }));
     }
 
     [Fact]
@@ -185,7 +185,7 @@ public class RefusingWorkOnAJointText
     {
         SubmissionChange wrong = new(Channel: null, "To\nlinjer", Reference: null, PublishedUrl: null);
         var valid = wrong with { Receipt = null };
-        StoredPoint undecided = new("hash", OutcomeOfPoint.None, Note: null);
+        StoredOutcomePoint undecided = new("hash", OutcomeOfPoint.None, Note: null);
 
         BothRefuse(NoResponse, ready, Editor(Sagatun));
         BothRefuse(NotSubmitted, ready, lead);

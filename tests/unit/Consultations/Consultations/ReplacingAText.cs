@@ -8,11 +8,11 @@ namespace NetworkBackend.Tests.Consultations;
 public class ReplacingAText
 {
     private static readonly Consultation replaced = Begun
-        .After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, "Vi sier ja.", Varres)))
-        .After(it => it.Write(Work(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
+        .After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi sier ja.", Varres)))
+        .After(it => it.WriteSection(Work(Editor(Kbt)), 2, Section(1, "Vi sier nei."), Varres));
 
     private static IEnumerable<ResponseStep> Steps(Consultation of) =>
-        of.Response.StepsFor(Varres, of.Plan, of.Deadline, false).Where(it => it.Type == WaitingTypes.Replaced);
+        of.Response.PendingStepsFor(Varres, of.EnforcedTimeLimits, of.Deadline, false).Where(it => it.Type == WaitingTypes.Replaced);
 
     [Fact]
     public void is_a_task_for_the_other_organisation() =>
@@ -24,7 +24,7 @@ public class ReplacingAText
     [Fact]
     public void tells_nobody_about_their_own_text() =>
         Assert.Empty(
-            Begun.After(it => it.Write(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres)).Response.Replaced
+            Begun.After(it => it.WriteSection(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres)).Response.Replaced
         );
 
     [Fact]
@@ -38,11 +38,11 @@ public class ReplacingAText
 
     [Fact]
     public void is_done_when_the_organisation_writes_the_section_again() =>
-        Assert.Empty(Steps(replaced.After(it => it.Write(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje.")))));
+        Assert.Empty(Steps(replaced.After(it => it.WriteSection(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje.")))));
 
     [Fact]
     public void remains_one_task_when_it_happens_again() =>
         Assert.Single(
-            Steps(replaced.After(it => it.Write(Work(Editor(Kbt)), 3, Section(1, "Vi sier aldri."), Varres)))
+            Steps(replaced.After(it => it.WriteSection(Work(Editor(Kbt)), 3, Section(1, "Vi sier aldri."), Varres)))
         );
 }

@@ -12,19 +12,19 @@ public class SigningAResponse
         var verdict = Signing.Says(Varres);
         Assert.Equal(
             "role.leader_required",
-            Word(Signing.Response.Judge(Work(Editor(Varres), Signing.Plan), verdict, null))
+            Word(Signing.Response.Judge(Work(Editor(Varres), Signing.EnforcedTimeLimits), verdict, null))
         );
         Assert.Equal(
             "verdict.not_your_centre",
-            Word(Signing.Response.Judge(Work(Leader(Kbt), Signing.Plan), verdict, null))
+            Word(Signing.Response.Judge(Work(Leader(Kbt), Signing.EnforcedTimeLimits), verdict, null))
         );
         Assert.Equal(
             "response.not_found",
-            Word(Signing.Response.Judge(Work(Leader(Sagatun), Signing.Plan), verdict with { Centre = Sagatun }, null))
+            Word(Signing.Response.Judge(Work(Leader(Sagatun), Signing.EnforcedTimeLimits), verdict with { Centre = Sagatun }, null))
         );
         Assert.Equal(
             "verdict.not_taking_part",
-            Word(Signing.Response.Judge(Work(Caller.System, Signing.Plan), verdict with { Centre = Sagatun }, null))
+            Word(Signing.Response.Judge(Work(Caller.System, Signing.EnforcedTimeLimits), verdict with { Centre = Sagatun }, null))
         );
         Assert.Equal("yes", Word(Signing.Judge(verdict)));
     }
@@ -68,17 +68,17 @@ public class SigningAResponse
     public void lapses_on_just_the_section_that_changed()
     {
         var signed = Signing.Signed(Varres).After(Signing.Judge(Signing.Says(Bikuben, Verdict.SignExcept, 2)));
-        var reopened = signed.After(it => it.Reopen(Work(Editor(Kbt), signed.Plan), "Feil tall", "hash"));
-        Assert.All(reopened.Response.Verdicts, it => Assert.Empty(it.LapsedOn(reopened.Response.Sections)));
+        var reopened = signed.After(it => it.Reopen(Work(Editor(Kbt), signed.EnforcedTimeLimits), "Feil tall", "hash"));
+        Assert.All(reopened.Response.Verdicts, it => Assert.Empty(it.LapsedSections(reopened.Response.Sections)));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger."));
         Assert.Equal(
             [2],
             changed
                 .Response.Verdicts.Single(it => it.Centre == Varres)
-                .LapsedOn(changed.Response.Sections)
+                .LapsedSections(changed.Response.Sections)
                 .AsEnumerable()
         );
-        Assert.Empty(changed.Response.Verdicts.Single(it => it.Centre == Bikuben).LapsedOn(changed.Response.Sections));
+        Assert.Empty(changed.Response.Verdicts.Single(it => it.Centre == Bikuben).LapsedSections(changed.Response.Sections));
     }
 
     /// <summary>Where a title could break a line, the same bytes could be another title with another text.</summary>
@@ -91,14 +91,14 @@ public class SigningAResponse
     [InlineData(" ")]
     public void has_titles_of_one_line(string title)
     {
-        var (section, _, _) = ResponseTexts.Section(1, new(title, "Tekst.", null));
-        Assert.Equal("section.no_title", Word(Begun.Response.Write(Work(Editor(Kbt)), 1, section!)));
+        var (section, _, _) = ResponseTexts.PrepareSection(1, new(title, "Tekst.", null));
+        Assert.Equal("section.no_title", Word(Begun.Response.WriteSection(Work(Editor(Kbt)), 1, section!)));
     }
 
     [Fact]
     public void is_bound_to_a_hash_that_anybody_can_compute()
     {
-        var (section, _, _) = ResponseTexts.Section(1, new(" Innledning ", "Vi støtter det. \r\n", null));
+        var (section, _, _) = ResponseTexts.PrepareSection(1, new(" Innledning ", "Vi støtter det. \r\n", null));
         var bytes = System.Text.Encoding.UTF8.GetBytes("Innledning\n\nVi støtter det.\n");
         Assert.Equal(Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(bytes)), section!.Hash);
     }
@@ -108,11 +108,11 @@ public class SigningAResponse
     {
         var over = Signing
             .Signed(Kbt, Varres)
-            .After(Signing.Signed(Kbt, Varres).Due(Signing.Plan.SignOffStop.AddDays(1)));
+            .After(Signing.Signed(Kbt, Varres).ApplyDueSteps(Signing.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal(ResponseState.Ready, over.Response.State);
         Assert.Equal(
             "response.sign_off_over",
-            Word(over.Response.Judge(Work(Caller.System, over.Plan), over.Says(Varres, Verdict.NoComment), null))
+            Word(over.Response.Judge(Work(Caller.System, over.EnforcedTimeLimits), over.Says(Varres, Verdict.NoComment), null))
         );
     }
 
@@ -121,10 +121,10 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Feil tittel", "hash"));
-        var (renamed, _, _) = ResponseTexts.Section(2, new("Helt andre innvendinger", "Vi har innvendinger.", null));
-        var changed = reopened.After(it => it.Write(Work(Editor(Kbt)), 1, renamed!));
-        Assert.Equal([2], changed.Response.Verdicts[0].LapsedOn(changed.Response.Sections).AsEnumerable());
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tittel", "hash"));
+        var (renamed, _, _) = ResponseTexts.PrepareSection(2, new("Helt andre innvendinger", "Vi har innvendinger.", null));
+        var changed = reopened.After(it => it.WriteSection(Work(Editor(Kbt)), 1, renamed!));
+        Assert.Equal([2], changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections).AsEnumerable());
     }
 
     [Fact]
@@ -132,12 +132,12 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Feil tall", "hash"));
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Feil tall", "hash"));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Noe annet."));
-        Assert.NotEmpty(changed.Response.Verdicts[0].LapsedOn(changed.Response.Sections));
+        Assert.NotEmpty(changed.Response.Verdicts[0].LapsedSections(changed.Response.Sections));
         var back = changed.After(changed.Write(Kbt, 2, "Vi har innvendinger."));
         Assert.Equal(3, back.Response.Sections[1].Version);
-        Assert.Empty(back.Response.Verdicts[0].LapsedOn(back.Response.Sections));
+        Assert.Empty(back.Response.Verdicts[0].LapsedSections(back.Response.Sections));
     }
 
     [Fact]
@@ -145,9 +145,9 @@ public class SigningAResponse
     {
         var reopened = Signing
             .Signed(Varres)
-            .After(it => it.Reopen(Work(Editor(Kbt), Signing.Plan), "Mer å si", "hash"));
-        var longer = reopened.After(it => it.Write(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")));
-        Assert.Equal([3], longer.Response.Verdicts[0].LapsedOn(longer.Response.Sections).AsEnumerable());
+            .After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), "Mer å si", "hash"));
+        var longer = reopened.After(it => it.WriteSection(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")));
+        Assert.Equal([3], longer.Response.Verdicts[0].LapsedSections(longer.Response.Sections).AsEnumerable());
     }
 }
 
@@ -193,9 +193,9 @@ public class TheQuorum
     {
         var begun = Begin(TwoOfThree with { IfMissed = ifMissed })
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan)));
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits)));
         var signed = begun.Signed([.. signers.Select(it => new NetworkBackend.Members.OrganisationId(it))]);
-        var over = signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1)));
+        var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
         Assert.Equal((outcome, state), (over.Response.SignOff.ToString(), over.Response.State));
     }
 
@@ -204,14 +204,14 @@ public class TheQuorum
     {
         var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit))
             .Frozen()
-            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.Plan)));
+            .After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits)));
         var without = must.Signed(Kbt, Bikuben);
         Assert.Equal(
             ResponseState.Abandoned,
-            without.After(without.Due(without.Plan.SignOffStop.AddDays(1))).Response.State
+            without.After(without.ApplyDueSteps(without.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State
         );
         var with = must.Signed(Varres);
-        Assert.Equal(ResponseState.Ready, with.After(with.Due(with.Plan.SignOffStop.AddDays(1))).Response.State);
+        Assert.Equal(ResponseState.Ready, with.After(with.ApplyDueSteps(with.EnforcedTimeLimits.SignOffStop.AddDays(1))).Response.State);
     }
 
     [Theory]

@@ -33,7 +33,7 @@ public class SubmittingAResponse
         Assert.Equal("response.is_submitted", Word(submitted.Submit()));
         Assert.Equal(
             "response.is_submitted",
-            Word(submitted.Response.Reopen(Work(Editor(Kbt), submitted.Plan), "Nytt", "hash"))
+            Word(submitted.Response.Reopen(Work(Editor(Kbt), submitted.EnforcedTimeLimits), "Nytt", "hash"))
         );
         Assert.Equal("response.is_submitted", Word(submitted.Judge(submitted.Says(Varres, Verdict.Abstain))));
         Assert.Equal("response.is_submitted", Word(submitted.Response.Abandon(Editor(Kbt), "Angrer", "hash")));
@@ -41,7 +41,7 @@ public class SubmittingAResponse
         Assert.Equal(
             "response.is_submitted",
             Word(
-                submitted.Change(
+                submitted.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
                     new("Ny tittel", null, null, null, null, null, null),
@@ -59,7 +59,7 @@ public class SubmittingAResponse
         Assert.Equal(
             "consultation.being_signed",
             Word(
-                ready.Change(
+                ready.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
                     new("Ny tittel", null, null, null, null, null, null),
@@ -69,7 +69,7 @@ public class SubmittingAResponse
             )
         );
         var other = ready.After(
-            ready.Change(
+            ready.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 new(null, null, null, new(Deadline.AddDays(1), null), null, null, null),
@@ -159,7 +159,7 @@ public class SubmittingAResponse
     [Fact]
     public void has_an_outcome_point_for_point()
     {
-        StoredPoint point = new("asked", OutcomeOfPoint.Partly, null);
+        StoredOutcomePoint point = new("asked", OutcomeOfPoint.Partly, null);
         Assert.Equal(
             "submission.no_outcome",
             Word(
@@ -193,12 +193,12 @@ public class SubmittingAResponse
         Assert.Equal([Kbt, Bikuben], all.Response.Named.Select(it => it.Centre));
 
         var begun = Begin(new(2, [], IfMissed.SubmitForSigners));
-        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan)));
+        var signing = begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits)));
         var dissented = signing
             .Signed(Varres)
             .After(signing.Signed(Varres).Judge(signing.Says(Bikuben, Verdict.Dissent), "Vi er uenige."));
-        var over = dissented.After(dissented.Due(dissented.Plan.SignOffStop.AddDays(1)));
-        Assert.True(over.Response.ForSignersOnly);
+        var over = dissented.After(dissented.ApplyDueSteps(dissented.EnforcedTimeLimits.SignOffStop.AddDays(1)));
+        Assert.True(over.Response.IsForSignersOnly);
         Assert.Equal([Varres], over.Response.Named.Select(it => it.Centre));
     }
 }

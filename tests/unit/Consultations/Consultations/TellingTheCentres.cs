@@ -11,8 +11,8 @@ public partial class TellingTheCentres
 {
     private const string All = "kbt varres bikuben";
     private const string Called = "Ring 22 33 44 55.";
-    private static readonly DateTimeOffset reminder = Planning.Reminders(Deadline, PlanRule.Usual)[0];
-    private static readonly DateTimeOffset stopped = Signing.Plan.SignOffStop.AddDays(1);
+    private static readonly DateTimeOffset reminder = Planning.ReminderTimes(Deadline, PlanRule.Usual)[0];
+    private static readonly DateTimeOffset stopped = Signing.EnforcedTimeLimits.SignOffStop.AddDays(1);
 
     /// <summary>kbt signs all, varres all but the second section, bikuben says no; then it is written on.</summary>
     private static readonly Consultation reopened = Reopened(
@@ -20,14 +20,14 @@ public partial class TellingTheCentres
             .Signed(Kbt)
             .After(response =>
                 response.Judge(
-                    Work(Leader(Varres), Signing.Plan),
+                    Work(Leader(Varres), Signing.EnforcedTimeLimits),
                     Signing.Says(Varres, Verdict.SignExcept, 2),
                     "Ikke den andre."
                 )
             )
             .After(response =>
                 response.Judge(
-                    Work(Leader(Bikuben), Signing.Plan),
+                    Work(Leader(Bikuben), Signing.EnforcedTimeLimits),
                     Signing.Says(Bikuben, Verdict.Dissent),
                     "Vi er uenige."
                 )
@@ -42,14 +42,14 @@ public partial class TellingTheCentres
 
     /// <summary>A telephone number stands in the section of bikuben.</summary>
     private static readonly Consultation found = Sign(
-            Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)))
+            Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)))
         )
         .Signed(Kbt, Varres);
     private static readonly Consultation heldUp = found.Signed(Bikuben);
 
     private static readonly Row[] rows =
     [
-        new("writes it down", Consultation.None, it => it.Discover(Editor(Kbt), Found, NothingMissing, Noon), ""),
+        new("writes it down", Consultation.None, it => it.Register(Editor(Kbt), Found, NothingMissing, Noon), ""),
         new("moves the deadline before anybody answers", Opened, it => Change(it, new(Deadline.AddDays(1))), ""),
         new("moves the deadline", Begun, it => Change(it, new(Deadline.AddDays(1))), $"consultation.plan_moved: {All}"),
         new(
@@ -64,17 +64,17 @@ public partial class TellingTheCentres
         new(
             "comments",
             Begun,
-            it => it.Response.Comment(Work(Editor(Varres), it.Plan), 1, null, "Er vi enige?", "stored"),
+            it => it.Response.Comment(Work(Editor(Varres), it.EnforcedTimeLimits), 1, null, "Er vi enige?", "stored"),
             ""
         ),
         new(
             "proposes",
             Begun,
-            it => it.Response.Propose(Work(Editor(Varres), it.Plan), new(0, 1, 1, 0, 2, "stored")),
+            it => it.Response.Propose(Work(Editor(Varres), it.EnforcedTimeLimits), new(0, 1, 1, 0, 2, "stored")),
             ""
         ),
         new("freezes", Begun, it => it.Response.Freeze(Work(Editor(Kbt))), $"response.frozen: {All}"),
-        new("freezes as planned", Begun, it => it.Due(it.Plan.DraftFreeze), $"response.frozen: {All}"),
+        new("freezes as planned", Begun, it => it.ApplyDueSteps(it.EnforcedTimeLimits.DraftFreeze), $"response.frozen: {All}"),
         new("begins the signing", Begun.Frozen(), BeginSigning, $"response.signing: {All}"),
         new(
             "begins the signing of what all signed before",
@@ -82,7 +82,7 @@ public partial class TellingTheCentres
             BeginSigning,
             $"response.signing: {All}; response.findings_open: kbt bikuben"
         ),
-        new("reminds", Signing.Signed(Varres), it => it.Due(reminder), "response.reminder: kbt bikuben"),
+        new("reminds", Signing.Signed(Varres), it => it.ApplyDueSteps(reminder), "response.reminder: kbt bikuben"),
         new("signs", Signing, it => it.Judge(it.Says(Kbt)), ""),
         new(
             "signs as the last",
@@ -106,7 +106,7 @@ public partial class TellingTheCentres
         new(
             "looks",
             heldUp,
-            it => it.Response.Confirm(Work(Person(Kbt)), it.Response.Findings.Single().Finding.Id),
+            it => it.Response.ConfirmFinding(Work(Person(Kbt)), it.Response.PersonalDataFindings.Single().Finding.Id),
             $"response.ready: {All}"
         ),
         new(
@@ -118,25 +118,25 @@ public partial class TellingTheCentres
         new(
             "stops with enough",
             Signing.Signed(Kbt, Varres),
-            it => it.Due(stopped),
+            it => it.ApplyDueSteps(stopped),
             $"response.reminder: bikuben; response.ready: {All}"
         ),
         new(
             "stops with enough for what nobody has looked at",
             found,
-            it => it.Due(stopped),
+            it => it.ApplyDueSteps(stopped),
             "response.reminder: bikuben; response.findings_open: kbt bikuben"
         ),
         new(
             "stops with too few",
-            Signing.After(Signing.Due(reminder.AddDays(6))),
-            it => it.Due(stopped),
+            Signing.After(Signing.ApplyDueSteps(reminder.AddDays(6))),
+            it => it.ApplyDueSteps(stopped),
             $"response.abandoned: {All}"
         ),
         new(
             "adds a party",
             Begun,
-            it => it.Response.AddParty(Work(Editor(Kbt), it.Plan), Sagatun),
+            it => it.Response.AddParty(Work(Editor(Kbt), it.EnforcedTimeLimits), Sagatun),
             $"response.party_added: {All} sagatun"
         ),
         new("leaves", Begun, it => it.Leave(Leader(Varres), Varres), $"response.party_left: {All}"),
@@ -149,7 +149,7 @@ public partial class TellingTheCentres
         new(
             "reopens",
             Signing,
-            it => it.Response.Reopen(Work(Editor(Kbt), it.Plan), "Feil tall", "hash"),
+            it => it.Response.Reopen(Work(Editor(Kbt), it.EnforcedTimeLimits), "Feil tall", "hash"),
             $"response.reopened: {All}"
         ),
         new("writes what nobody has signed", Begun, it => it.Write(Kbt, 1, "Nytt."), ""),
@@ -168,7 +168,7 @@ public partial class TellingTheCentres
         new(
             "writes one more",
             reopened,
-            it => it.Response.Write(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")),
+            it => it.Response.WriteSection(Work(Editor(Kbt)), 0, Section(3, "Og en ting til.")),
             "response.signature_lapsed: kbt varres [3]"
         ),
         new("writes again what lapsed", lapsed, it => it.Write(Kbt, 2, "Vi har få innvendinger."), ""),
@@ -263,10 +263,10 @@ public partial class TellingTheCentres
     }
 
     private static Consultation Sign(Consultation consultation) =>
-        consultation.Frozen().After(response => response.BeginSigning(Work(Editor(Kbt), consultation.Plan)));
+        consultation.Frozen().After(response => response.BeginSigning(Work(Editor(Kbt), consultation.EnforcedTimeLimits)));
 
     private static Consultation Reopened(Consultation consultation) =>
-        consultation.After(response => response.Reopen(Work(Editor(Kbt), consultation.Plan), "Feil tall", "hash"));
+        consultation.After(response => response.Reopen(Work(Editor(Kbt), consultation.EnforcedTimeLimits), "Feil tall", "hash"));
 
     private static Decision<ConsultationEvent> Begin(Consultation consultation) =>
         consultation.Response.Begin(
@@ -279,10 +279,10 @@ public partial class TellingTheCentres
         );
 
     private static Decision<ConsultationEvent> BeginSigning(Consultation consultation) =>
-        consultation.Response.BeginSigning(Work(Editor(Kbt), consultation.Plan));
+        consultation.Response.BeginSigning(Work(Editor(Kbt), consultation.EnforcedTimeLimits));
 
     private static Decision<ConsultationEvent> Change(Consultation consultation, Changed to) =>
-        consultation.Change(
+        consultation.ChangeAndResumeSignOff(
             Editor(Kbt),
             null,
             new(to.Title, null, null, to.Deadline is { } deadline ? new(deadline, null) : null, null, null, to.Rule),
@@ -294,7 +294,7 @@ public partial class TellingTheCentres
         consultation.Judge(
             consultation.Says(Bikuben, Verdict.Dissent) with
             {
-                Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+                Findings = Known(Findings.Scan(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
             },
             Called
         );

@@ -10,7 +10,7 @@ public class TellingThePartiesOfTheEnd
     private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
 
     private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.Unlimited)))
+        .After(it => it.BeginSigning(Work(Editor(Kbt), Planning.UnlimitedPlan)))
         .Signed(Kbt, Varres);
 
     [Theory]
@@ -19,13 +19,13 @@ public class TellingThePartiesOfTheEnd
     public void each_other_party_has_one_notice_until_it_is_noted(string type, bool isLate)
     {
         var now = isLate ? dayAfter : Noon;
-        var text = asked.After(asked.Due(now));
+        var text = asked.After(asked.ApplyDueSteps(now));
 
         var ended = type == WaitingTypes.Sent ? text.After(text.Submit(now)) : GivenUp(text);
 
         Assert.All([Varres, Bikuben], party => Assert.Equal(type, TasksOf(party, ended).Single().Type));
         Assert.Empty(TasksOf(Kbt, ended));
-        Assert.Equal(TasksOf(Varres, ended), TasksOf(Varres, ended.After(ended.Due(dayAfter))));
+        Assert.Equal(TasksOf(Varres, ended), TasksOf(Varres, ended.After(ended.ApplyDueSteps(dayAfter))));
         Assert.Empty(TasksOf(Varres, ended.After(it => it.SeePartyChanges(Editor(Varres), Varres, 1))));
     }
 
@@ -50,12 +50,12 @@ public class TellingThePartiesOfTheEnd
             .With(new SubmissionChanged(file.Facts))
             .With(new SubmissionChanged(file.Facts with { Receipt = "hash" }));
 
-        Assert.Equal(notices, sent.Response.UnseenBy(Varres).Count(it => it.Kind == PartyChangeKind.Sent));
+        Assert.Equal(notices, sent.Response.ChangesUnseenBy(Varres).Count(it => it.Kind == PartyChangeKind.Sent));
     }
 
     [Fact]
     public void a_missed_quorum_tells_the_lead_too() =>
-        Assert.Equal(WaitingTypes.GivenUp, TasksOf(Kbt, Signing.After(Signing.Due(dayAfter))).Single().Type);
+        Assert.Equal(WaitingTypes.GivenUp, TasksOf(Kbt, Signing.After(Signing.ApplyDueSteps(dayAfter))).Single().Type);
 
     [Fact]
     public void resumed_work_takes_the_notice_back()
@@ -71,9 +71,9 @@ public class TellingThePartiesOfTheEnd
     public void a_new_or_returning_party_is_asked_after_the_deadline(string id)
     {
         OrganisationId party = new(id);
-        var late = asked.After(asked.Due(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));
+        var late = asked.After(asked.ApplyDueSteps(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));
 
-        var joined = late.After(it => it.AddParty(Work(Editor(Kbt), late.Plan, dayAfter), party));
+        var joined = late.After(it => it.AddParty(Work(Editor(Kbt), late.EnforcedTimeLimits, dayAfter), party));
 
         var task = TasksOf(party, joined).Single();
         Assert.Equal((WaitingTypes.Signature, Kbt), (task.Type, task.By));
@@ -84,5 +84,5 @@ public class TellingThePartiesOfTheEnd
         text.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
 
     private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
-        [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];
+        [.. ResponseTasks.ForParty(text, party, isAsked: false, Noon)];
 }

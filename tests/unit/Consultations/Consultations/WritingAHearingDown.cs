@@ -43,11 +43,11 @@ public class WritingAHearingDown
             "a deadline that has passed" => Found with { Deadline = new(Noon, null) },
             _ => Found with { Deadline = new(Noon.AddMicroseconds(1), null) },
         };
-        Assert.Equal(outcome, Word(Consultation.None.Discover(Editor(Kbt), consultation, NothingMissing, Noon)));
+        Assert.Equal(outcome, Word(Consultation.None.Register(Editor(Kbt), consultation, NothingMissing, Noon)));
         Assert.Equal(
             outcome,
             Word(
-                Discovered.Change(
+                Discovered.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
                     new(
@@ -70,16 +70,16 @@ public class WritingAHearingDown
     public void is_of_the_past_for_the_operator_alone() =>
         Assert.Equal(
             "yes",
-            Word(Consultation.None.Discover(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
+            Word(Consultation.None.Register(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
         );
 
     [Fact]
     public void happens_once_by_a_centre()
     {
-        Assert.Equal("consultation.exists", Word(Discovered.Discover(Editor(Kbt), Found, NothingMissing, Noon)));
+        Assert.Equal("consultation.exists", Word(Discovered.Register(Editor(Kbt), Found, NothingMissing, Noon)));
         Assert.Equal(
             "consultation.not_a_centre",
-            Word(Consultation.None.Discover(Editor(Kbt), Found, new([Kbt]), Noon))
+            Word(Consultation.None.Register(Editor(Kbt), Found, new([Kbt]), Noon))
         );
     }
 
@@ -88,7 +88,7 @@ public class WritingAHearingDown
     {
         Assert.All(
             [
-                Consultation.None.Change(
+                Consultation.None.ChangeAndResumeSignOff(
                     Editor(Kbt),
                     null,
                     new("Ny", null, null, null, null, null, null),
@@ -100,7 +100,7 @@ public class WritingAHearingDown
             ],
             it => Assert.Equal("consultation.not_found", Word(it))
         );
-        Assert.Equal("consultation.not_found", Consultation.None.NotOpenTo(Caller.System, Noon)?.Code);
+        Assert.Equal("consultation.not_found", Consultation.None.CheckOpenForWork(Caller.System, Noon)?.Code);
     }
 
     /// <summary>What centres are writing is not shut away from them.</summary>
@@ -148,8 +148,8 @@ public class WritingAHearingDown
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []);
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
         Assert.Equal("response.nothing_written", Word(empty.Response.Freeze(Work(Editor(Kbt)))));
-        var planned = empty.After(empty.Due(empty.Plan.DraftFreeze));
-        Assert.Equal("response.nothing_written", Word(planned.Response.BeginSigning(Work(Editor(Kbt), planned.Plan))));
+        var planned = empty.After(empty.ApplyDueSteps(empty.EnforcedTimeLimits.DraftFreeze));
+        Assert.Equal("response.nothing_written", Word(planned.Response.BeginSigning(Work(Editor(Kbt), planned.EnforcedTimeLimits))));
     }
 
     [Fact]

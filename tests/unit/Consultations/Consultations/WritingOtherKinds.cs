@@ -21,7 +21,7 @@ public class WritingOtherKinds
         var late = Deadline.AddYears(1);
         var signing = SigningOf(opEd);
 
-        Assert.Null(signing.NextDue);
+        Assert.Null(signing.NextDueAt);
         Assert.Equal("yes", Word(signing.Judge(signing.Says(Kbt), now: late)));
         Assert.Equal("yes", Word(signing.Signed(Kbt, Varres).Submit(late)));
     }
@@ -35,7 +35,7 @@ public class WritingOtherKinds
         Assert.Equal((Varres, ConsultationState.Closed), (printed.Owner, printed.State));
         Assert.Equal(
             "submission.not_printed",
-            ready.CannotSubmit(Editor(Kbt), Sent with { IsUnsent = true }, Noon)?.Code
+            ready.CheckCanSubmit(Editor(Kbt), Sent with { IsUnsent = true }, Noon)?.Code
         );
     }
 
@@ -43,7 +43,7 @@ public class WritingOtherKinds
     public void counts_the_characters_that_readers_see() =>
         Assert.Equal(
             "Gi håp.".Length + "Les mer".Length + "Nå".Length + 1,
-            OpEdDocumentModel.Characters([
+            OpEdDocumentModel.CountCharacters([
                 new(1, "Kronikken", "Gi **håp**.\n\n[Les mer](https://example.org)\n"),
                 new(2, "Nå", "😀\n"),
             ])
@@ -54,18 +54,18 @@ public class WritingOtherKinds
     {
         var late = Deadline.AddDays(5);
         var signing = SigningOf(oral);
-        var ready = signing.After(signing.Due(late)).Signed(Kbt, Varres);
+        var ready = signing.After(signing.ApplyDueSteps(late)).Signed(Kbt, Varres);
         var finished = ready.After(ready.Submit(late));
         var moved = ConsultationChange.None with { HeldAt = new(Deadline.AddDays(40), null) };
 
-        Assert.Equal(Deadline.AddDays(27), signing.Plan.SignOffStop);
+        Assert.Equal(Deadline.AddDays(27), signing.EnforcedTimeLimits.SignOffStop);
         Assert.Equal(
             Deadline.AddDays(40),
-            finished.After(finished.Change(Editor(Kbt), null, moved, late, NothingMissing)).ReadyBy
+            finished.After(finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved, late, NothingMissing)).ResponseReadyBy
         );
         Assert.Equal(
             "response.is_submitted",
-            Word(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
+            Word(finished.ChangeAndResumeSignOff(Editor(Kbt), null, moved with { Title = "Ny" }, late, NothingMissing))
         );
     }
 
@@ -75,7 +75,7 @@ public class WritingOtherKinds
         var ready = SigningOf(oral with { HeldAt = oral.Deadline }).Signed(Kbt, Varres);
         var moved = ConsultationChange.None with { HeldAt = oral.HeldAt, Deadline = oral.HeldAt };
 
-        Assert.Equal("yes", Word(ready.After(ready.Submit()).Change(Editor(Kbt), null, moved, Noon, NothingMissing)));
+        Assert.Equal("yes", Word(ready.After(ready.Submit()).ChangeAndResumeSignOff(Editor(Kbt), null, moved, Noon, NothingMissing)));
     }
 
     [Theory, InlineData(0, 9, 9), InlineData(0, -2, -2), InlineData(30, 9, 0), InlineData(30, -2, -2)]
@@ -83,7 +83,7 @@ public class WritingOtherKinds
     {
         var moved = Moved(SigningOf(oral with { HeldAt = new(Deadline.AddDays(from), null) }), to);
 
-        Assert.Equal((Deadline.AddDays(deadline), Deadline.AddDays(to)), (moved.Deadline, moved.ReadyBy));
+        Assert.Equal((Deadline.AddDays(deadline), Deadline.AddDays(to)), (moved.Deadline, moved.ResponseReadyBy));
     }
 
     [Fact]
@@ -91,9 +91,9 @@ public class WritingOtherKinds
     {
         var signing = SigningOf(oral with { NotesDue = new(Deadline.AddDays(10), null) });
         var late = Deadline.AddDays(11);
-        var reminded = signing.After(signing.Due(late));
+        var reminded = signing.After(signing.ApplyDueSteps(late));
 
-        Assert.Equal(Deadline.AddDays(3), signing.NextDue);
+        Assert.Equal(Deadline.AddDays(3), signing.NextDueAt);
         Assert.Equal("yes", Word(reminded.Judge(reminded.Says(Kbt), now: late)));
         Assert.Equal("consultation.not_oral", Word(Discover(Found with { NotesDue = oral.Deadline })));
     }
@@ -104,7 +104,7 @@ public class WritingOtherKinds
         var late = Deadline.AddDays(31);
         var ready = SigningOf(oral).Signed(Kbt, Varres);
 
-        Assert.Equal("yes", Word(ready.After(ready.Due(late)).Submit(late)));
+        Assert.Equal("yes", Word(ready.After(ready.ApplyDueSteps(late)).Submit(late)));
     }
 
     [Fact]
@@ -123,10 +123,10 @@ public class WritingOtherKinds
         var reopened = Reopened(signed.After(signed.Judge(signed.Says(Varres, Verdict.Abstain))));
         var change = ConsultationChange.None with { Title = title, Issuer = issuer, Topics = ["hope"] };
 
-        var changed = reopened.After(reopened.Change(Editor(Kbt), null, change, Noon, NothingMissing));
-        var signing = changed.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), changed.Plan)));
+        var changed = reopened.After(reopened.ChangeAndResumeSignOff(Editor(Kbt), null, change, Noon, NothingMissing));
+        var signing = changed.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), changed.EnforcedTimeLimits)));
 
-        Assert.Equal(asked, signing.Response.Unanswered.Count());
+        Assert.Equal(asked, signing.Response.PartiesWithPendingVerdict.Count());
         Assert.Equal(ResponseState.Ready, signing.Signed(Kbt, Varres).Response.State);
     }
 
@@ -135,7 +135,7 @@ public class WritingOtherKinds
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
         var hearing = Reopened(SigningOf(Found).Signed(Kbt));
-        var renamed = hearing.Change(
+        var renamed = hearing.ChangeAndResumeSignOff(
             Editor(Kbt),
             null,
             ConsultationChange.None with
@@ -147,8 +147,8 @@ public class WritingOtherKinds
         );
         ConsultationChanged released = new(stored.Profile with { Title = "Ny" }, Deadline, stored.Rule);
 
-        Assert.Single(stored.With(released).Response.Signatures);
-        Assert.Empty(hearing.After(renamed).Response.Signatures);
+        Assert.Single(stored.With(released).Response.ValidSignatures);
+        Assert.Empty(hearing.After(renamed).Response.ValidSignatures);
     }
 
     [Fact]
@@ -157,18 +157,18 @@ public class WritingOtherKinds
         ResponseRedaction title = new(ResponsePart.Title, Number: null, Version: null, Centre: null, "Bedt om det");
         var ready = SigningOf(opEd).Signed(Kbt, Varres);
         var printed = ready.After(ready.Submit());
-        var erasure = printed.Redact(Editor(Kbt), title, ["stored"]);
+        var erasure = printed.RedactResponseTextOrTitle(Editor(Kbt), title, ["stored"]);
         var erased = printed.After(erasure);
 
-        Assert.Equal(2, erased.Response.Signatures.Count());
-        Assert.Equal("so", Word(erased.Redact(Editor(Kbt), title, ["stored"])));
-        Assert.Equal(ConsultationRefusals.NotTheLead, printed.Redact(Editor(Varres), title, []).Refusal);
-        Assert.Equal(ConsultationRefusals.TextStillStands, ready.Redact(Editor(Kbt), title, []).Refusal);
-        Assert.Equal(ConsultationRefusals.NoSuchText, Begun.Redact(Editor(Kbt), title, []).Refusal);
+        Assert.Equal(2, erased.Response.ValidSignatures.Count());
+        Assert.Equal("so", Word(erased.RedactResponseTextOrTitle(Editor(Kbt), title, ["stored"])));
+        Assert.Equal(ConsultationRefusals.NotTheLead, printed.RedactResponseTextOrTitle(Editor(Varres), title, []).Refusal);
+        Assert.Equal(ConsultationRefusals.TextStillStands, ready.RedactResponseTextOrTitle(Editor(Kbt), title, []).Refusal);
+        Assert.Equal(ConsultationRefusals.NoSuchText, Begun.RedactResponseTextOrTitle(Editor(Kbt), title, []).Refusal);
 
         ResponseRemovals removals = new();
-        var step = Assert.Single(removals.In(new(printed, erasure.Events, erased, Editor(Kbt), DateOnly.MinValue)));
-        Assert.Equal("Uten tittel", printed.After(removals.Repeat(printed, step, new("stream", Noon))).Profile.Title);
+        var step = Assert.Single(removals.RemovalsIn(new(printed, erasure.Events, erased, Editor(Kbt), DateOnly.MinValue)));
+        Assert.Equal("Uten tittel", printed.After(removals.RepeatRemoval(printed, step, new("stream", Noon))).Profile.Title);
     }
 
     [Theory]
@@ -194,10 +194,10 @@ public class WritingOtherKinds
         var cancelled = signing.After(signing.SetCancelled(Editor(Kbt), isCancelled: true));
         var reinstated = cancelled.After(cancelled.SetCancelled(Editor(Kbt), isCancelled: false));
 
-        Assert.Equal("so", Word(cancelled.Due(cancelled.ReadyBy)));
+        Assert.Equal("so", Word(cancelled.ApplyDueSteps(cancelled.ResponseReadyBy)));
         Assert.Equal("so", Word(cancelled.SetCancelled(Editor(Kbt), isCancelled: true)));
-        Assert.Equal(signing.NextDue, reinstated.NextDue);
-        Assert.Equal(PartyChangeKind.HearingReinstated, Assert.Single(reinstated.Response.UnseenBy(Kbt)).Kind);
+        Assert.Equal(signing.NextDueAt, reinstated.NextDueAt);
+        Assert.Equal(PartyChangeKind.HearingReinstated, Assert.Single(reinstated.Response.ChangesUnseenBy(Kbt)).Kind);
     }
 
     [Fact]
@@ -221,7 +221,7 @@ public class WritingOtherKinds
 
     private static Consultation Moved(Consultation hearing, int days) =>
         hearing.After(
-            hearing.Change(
+            hearing.ChangeAndResumeSignOff(
                 Editor(Kbt),
                 null,
                 ConsultationChange.None with
@@ -234,7 +234,7 @@ public class WritingOtherKinds
         );
 
     private static Decision<ConsultationEvent> Discover(NewConsultation text) =>
-        Consultation.None.Discover(Editor(Kbt), text, NothingMissing, Noon);
+        Consultation.None.Register(Editor(Kbt), text, NothingMissing, Noon);
 
     private static Consultation SigningOf(NewConsultation text)
     {
@@ -246,6 +246,6 @@ public class WritingOtherKinds
         var begun = found.After(
             found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon)
         );
-        return begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.Plan)));
+        return begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), begun.EnforcedTimeLimits)));
     }
 }

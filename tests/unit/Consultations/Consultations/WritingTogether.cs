@@ -12,11 +12,11 @@ public class WritingTogether
     {
         var once = Begun.After(Begun.Write(Varres, 1, "Vi støtter det meste."));
         Assert.Equal(2, once.Response.Sections[0].Version);
-        var stale = once.Response.Write(Work(Editor(Bikuben)), 1, Section(1, "Vi støtter lite.")).Refusal;
+        var stale = once.Response.WriteSection(Work(Editor(Bikuben)), 1, Section(1, "Vi støtter lite.")).Refusal;
         Assert.Equal((RefusalKind.Stale, 2L), (stale!.Kind, stale.CurrentVersion!.Value));
-        Assert.Equal("precondition.exists", Word(once.Response.Write(Work(Editor(Kbt)), 0, Section(1, "Nytt"))));
-        Assert.Equal("section.not_found", Word(once.Response.Write(Work(Editor(Kbt)), 1, Section(3, "Nytt"))));
-        Assert.Equal("section.not_next", Word(once.Response.Write(Work(Editor(Kbt)), 0, Section(4, "Nytt"))));
+        Assert.Equal("precondition.exists", Word(once.Response.WriteSection(Work(Editor(Kbt)), 0, Section(1, "Nytt"))));
+        Assert.Equal("section.not_found", Word(once.Response.WriteSection(Work(Editor(Kbt)), 1, Section(3, "Nytt"))));
+        Assert.Equal("section.not_next", Word(once.Response.WriteSection(Work(Editor(Kbt)), 0, Section(4, "Nytt"))));
     }
 
     [Fact]
@@ -26,18 +26,18 @@ public class WritingTogether
     [Fact]
     public void is_for_those_who_contribute_to_the_section()
     {
-        var mine = Begun.After(it => it.Write(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres)));
+        var mine = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres)));
         Assert.Equal("yes", Word(mine.Write(Varres, 1, "Ja.")));
         Assert.Equal("section.not_contributor", Word(mine.Write(Bikuben, 1, "Nei.")));
         Assert.Equal(
             "section.contributors",
-            Word(mine.Response.Write(Work(Editor(Varres)), 2, Section(1, "Ja.", Varres)))
+            Word(mine.Response.WriteSection(Work(Editor(Varres)), 2, Section(1, "Ja.", Varres)))
         );
         Assert.Equal(
             "section.contributor_not_there",
-            Word(mine.Response.Write(Work(Editor(Kbt)), 2, Section(1, "Ja.", Sagatun)))
+            Word(mine.Response.WriteSection(Work(Editor(Kbt)), 2, Section(1, "Ja.", Sagatun)))
         );
-        Assert.Equal("response.not_lead", Word(mine.Response.Write(Work(Editor(Varres)), 0, Section(3, "Ny."))));
+        Assert.Equal("response.not_lead", Word(mine.Response.WriteSection(Work(Editor(Varres)), 0, Section(3, "Ny."))));
     }
 
     [Theory]
@@ -56,7 +56,7 @@ public class WritingTogether
             "editor" => Editor(Varres),
             _ => Caller.System,
         };
-        Assert.Equal(outcome, Word(Begun.Response.Write(Work(by), 1, Section(1, "Nytt."))));
+        Assert.Equal(outcome, Word(Begun.Response.WriteSection(Work(by), 1, Section(1, "Nytt."))));
     }
 
     [Fact]
@@ -74,11 +74,11 @@ public class WritingTogether
         var full = Enumerable
             .Range(3, JointResponse.MostSections - 2)
             .Aggregate(Begun, (it, number) =>
-                it.After(one => one.Write(Work(Editor(Kbt)), 0, Section(number, "Tekst.")))
+                it.After(one => one.WriteSection(Work(Editor(Kbt)), 0, Section(number, "Tekst.")))
             );
         Assert.Equal(
             "section.too_many",
-            Word(full.Response.Write(Work(Editor(Kbt)), 0, Section(JointResponse.MostSections + 1, "Tekst.")))
+            Word(full.Response.WriteSection(Work(Editor(Kbt)), 0, Section(JointResponse.MostSections + 1, "Tekst.")))
         );
     }
 }
@@ -124,7 +124,7 @@ public class TheStatesOfAResponse
 
     [Fact]
     public void go_back_only_with_a_reason() =>
-        Assert.Equal("response.no_reason", Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.Plan), " ", "hash")));
+        Assert.Equal("response.no_reason", Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash")));
 
     [Theory]
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
@@ -172,8 +172,8 @@ public class TheStatesOfAResponse
     [Fact]
     public void take_nothing_after_the_very_last_instant()
     {
-        Assert.Null(Opened.NotOpenTo(Editor(Kbt), Deadline));
-        Assert.Equal("consultation.deadline_passed", Opened.NotOpenTo(Editor(Kbt), Deadline.AddMicroseconds(1))?.Code);
+        Assert.Null(Opened.CheckOpenForWork(Editor(Kbt), Deadline));
+        Assert.Equal("consultation.deadline_passed", Opened.CheckOpenForWork(Editor(Kbt), Deadline.AddMicroseconds(1))?.Code);
     }
 
     private static NetworkBackend.Shared.Journals.Decision<ConsultationEvent> Step(
@@ -184,8 +184,8 @@ public class TheStatesOfAResponse
         step switch
         {
             "freeze" => consultation.Response.Freeze(Work(by)),
-            "sign" => consultation.Response.BeginSigning(Work(by, consultation.Plan)),
-            "reopen" => consultation.Response.Reopen(Work(by, consultation.Plan), "Ny kunnskap", "hash"),
+            "sign" => consultation.Response.BeginSigning(Work(by, consultation.EnforcedTimeLimits)),
+            "reopen" => consultation.Response.Reopen(Work(by, consultation.EnforcedTimeLimits), "Ny kunnskap", "hash"),
             _ => consultation.Response.Abandon(by, "Ble for sent", "hash"),
         };
 }

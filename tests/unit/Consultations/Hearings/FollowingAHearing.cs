@@ -43,8 +43,8 @@ public class FollowingAHearing
     [Fact]
     public void a_consultation_follows_only_one_hearing()
     {
-        Assert.False(Matches(written, Entry(Issuer) with { IsFollowed = true }));
-        Assert.False(Matches(written, Entry(Issuer, Page(1)) with { IsFollowed = true }));
+        Assert.False(Matches(written, Entry(Issuer) with { FollowsListedHearing = true }));
+        Assert.False(Matches(written, Entry(Issuer, Page(1)) with { FollowsListedHearing = true }));
     }
 
     [Fact]
@@ -58,8 +58,8 @@ public class FollowingAHearing
     [Fact]
     public void a_past_consultation_is_found_only_by_its_link()
     {
-        Assert.True(Matches(written, Entry("Komiteen", Page(1)) with { IsOver = true }));
-        Assert.False(Matches(written, Entry(Issuer) with { IsOver = true }));
+        Assert.True(Matches(written, Entry("Komiteen", Page(1)) with { HasTimePassed = true }));
+        Assert.False(Matches(written, Entry(Issuer) with { HasTimePassed = true }));
     }
 
     [Fact]
@@ -70,19 +70,19 @@ public class FollowingAHearing
     public void only_the_moved_date_is_changed()
     {
         var before = HearingDates.Of(oral, JointTextKind.OralHearing);
-        var change = (before with { NotesDue = now.AddDays(9) }).ChangeSince(before, now);
+        var change = (before with { NotesDue = now.AddDays(9) }).ChangeForMovedDates(before, now);
         Assert.Equal(ConsultationChange.None with { NotesDue = new(now.AddDays(9), null) }, change);
     }
 
     private static Uri Page(int id) => new($"{HearingReader.Stortinget}{id}");
 
     private static bool Matches(FoundHearing hearing, RegisteredHearing entry) =>
-        RegisteredHearing.Find(hearing, [entry]) is not null;
+        RegisteredHearing.FindMatch(hearing, [entry]) is not null;
 
     private static RegisteredHearing Entry(string issuer, params Uri[] links)
     {
         var documents = links.Select(it => new ConsultationDocument("Høringen", it.AbsoluteUri));
         ConsultationProfile profile = new("Budsjettet", issuer, Reference, [.. documents], []);
-        return new(new("con-aaaaaaaaaaaa"), profile, IsOver: false, IsFollowed: false);
+        return new(new("con-aaaaaaaaaaaa"), profile, HasTimePassed: false, FollowsListedHearing: false);
     }
 }

@@ -22,7 +22,7 @@ public class ReadingHearings
 
     [Fact]
     public void finds_the_case_number() =>
-        Assert.Equal("26/4711", HearingReader.ReferenceOf("<b>Vår ref.:</b> 26/4711"));
+        Assert.Equal("26/4711", HearingReader.CaseNumberOf("<b>Vår ref.:</b> 26/4711"));
 
     [Theory]
     [InlineData("Høring – endringer i psykisk helsevernloven", true)]
@@ -36,7 +36,7 @@ public class ReadingHearings
     [InlineData("Statsbudsjettet 2027 (kapitler fordelt til transport- og kommunikasjonskomiteen)", false)]
     [InlineData("Representantforslag om fastleger i distriktene Helse- og omsorgskomiteen", false)]
     public void knows_what_concerns_recovery(string title, bool does) =>
-        Assert.Equal(does, HearingTopics.Concern(title));
+        Assert.Equal(does, HearingTopics.IsRelevant(title));
 
     [Fact]
     public void reads_the_list_of_the_parliament()
@@ -58,7 +58,7 @@ public class ReadingHearings
         var hearing = found[0];
         Assert.Equal(
             ("Opptrappingsplan for psykisk helse", "Stortinget, Helse- og omsorgskomiteen", "Meld. St. 5 (2026–2027)"),
-            (hearing.Title, hearing.Issuer, hearing.Reference)
+            (hearing.Title, hearing.Issuer, hearing.CaseNumber)
         );
         Assert.Equal(DateTimeOffset.FromUnixTimeMilliseconds(1802818800000), hearing.Deadline);
     }
@@ -70,7 +70,7 @@ public class ReadingHearings
     )]
     [InlineData("""{ "sak_korttittel": "Legemidler" }, { "sak_korttittel": "Psykisk helse i skolen" }""")]
     public void knows_the_subject_of_a_hearing_by_its_committee_and_all_its_cases(string cases) =>
-        Assert.True(HearingTopics.Concern(Oral(cases).Subject));
+        Assert.True(HearingTopics.IsRelevant(Oral(cases).SubjectText));
 
     [Fact]
     public void tells_the_deadline_for_taking_part_from_the_one_for_notes()
@@ -97,16 +97,16 @@ public class ReadingHearings
     public void reads_the_next_session_of_the_parliament_in_september(string list, string next)
     {
         HearingLists lists = new([new(list)]);
-        Assert.Equal([new(list), new(next)], lists.ToRead(new(2027, 8, 31, 22, 0, 0, TimeSpan.Zero)));
-        Assert.Equal([new(list)], lists.ToRead(new(2027, 8, 31, 21, 0, 0, TimeSpan.Zero)));
-        Assert.Equal([new(list)], lists.ToRead(new(2027, 9, 30, 22, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list), new(next)], lists.AddressesToRead(new(2027, 8, 31, 22, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list)], lists.AddressesToRead(new(2027, 8, 31, 21, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list)], lists.AddressesToRead(new(2027, 9, 30, 22, 0, 0, TimeSpan.Zero)));
     }
 
     [Theory]
     [InlineData("https://data.stortinget.no/eksport/horinger?sesjonid=2026-2027")]
     [InlineData("https://www.regjeringen.no/no/rss/Rss/2581966/")]
     public void reads_other_lists_as_they_are_configured(string list) =>
-        Assert.Equal([new(list)], new HearingLists([new(list)]).ToRead(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero)));
+        Assert.Equal([new(list)], new HearingLists([new(list)]).AddressesToRead(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero)));
 
     [Fact]
     public void knows_a_hearing_by_its_address_without_marks()
@@ -123,7 +123,7 @@ public class ReadingHearings
             )
             .Single();
         Assert.Equal("https://www.regjeringen.no/no/id1/", hearing.Address.AbsoluteUri);
-        Assert.True(HearingTopics.Concern(hearing.Subject));
+        Assert.True(HearingTopics.IsRelevant(hearing.SubjectText));
     }
 
     [Fact]
@@ -153,7 +153,7 @@ public class ReadingHearings
         Assert.Empty(List(Content(text, "text/plain"), now));
 
     private static FoundHearing[] List(FetchResult.Content content, DateTimeOffset at) =>
-        [.. HearingReader.TryList(content, at) ?? []];
+        [.. HearingReader.TryParseList(content, at) ?? []];
 
     private static FoundHearing Oral(string cases) =>
         List(

@@ -18,11 +18,11 @@ public class DecidingOnSignInMail
     )
     {
         Language = "nb",
-        Session = new("key-phone"),
-        At = noon,
+        ProposingSession = new("key-phone"),
+        ProposedOrConfirmedAt = noon,
     };
 
-    private static readonly Caller kari = new(mailbox.Person, mailbox.Organisation, Role.Editor, [], mailbox.Session);
+    private static readonly Caller kari = new(mailbox.Person, mailbox.Organisation, Role.Editor, [], mailbox.ProposingSession);
 
     [Theory]
     [InlineData("kari+desk@fyret.example", null)]
@@ -43,19 +43,19 @@ public class DecidingOnSignInMail
     {
         var own = mailbox with { State = SignInAddressState.Confirmed };
         var colleagues = own with { Person = new("per-ola"), Address = "ola@fyret.example" };
-        var pending = mailbox with { Address = SignInMailbox.Normalised(typed) };
+        var pending = mailbox with { Address = SignInMailbox.NormaliseAddress(typed) };
 
         Assert.Equal(
             refusal,
             pending
-                .Check(kari, [own, colleagues], new(["Post@Fyret.example."], ["Felles+ola@Fyret.example"]), noon)
+                .CheckPendingAddress(kari, [own, colleagues], new(["Post@Fyret.example."], ["Felles+ola@Fyret.example"]), noon)
                 ?.Code
         );
     }
 
     [Theory, InlineData(14, null), InlineData(15, "mail.link_ended")]
     public void a_confirmation_has_15_minutes(int minutes, string? refusal) =>
-        Assert.Equal(refusal, mailbox.Check(kari, [], new([], []), noon.AddMinutes(minutes))?.Code);
+        Assert.Equal(refusal, mailbox.CheckPendingAddress(kari, [], new([], []), noon.AddMinutes(minutes))?.Code);
 
     [Theory]
     [InlineData("/desk/fyret", true), InlineData("/desk/fyret/aktiviteter/act-1/folk", true)]
@@ -72,18 +72,18 @@ public class DecidingOnSignInMail
 
         var second = Request(first, new(page, IsFromSession: false, noon.AddMinutes(14))).Value!;
 
-        Assert.Equal(first.Link! with { Page = isTaken ? page : "/desk/fyret/meg" }, second.Link);
+        Assert.Equal(first.LastRequestedLink! with { ReturnPath = isTaken ? page : "/desk/fyret/meg" }, second.LastRequestedLink);
     }
 
     [Theory, InlineData(1, 1), InlineData(59, 1), InlineData(60, 2), InlineData(899, 2)]
     public void a_link_is_mailed_again_after_a_minute(int seconds, int mails)
     {
-        var first = Request(mailbox, new(Page: null, IsFromSession: false, noon)).Value!;
+        var first = Request(mailbox, new(ReturnPath: null, IsFromSession: false, noon)).Value!;
 
-        var second = Request(first, new(Page: null, IsFromSession: false, noon.AddSeconds(seconds))).Value!;
+        var second = Request(first, new(ReturnPath: null, IsFromSession: false, noon.AddSeconds(seconds))).Value!;
 
-        Assert.Equal(first.Link, second.Link);
-        Assert.Equal(mails, second.Mails.Length);
+        Assert.Equal(first.LastRequestedLink, second.LastRequestedLink);
+        Assert.Equal(mails, second.CountedMails.Length);
     }
 
     [Theory, InlineData(true, 60), InlineData(false, 60), InlineData(false, 1)]
@@ -92,10 +92,10 @@ public class DecidingOnSignInMail
         var used = mailbox;
         for (var mail = 0; mail < 10; mail++)
         {
-            used = Request(used, new(Page: null, isFromSession, noon.AddMinutes(mail * minutesApart))).Value!;
+            used = Request(used, new(ReturnPath: null, isFromSession, noon.AddMinutes(mail * minutesApart))).Value!;
         }
 
-        LinkRequest eleventh = new(Page: null, isFromSession, noon.AddMinutes(10 * minutesApart));
+        SignInLinkRequest eleventh = new(ReturnPath: null, isFromSession, noon.AddMinutes(10 * minutesApart));
         Assert.False(Request(used, eleventh with { At = noon.AddHours(23) }).Succeeded);
         Assert.Equal("mail.daily_limit", Request(used, eleventh).Refusal?.Code);
         Assert.True(Request(used, eleventh with { IsFromSession = !isFromSession }).Succeeded);
@@ -123,6 +123,6 @@ public class DecidingOnSignInMail
         Assert.Equal(isAllowed, person.RevokeSignInAddress(by, mailbox.Person, mailbox.Organisation).Refusal is null);
     }
 
-    private static Outcome<SignInMailbox> Request(SignInMailbox before, LinkRequest request) =>
+    private static Outcome<SignInMailbox> Request(SignInMailbox before, SignInLinkRequest request) =>
         request.Decide([before], [new KeyId($"key-{request.At.UtcTicks}")]).Select(it => it.Single());
 }

@@ -19,13 +19,13 @@ public class ProbingTheMailServer
         Assert.Equal(2, ProbesAfter(minutes: 1));
         Assert.Equal(2, ProbesAfter(minutes: 4));
         Assert.Equal(3, ProbesAfter(minutes: -600));
-        Assert.Equal("down", probe.Trouble?.Reason);
+        Assert.Equal("down", probe.ConnectionTrouble?.Reason);
 
         post.IsDown = false;
         Assert.Equal(4, ProbesAfter(minutes: 15));
         Assert.Equal(4, ProbesAfter(minutes: 60));
         Assert.True(probe.HasConnected);
-        Assert.Null(probe.Trouble);
+        Assert.Null(probe.ConnectionTrouble);
 
         int ProbesAfter(int minutes)
         {

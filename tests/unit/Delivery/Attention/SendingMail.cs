@@ -43,7 +43,7 @@ public class SendingMail
         await anonymous.Probe(default);
         var failure = await Assert.ThrowsAsync<MailException>(() => withPassword.Probe(default));
 
-        Assert.True(failure.IsOfConnection);
+        Assert.True(failure.IsConnectionFailure);
         Assert.Contains("refused the sign-in", failure.Message, StringComparison.Ordinal);
         Assert.DoesNotContain(server.Heard, it => it.StartsWith("MAIL", StringComparison.Ordinal));
     }
@@ -76,7 +76,7 @@ public class SendingMail
             },
             mail with
             {
-                Address = "ola@senteret.example",
+                RecipientAddress = "ola@senteret.example",
             }
         );
 
@@ -139,7 +139,7 @@ public class SendingMail
             );
             using MimeMessage message = new(
                 [new MailboxAddress("", "a@senteret.example")],
-                [new MailboxAddress("", mail.Address)],
+                [new MailboxAddress("", mail.RecipientAddress)],
                 "x",
                 new TextPart("plain")
             );
@@ -359,5 +359,5 @@ public class SendingMail
     }
 
     [Fact]
-    public void is_left_out_without_a_setting() => Assert.False(MailServer.Of(null, null).IsOpen);
+    public void is_left_out_without_a_setting() => Assert.False(MailServer.Of(null, null).IsConfigured);
 }

@@ -9,7 +9,7 @@ public class TryingMailAgain
     [
         .. Enumerable
             .Range(1, 100)
-            .Select(MailSchedule.AfterAttempts)
+            .Select(MailRetrySchedule.DelayAfterAttempts)
             .TakeWhile(it => it is not null)
             .Select(it => it!.Value),
     ];
@@ -27,5 +27,5 @@ public class TryingMailAgain
 
     [Fact]
     public void asks_a_server_that_is_down_twice_an_hour() =>
-        Assert.Equal(TimeSpan.FromMinutes(30), MailSchedule.AfterFailures(1_000));
+        Assert.Equal(TimeSpan.FromMinutes(30), MailRetrySchedule.PauseAfterServerFailures(1_000));
 }

@@ -41,7 +41,7 @@ public class WritingMail
         RegistrationView? registration = null,
         ActivityView? activity = null
     ) =>
-        SignUpMail.Of(
+        SignUpMail.Compose(
             type,
             On(activity ?? WritingMail.activity, Noon),
             registration ?? WritingMail.registration,
@@ -78,8 +78,8 @@ public class WritingMail
     public void has_the_organisers_message_last()
     {
         var text = SignUpMail
-            .Of(
-                ParticipantMail.MessageWith("x"),
+            .Compose(
+                ParticipantMail.MessageTypeFor("x"),
                 On(activity, Noon),
                 registration,
                 "code",
@@ -155,7 +155,7 @@ public class WritingMail
     public void says_nothing_that_no_longer_holds(string type, RegistrationState state, int daysLater, bool isTrue) =>
         Assert.Equal(
             isTrue,
-            SignUpMail.IsTrue(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })
+            SignUpMail.IsStillRelevant(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })
         );
 
     [Fact]
@@ -193,7 +193,7 @@ public class WritingMail
     ]
     public void is_as_discreet_in_english(string type, string what)
     {
-        var (subject, text) = SignUpMail.Of(
+        var (subject, text) = SignUpMail.Compose(
             type,
             On(activity, Noon),
             registration,
@@ -212,14 +212,14 @@ public class WritingMail
     {
         var schedule = On(activity, Starts.AddHours(-hoursBefore));
 
-        Assert.True(SignUpMail.IsTrue(ParticipantMail.Tomorrow, schedule, registration));
+        Assert.True(SignUpMail.IsStillRelevant(ParticipantMail.Tomorrow, schedule, registration));
         Assert.StartsWith(
             word,
-            SignUpMail.Of(ParticipantMail.Tomorrow, schedule, registration, "code", "").Subject,
+            SignUpMail.Compose(ParticipantMail.Tomorrow, schedule, registration, "code", "").Subject,
             StringComparison.Ordinal
         );
     }
 
     private static MailedSchedule On(ActivityView of, DateTimeOffset now) =>
-        new([.. ActivityOccurrences.Of(VenueLookup.None.Placed(of), now)], now);
+        new([.. ActivityOccurrences.Of(VenueLookup.None.Locate(of), now)], now);
 }

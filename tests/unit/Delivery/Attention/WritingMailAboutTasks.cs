@@ -42,7 +42,7 @@ public class WritingMailAboutTasks
     [Theory, InlineData("nb", "slår på varsler"), InlineData("nn", "slår på varsel"), InlineData("en", "turns on")]
     public void a_public_address_gets_no_title_and_hears_of_notifications(string language, string advice)
     {
-        var (subject, text) = Write(leader with { Language = language, IsPublic = true }, [.. EveryTask]);
+        var (subject, text) = Write(leader with { Language = language, IsPublicAddress = true }, [.. EveryTask]);
 
         Assert.DoesNotContain("Navngitt", subject + text, StringComparison.Ordinal);
         Assert.Contains(advice, text, StringComparison.Ordinal);
@@ -95,13 +95,13 @@ public class WritingMailAboutTasks
     [Fact]
     public void a_public_address_gets_a_corrected_request_but_no_reminder_or_other_task()
     {
-        CentreMailbox untold = new(leader.Organisation, "post@fyret.example", "nb", Told: "");
-        var told = untold.ToldOf([request]);
+        CentreMailbox untold = new(leader.Organisation, "post@fyret.example", "nb", MailedRequests: "");
+        var told = untold.WithRequestsMailed([request]);
 
-        Assert.Empty(told.NewAmong([request with { Change = 1 }]));
-        Assert.Single(told.NewAmong([request with { IsAskedAgain = true }]));
-        Assert.Single(told.ToldOf([]).NewAmong([request]));
-        Assert.Empty(untold.NewAmong([request with { AskedBy = null }, request with { Type = WaitingTypes.Untold }]));
+        Assert.Empty(told.UnmailedRequestsAmong([request with { Change = 1 }]));
+        Assert.Single(told.UnmailedRequestsAmong([request with { IsAskedAgain = true }]));
+        Assert.Single(told.WithRequestsMailed([]).UnmailedRequestsAmong([request]));
+        Assert.Empty(untold.UnmailedRequestsAmong([request with { AskedBy = null }, request with { Type = WaitingTypes.Untold }]));
     }
 
     private static (string Subject, string Text) Write(TaskMailRecipient to, params WaitingTask[] tasks) =>

@@ -8,15 +8,15 @@ public class PlanningToBeTold
 {
     private static readonly DateTimeOffset now = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly SourceId source = new("src-aaaaaaaaaaaa");
-    private static readonly PushOffer offer = new("https://hub.example.org/", "https://example.org/feed");
+    private static readonly AdvertisedHub offer = new("https://hub.example.org/", "https://example.org/feed");
     private static readonly PushPlan plan = Plan(new("https://us.example.org/"));
 
     [Fact]
     public void asks_nobody_where_there_is_no_hub_or_no_way_back()
     {
-        Assert.Null(plan.Next(null, null, source, now));
-        Assert.Null(plan.Next(Asked(), null, source, now));
-        Assert.Null(Plan(null).Next(null, offer, source, now));
+        Assert.Null(plan.RecordForNextRequest(null, null, source, now));
+        Assert.Null(plan.RecordForNextRequest(Asked(), null, source, now));
+        Assert.Null(Plan(null).RecordForNextRequest(null, offer, source, now));
     }
 
     [Fact]
@@ -26,15 +26,15 @@ public class PlanningToBeTold
         Assert.Equal((offer, now), (one.Offer, one.Asked));
         Assert.StartsWith(
             $"https://us.example.org/websub/callbacks/{source}/",
-            plan.CallbackOf(source, one),
+            plan.CallbackUrlOf(source, one),
             StringComparison.Ordinal
         );
-        Assert.True(plan.IsOurs(source, one, TokenOf(one)));
+        Assert.True(plan.IsValidToken(source, one, TokenOf(one)));
         Assert.Equal(64, TokenOf(one).Length);
         Assert.DoesNotContain(TokenOf(one), one.Token, StringComparison.Ordinal);
-        Assert.Equal(64, plan.SecretOf(source, one)!.Length);
-        Assert.DoesNotContain(plan.SecretOf(source, one)!, one.Secret, StringComparison.Ordinal);
-        Assert.NotEqual((TokenOf(one), plan.SecretOf(source, one)), (TokenOf(two), plan.SecretOf(source, two)));
+        Assert.Equal(64, plan.DecryptSecret(source, one)!.Length);
+        Assert.DoesNotContain(plan.DecryptSecret(source, one)!, one.Secret, StringComparison.Ordinal);
+        Assert.NotEqual((TokenOf(one), plan.DecryptSecret(source, one)), (TokenOf(two), plan.DecryptSecret(source, two)));
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public class PlanningToBeTold
             }
         )
         {
-            var next = plan.Next(asked, other, source, now.AddMinutes(1))!;
+            var next = plan.RecordForNextRequest(asked, other, source, now.AddMinutes(1))!;
             Assert.Equal((other, now.AddMinutes(1)), (next.Offer, next.Asked));
             Assert.NotEqual(asked.Token, next.Token);
         }
@@ -64,35 +64,35 @@ public class PlanningToBeTold
     [Fact]
     public void asks_again_after_four_fifths_of_a_lease_and_not_before()
     {
-        var told = PushPlan.Confirmed(Asked(), TimeSpan.FromDays(10), now);
-        Assert.Equal(told, plan.Next(told, offer, source, now.AddDays(8).AddSeconds(-1)));
-        var renewed = plan.Next(told, offer, source, now.AddDays(8))!;
+        var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
+        Assert.Equal(told, plan.RecordForNextRequest(told, offer, source, now.AddDays(8).AddSeconds(-1)));
+        var renewed = plan.RecordForNextRequest(told, offer, source, now.AddDays(8))!;
         Assert.Equal(
             (told.Token, told.Secret, now.AddDays(8), now.AddDays(10)),
             (renewed.Token, renewed.Secret, renewed.Asked, renewed.Until)
         );
-        Assert.Null(plan.Next(told, offer, source, now.AddDays(11))!.Until);
+        Assert.Null(plan.RecordForNextRequest(told, offer, source, now.AddDays(11))!.Until);
     }
 
     [Fact]
     public void asks_again_where_nobody_answered_or_the_answer_was_no()
     {
-        Assert.Equal(now, plan.Next(Asked(), offer, source, now.AddMinutes(59))!.Asked);
-        Assert.Equal(now.AddHours(1), plan.Next(Asked(), offer, source, now.AddHours(1))!.Asked);
-        var denied = PushPlan.Denied(PushPlan.Confirmed(Asked(), TimeSpan.FromDays(10), now), now);
+        Assert.Equal(now, plan.RecordForNextRequest(Asked(), offer, source, now.AddMinutes(59))!.Asked);
+        Assert.Equal(now.AddHours(1), plan.RecordForNextRequest(Asked(), offer, source, now.AddHours(1))!.Asked);
+        var denied = PushPlan.RecordAfterDenial(PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now), now);
         Assert.Null(denied.Until);
-        Assert.Equal(now, plan.Next(denied, offer, source, now.AddHours(23))!.Asked);
-        Assert.Equal(now.AddDays(1), plan.Next(denied, offer, source, now.AddDays(1))!.Asked);
+        Assert.Equal(now, plan.RecordForNextRequest(denied, offer, source, now.AddHours(23))!.Asked);
+        Assert.Equal(now.AddDays(1), plan.RecordForNextRequest(denied, offer, source, now.AddDays(1))!.Asked);
     }
 
     [Fact]
     public void agrees_on_another_secret_where_the_one_cannot_be_opened()
     {
         var asked = Asked() with { Secret = "AAAA" };
-        Assert.Null(plan.SecretOf(source, asked));
-        var next = plan.Next(asked, offer, source, now)!;
+        Assert.Null(plan.DecryptSecret(source, asked));
+        var next = plan.RecordForNextRequest(asked, offer, source, now)!;
         Assert.NotEqual(asked.Token, next.Token);
-        Assert.NotNull(plan.SecretOf(source, next));
+        Assert.NotNull(plan.DecryptSecret(source, next));
     }
 
     [Fact]
@@ -100,8 +100,8 @@ public class PlanningToBeTold
     {
         var asked = Asked();
         HubQuestion question = new(TokenOf(asked), "subscribe", offer.Topic, TimeSpan.FromDays(1));
-        Assert.Equal(now.AddDays(1), plan.Answered(source, asked, question, now)!.Until);
-        Assert.Null(plan.Answered(source, asked, question with { Mode = "denied" }, now)!.Until);
+        Assert.Equal(now.AddDays(1), plan.RecordAfterHubRequest(source, asked, question, now)!.Until);
+        Assert.Null(plan.RecordAfterHubRequest(source, asked, question with { Mode = "denied" }, now)!.Until);
         foreach (
             var other in new[]
             {
@@ -124,41 +124,41 @@ public class PlanningToBeTold
             }
         )
         {
-            Assert.Null(plan.Answered(source, asked, other, now));
+            Assert.Null(plan.RecordAfterHubRequest(source, asked, other, now));
         }
 
-        Assert.Null(plan.Answered(source, null, question, now));
+        Assert.Null(plan.RecordAfterHubRequest(source, null, question, now));
     }
 
     [Fact]
     public void reads_seldom_only_where_the_hub_has_told()
     {
         var usual = now.AddMinutes(20);
-        var told = PushPlan.Confirmed(Asked(), TimeSpan.FromDays(10), now);
-        Assert.Equal(usual, PushPlan.When(usual, null, now));
-        Assert.Equal(usual, PushPlan.When(usual, told, now));
-        Assert.Equal(usual, PushPlan.When(usual, Asked() with { IsProven = true }, now));
-        Assert.Equal(now + PushPlan.Seldom, PushPlan.When(usual, told with { IsProven = true }, now));
-        Assert.Equal(now.AddHours(10), PushPlan.When(now.AddHours(10), told with { IsProven = true }, now));
-        Assert.Null(PushPlan.When(null, told with { IsProven = true }, now));
+        var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
+        Assert.Equal(usual, PushPlan.NextPollTime(usual, null, now));
+        Assert.Equal(usual, PushPlan.NextPollTime(usual, told, now));
+        Assert.Equal(usual, PushPlan.NextPollTime(usual, Asked() with { IsProven = true }, now));
+        Assert.Equal(now + PushPlan.Seldom, PushPlan.NextPollTime(usual, told with { IsProven = true }, now));
+        Assert.Equal(now.AddHours(10), PushPlan.NextPollTime(now.AddHours(10), told with { IsProven = true }, now));
+        Assert.Null(PushPlan.NextPollTime(null, told with { IsProven = true }, now));
     }
 
     [Fact]
     public void reads_in_time_to_ask_again()
     {
-        var told = PushPlan.Confirmed(Asked(), TimeSpan.FromHours(2), now) with { IsProven = true };
-        Assert.Equal(now.AddHours(1.6), PushPlan.When(now.AddMinutes(20), told, now));
-        Assert.Equal(now.AddDays(2), PushPlan.When(now.AddDays(2), told, now.AddDays(1))); // it has ended
+        var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromHours(2), now) with { IsProven = true };
+        Assert.Equal(now.AddHours(1.6), PushPlan.NextPollTime(now.AddMinutes(20), told, now));
+        Assert.Equal(now.AddDays(2), PushPlan.NextPollTime(now.AddDays(2), told, now.AddDays(1))); // it has ended
     }
 
-    private static string TokenOf(PushRecord push) => plan.CallbackOf(source, push).Split('/')[^1];
+    private static string TokenOf(HubSubscriptionRecord push) => plan.CallbackUrlOf(source, push).Split('/')[^1];
 
-    private static PushRecord Asked() => plan.Next(null, offer, source, now)!;
+    private static HubSubscriptionRecord Asked() => plan.RecordForNextRequest(null, offer, source, now)!;
 
-    private static PushPlan Plan(Uri? address) => new(new(new Key()), new OutboundOptions { PublicAddress = address });
+    private static PushPlan Plan(Uri? address) => new(new(new Key()), new OutboundOptions { InstallationUrl = address });
 
     private sealed class Key : ISealingKey
     {
-        public byte[] OfSecrets { get; } = new byte[32];
+        public byte[] SecretsKey { get; } = new byte[32];
     }
 }

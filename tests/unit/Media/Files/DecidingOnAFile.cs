@@ -8,7 +8,7 @@ public class DecidingOnAFile
     private static readonly FileId id = new("fil-bbbbbbbbbbbb");
     private static readonly Caller editor = TestCaller.Editor(new("sagatun"));
     private static readonly StoredFile stored = StoredFile.None with { Owner = new("sagatun") };
-    private static readonly ReplacedFile earlier = new(new("sagatun"), new("fil-aaaaaaaaaaaa"), Last: 2);
+    private static readonly ReplacedFile earlier = new(new("sagatun"), new("fil-aaaaaaaaaaaa"), LastVersionNumber: 2);
 
     private static readonly FileDraft report = new(
         new("sagatun"),
@@ -21,7 +21,7 @@ public class DecidingOnAFile
         new("", FileReading.Nothing)
     );
 
-    private static readonly FileDraft replacement = report with { Replaces = earlier.Address };
+    private static readonly FileDraft replacement = report with { Replaces = earlier.FirstVersionId };
 
     [Fact]
     public void refuses_to_store_it_for_a_reader() =>
@@ -33,7 +33,7 @@ public class DecidingOnAFile
     [Fact]
     public void stores_a_replacement_as_the_next_version_at_the_same_address() =>
         Assert.Equal(
-            new FileStored(report.Owner, report.Hash, earlier.Address, Number: 3),
+            new FileStored(report.Owner, report.Hash, earlier.FirstVersionId, Number: 3),
             Assert.Single(StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier).Events)
         );
 

@@ -83,7 +83,7 @@ public class SeeingWhatReadersSee
         Assert.Equal(
             isFound,
             PersonalDataCheck
-                .Passages(Read(Office, Papers.Zip("xl/worksheets/sheet1.xml", $"<c><v>{value}</v></c>")).Unsearched)
+                .FindPassages(Read(Office, Papers.Zip("xl/worksheets/sheet1.xml", $"<c><v>{value}</v></c>")).Unsearched)
                 .Any()
         );
 
@@ -175,7 +175,7 @@ public class SeeingWhatReadersSee
 
     private static void AssertChecked(FileText text, bool isSearched)
     {
-        Assert.Contains(PersonalDataCheck.Passages($"{text.Text}\n{text.Unsearched}"), it =>
+        Assert.Contains(PersonalDataCheck.FindPassages($"{text.Text}\n{text.Unsearched}"), it =>
             it.What == $"{FindingKind.IdentityNumber}\n{Number}"
         );
         Assert.Equal(

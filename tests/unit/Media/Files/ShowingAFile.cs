@@ -31,7 +31,7 @@ public class ShowingAFile
     {
         EditablePage before = new() { Files = [report] };
         PageWritten written = new([], now);
-        var rows = PageDefinition.FileRows(
+        var rows = PageDefinition.FileUseStatements(
             new AppliedEvent<EditablePage, PageEvent>("om", written, before, before.With(written), Version: 2, now)
         );
         Assert.Equal(PictureAudience.Staff, (PictureAudience)(long)ValuesOf(rows, "UPDATE file_use SET audience")[0]!);

@@ -14,7 +14,7 @@ public class ChangingWithAnUpdate
     private static string[] Of(Update before, Update after) =>
         [
             .. FeedChanges
-                .Of(id, before, after, Version, Noon)
+                .DeriveEvents(id, before, after, Version, Noon)
                 .Select(it => $"{it.Change.GetType().Name[5..]} {it.Feed}"),
         ];
 
@@ -49,7 +49,7 @@ public class ChangingWithAnUpdate
     [Fact]
     public void changes_every_feed_when_it_is_revised()
     {
-        var changes = FeedChanges.Of(
+        var changes = FeedChanges.DeriveEvents(
             id,
             Accepted,
             Accepted.After(Accepted.Revise(Editor(Kbt), NoChange with { Tags = ["nytt"] })),
@@ -123,7 +123,7 @@ public class ChangingWithAnUpdate
     public void puts_what_is_old_where_it_would_stand()
     {
         var stands = Published.Feeds.ToDictionary(feed => feed, feed => (long)feed.Value.Length);
-        Assert.All(FeedChanges.Of(id, Inviting, Published, Version, Noon, stands), it =>
+        Assert.All(FeedChanges.DeriveEvents(id, Inviting, Published, Version, Noon, stands), it =>
             Assert.Equal(it.Feed.Value.Length, Assert.IsType<EntryJoined>(it.Change).Stands)
         );
     }
@@ -131,7 +131,7 @@ public class ChangingWithAnUpdate
     [Fact]
     public void is_recorded_with_the_decision_that_it_follows_from()
     {
-        var decision = FeedChanges.With(id, Inviting, Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
+        var decision = FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
         var shared = decision.SharedEvents!(Version, Noon);
         Assert.Equal(
             ["feed/f:all", "feed/f:centres/kbt", "feed/f:networks/knutepunkt", "feed/f:topics/hope"],
@@ -145,7 +145,7 @@ public class ChangingWithAnUpdate
     [Fact]
     public void is_nothing_where_the_decision_is_a_refusal_or_changes_nothing()
     {
-        Assert.Null(FeedChanges.With(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents);
-        Assert.Null(FeedChanges.With(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents);
+        Assert.Null(FeedChanges.AddToDecision(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents);
+        Assert.Null(FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents);
     }
 }

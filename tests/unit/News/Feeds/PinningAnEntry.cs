@@ -22,9 +22,9 @@ public class PinningAnEntry
     private static readonly PinContext editor = new(
         TestCaller.Editor(kbt),
         centre,
-        MayRead: true,
-        Coordinates: false,
-        IsClosed: false
+        MayReadFeed: true,
+        IsCoordinator: false,
+        IsNetworkClosed: false
     );
     private static readonly Feed pinned = Feed.Empty.With(new EntryPinned(update, noon.AddDays(1)));
 
@@ -110,10 +110,10 @@ public class PinningAnEntry
     [Fact]
     public void ends_on_time_and_no_earlier()
     {
-        Assert.Empty(pinned.EndPins(noon.AddDays(1).AddTicks(-1)).Events);
-        Assert.Equal([new EntryUnpinned(update)], pinned.EndPins(noon.AddDays(1)).Events.AsEnumerable());
-        Assert.Equal(noon.AddDays(1), pinned.NextEnd);
-        Assert.Null(pinned.With(new EntryUnpinned(update)).NextEnd);
+        Assert.Empty(pinned.RemoveExpiredPins(noon.AddDays(1).AddTicks(-1)).Events);
+        Assert.Equal([new EntryUnpinned(update)], pinned.RemoveExpiredPins(noon.AddDays(1)).Events.AsEnumerable());
+        Assert.Equal(noon.AddDays(1), pinned.NextPinExpiry);
+        Assert.Null(pinned.With(new EntryUnpinned(update)).NextPinExpiry);
     }
 
     [Fact]
@@ -142,17 +142,17 @@ public class PinningAnEntry
     {
         foreach (var feed in new[] { network, members })
         {
-            Assert.Null(Pin(editor with { Feed = feed, Coordinates = true }));
+            Assert.Null(Pin(editor with { Feed = feed, IsCoordinator = true }));
             Assert.Equal(FeedRefusals.NotYours, Pin(editor with { Feed = feed }));
             Assert.Equal(
                 CommonRefusals.NotAnEditor,
-                Pin(editor with { Feed = feed, Coordinates = true, By = editor.By with { Role = Role.Reader } })
+                Pin(editor with { Feed = feed, IsCoordinator = true, By = editor.By with { Role = Role.Reader } })
             );
             Assert.Equal(
                 MembershipRefusals.Closed,
-                Pin(editor with { Feed = feed, Coordinates = true, IsClosed = true })
+                Pin(editor with { Feed = feed, IsCoordinator = true, IsNetworkClosed = true })
             );
-            Assert.Null(pinned.Unpin(editor with { Feed = feed, Coordinates = true, IsClosed = true }, update).Refusal);
+            Assert.Null(pinned.Unpin(editor with { Feed = feed, IsCoordinator = true, IsNetworkClosed = true }, update).Refusal);
         }
     }
 
@@ -163,7 +163,7 @@ public class PinningAnEntry
         {
             Assert.Equal(
                 FeedRefusals.NotTheOperator,
-                Pin(editor with { Feed = feed, Coordinates = true, By = editor.By with { Role = Role.Leader } })
+                Pin(editor with { Feed = feed, IsCoordinator = true, By = editor.By with { Role = Role.Leader } })
             );
             Assert.Null(Pin(editor with { Feed = feed, By = Caller.System }));
         }
@@ -174,11 +174,11 @@ public class PinningAnEntry
     [Fact]
     public void tells_nobody_of_a_feed_that_they_may_not_know_of()
     {
-        Assert.Equal(FeedRefusals.NotFound, Pin(editor with { Feed = members, MayRead = false }));
-        Assert.Equal(FeedRefusals.NotFound, Pin(editor with { By = Caller.System, MayRead = false }));
+        Assert.Equal(FeedRefusals.NotFound, Pin(editor with { Feed = members, MayReadFeed = false }));
+        Assert.Equal(FeedRefusals.NotFound, Pin(editor with { By = Caller.System, MayReadFeed = false }));
         Assert.Equal(
             FeedRefusals.NotFound,
-            pinned.Unpin(editor with { Feed = members, MayRead = false }, update).Refusal
+            pinned.Unpin(editor with { Feed = members, MayReadFeed = false }, update).Refusal
         );
     }
 

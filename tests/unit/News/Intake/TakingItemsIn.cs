@@ -12,17 +12,17 @@ public class TakingItemsIn
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly SourceId source = new("src-a");
     private static readonly MergePair pair = new(new("upd-imported"), new("upd-own"));
-    private static readonly CentreIntake proposed = After(CentreIntake.None, CentreIntake.None.Propose(pair, source));
+    private static readonly CentreIntake proposed = After(CentreIntake.None, CentreIntake.None.ProposeMerge(pair, source));
 
     [Fact]
     public void an_item_known_by_all_its_keys_is_nothing_new() =>
-        Assert.Empty(CentreIntake.Recognise(pair.Imported, source, []).Events);
+        Assert.Empty(CentreIntake.RecordRecognisedItem(pair.Imported, source, []).Events);
 
     [Fact]
     public void a_pair_is_proposed_once() =>
         Assert.Equal(
             (1, 0),
-            (CentreIntake.None.Propose(pair, source).Events.Length, proposed.Propose(pair, source).Events.Length)
+            (CentreIntake.None.ProposeMerge(pair, source).Events.Length, proposed.ProposeMerge(pair, source).Events.Length)
         );
 
     [Fact]
@@ -30,13 +30,13 @@ public class TakingItemsIn
     {
         var dismissed = After(proposed, proposed.Dismiss(As(Role.Editor, "kbt"), kbt, pair));
         Assert.Empty(dismissed.Proposed);
-        Assert.Empty(dismissed.Propose(pair, source).Events);
+        Assert.Empty(dismissed.ProposeMerge(pair, source).Events);
         Assert.Equal(Decision.AlreadySo, dismissed.Dismiss(As(Role.Editor, "kbt"), kbt, pair));
     }
 
     [Fact]
     public void another_pair_of_the_same_update_is_another_question() =>
-        Assert.Single(proposed.Propose(pair with { Into = new("upd-third") }, source).Events);
+        Assert.Single(proposed.ProposeMerge(pair with { Into = new("upd-third") }, source).Events);
 
     [Theory]
     [InlineData("kbt", Role.Editor, null)]

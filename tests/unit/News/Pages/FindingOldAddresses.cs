@@ -47,10 +47,10 @@ public class FindingOldAddresses
     [Fact]
     public void leaves_a_path_of_this_site_alone_unless_the_host_had_it_before()
     {
-        Assert.Null(OldAddresses.Choose("/kurs", "b.example", isOnlyOfHost: true, known));
-        Assert.Equal("/sider/b-kontakt", OldAddresses.Choose("/kontakt", "b.example", isOnlyOfHost: true, known));
+        Assert.Null(OldAddresses.ChooseTarget("/kurs", "b.example", isOnlyOfHost: true, known));
+        Assert.Equal("/sider/b-kontakt", OldAddresses.ChooseTarget("/kontakt", "b.example", isOnlyOfHost: true, known));
     }
 
     private static string? Choose(string address, string host) =>
-        OldAddresses.Choose(address, host, isOnlyOfHost: false, known);
+        OldAddresses.ChooseTarget(address, host, isOnlyOfHost: false, known);
 }

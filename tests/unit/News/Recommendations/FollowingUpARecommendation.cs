@@ -17,8 +17,8 @@ public class FollowingUpARecommendation
         UpdateState.Published,
         IsMaterial: true,
         IsPublic: true,
-        Unknown: [],
-        Unattended: []
+        UnknownServices: [],
+        ServicesWithoutStaff: []
     );
 
     private static readonly ImmutableArray<WrittenRecommendation> two =
@@ -45,7 +45,7 @@ public class FollowingUpARecommendation
         );
         Assert.Equal(
             "recommendations.no_such_service",
-            Word(Write(ReportRecommendations.None, two, of: report with { Unknown = [Bikuben] }))
+            Word(Write(ReportRecommendations.None, two, of: report with { UnknownServices = [Bikuben] }))
         );
         Assert.Equal("recommendations.too_many", Word(Write(written, [.. Enumerable.Repeat(two[0], 51)])));
         Assert.Equal("yes", Word(Write(ReportRecommendations.None, [.. Enumerable.Repeat(two[0], 50)])));
@@ -68,7 +68,7 @@ public class FollowingUpARecommendation
     {
         Assert.Equal("recommendations.not_service", Word(Answer(written, 1, will, Editor(Sagatun))));
         Assert.Equal(Bikuben, answered.Find(1)!.Entries[^1].By);
-        Assert.Equal("yes", Word(Answer(written, 1, will, Editor(Sagatun), report with { Unattended = [Bikuben] })));
+        Assert.Equal("yes", Word(Answer(written, 1, will, Editor(Sagatun), report with { ServicesWithoutStaff = [Bikuben] })));
         Assert.Equal("recommendations.not_service", Word(Answer(written, 2, will, Editor(Bikuben))));
         Assert.Equal(Sagatun, After(written, it => Answer(it, 2, will, Editor(Sagatun))).Find(2)!.Entries[^1].By);
     }
@@ -90,8 +90,8 @@ public class FollowingUpARecommendation
     public void ends_when_both_have_looked_again_and_set_no_other_day()
     {
         Assert.Equal("recommendations.not_answered", Word(See(written, "Ingenting.", null)));
-        Assert.Equal(autumn, answered.Find(1)!.Again);
-        Assert.Null(After(answered, it => See(it, "Alle blir spurt.", null)).Find(1)!.Again);
+        Assert.Equal(autumn, answered.Find(1)!.FollowUpDate);
+        Assert.Null(After(answered, it => See(it, "Alle blir spurt.", null)).Find(1)!.FollowUpDate);
         Assert.Equal("yes", Word(See(answered, "Halvparten blir spurt.", autumn.AddYears(1), Editor(Bikuben))));
         Assert.Equal("recommendations.not_service", Word(See(answered, "Alle blir spurt.", null, Editor(Kbt))));
     }
@@ -123,11 +123,11 @@ public class FollowingUpARecommendation
         var again = After(answered, it => Answer(it, 1, will with { Text = "Fra høsten av." }, erases: true));
         Assert.Equal([false, true, false], again.Find(1)!.Entries.Select(it => it.Hash is null));
         Assert.Equal(
-            [written.Find(2)!.Written.Hash!],
+            [written.Find(2)!.LastWrittenEntry.Hash!],
             Erased(Write(answered, [two[0] with { Number = 1 }])).AsEnumerable()
         );
-        Assert.Equal(3, Erased(again.Erase(Noon)).Length);
-        Assert.Equal("so", Word(After(again, it => it.Erase(Noon)).Erase(Noon)));
+        Assert.Equal(3, Erased(again.EraseAll(Noon)).Length);
+        Assert.Equal("so", Word(After(again, it => it.EraseAll(Noon)).EraseAll(Noon)));
     }
 
     private static Decision<RecommendationEvent> Write(
@@ -135,7 +135,7 @@ public class FollowingUpARecommendation
         ImmutableArray<WrittenRecommendation> items,
         Caller? by = null,
         ReportFacts? of = null
-    ) => recommendations.Write(by ?? Editor(Sagatun), of ?? report, items, recommendations.TextsOf(items), Noon);
+    ) => recommendations.Write(by ?? Editor(Sagatun), of ?? report, items, recommendations.TextsToStore(items), Noon);
 
     private static Decision<RecommendationEvent> Answer(
         ReportRecommendations recommendations,
@@ -150,7 +150,7 @@ public class FollowingUpARecommendation
             of ?? report,
             number,
             answer,
-            recommendations.TextOf(number, RecommendationStep.Answered, answer.Text)?.Hash,
+            recommendations.TextToStore(number, RecommendationStep.Answered, answer.Text)?.Hash,
             erases,
             Noon,
             today
@@ -167,7 +167,7 @@ public class FollowingUpARecommendation
             report,
             1,
             text,
-            recommendations.TextOf(1, RecommendationStep.Seen, text)?.Hash,
+            recommendations.TextToStore(1, RecommendationStep.Seen, text)?.Hash,
             again,
             false,
             Noon,

@@ -18,9 +18,9 @@ public class DecidingAboutASource
         IsHeld: null,
         IsStopped: null
     );
-    private static readonly SourceAttempt well = new(
-        Failure: null,
-        Failures: 0,
+    private static readonly PollAttempt well = new(
+        FailureCode: null,
+        ConsecutiveFailures: 0,
         IsGone: false,
         MovedTo: null,
         SilentSince: null
@@ -29,7 +29,7 @@ public class DecidingAboutASource
         Source.None,
         Source.None.Register(As(Role.Editor, "kbt"), draft, true, noon)
     );
-    private static readonly Source healthy = After(unread, unread.Judge(well));
+    private static readonly Source healthy = After(unread, unread.RecordPollResult(well));
     private static readonly Source stopped = After(
         healthy,
         healthy.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = true }, closedCentres: [])
@@ -111,7 +111,7 @@ public class DecidingAboutASource
     {
         var by = As(role, organisation);
         Assert.All(
-            [healthy.Change(by, nothing, closedCentres: []).Refusal, healthy.Remove(by).Refusal, healthy.MayPoll(by)],
+            [healthy.Change(by, nothing, closedCentres: []).Refusal, healthy.Remove(by).Refusal, healthy.CheckCanPoll(by)],
             it => Assert.Equal(code, it?.Code)
         );
     }
@@ -131,34 +131,34 @@ public class DecidingAboutASource
     [Fact]
     public void two_failures_are_no_news_and_the_third_is_once()
     {
-        Assert.Empty(healthy.Judge(Failed(1)).Events);
-        Assert.Empty(healthy.Judge(Failed(2)).Events);
-        var failing = After(healthy, healthy.Judge(Failed(3)));
+        Assert.Empty(healthy.RecordPollResult(Failed(1)).Events);
+        Assert.Empty(healthy.RecordPollResult(Failed(2)).Events);
+        var failing = After(healthy, healthy.RecordPollResult(Failed(3)));
         Assert.Equal((SourceState.Failing, "source.timed_out"), (failing.State, failing.Reason));
-        Assert.Empty(failing.Judge(Failed(4)).Events);
+        Assert.Empty(failing.RecordPollResult(Failed(4)).Events);
         Assert.Equal(
             "source.not_found_there",
-            After(failing, failing.Judge(Failed(5) with { Failure = "source.not_found_there" })).Reason
+            After(failing, failing.RecordPollResult(Failed(5) with { FailureCode = "source.not_found_there" })).Reason
         );
-        Assert.Equal((SourceState.Healthy, null), StateOf(After(failing, failing.Judge(well))));
+        Assert.Equal((SourceState.Healthy, null), StateOf(After(failing, failing.RecordPollResult(well))));
     }
 
     [Fact]
     public void it_is_healthy_once_it_was_read_and_not_before()
     {
-        Assert.Equal((SourceState.Unread, true), (unread.State, unread.IsRead));
-        Assert.Empty(unread.Judge(Failed(2)).Events);
+        Assert.Equal((SourceState.Unread, true), (unread.State, unread.IsPolled));
+        Assert.Empty(unread.RecordPollResult(Failed(2)).Events);
         Assert.Equal(SourceState.Healthy, healthy.State);
-        Assert.Empty(healthy.Judge(well).Events);
+        Assert.Empty(healthy.RecordPollResult(well).Events);
     }
 
     [Fact]
     public void silence_is_told_once_and_ends_with_the_next_item()
     {
-        var silent = After(healthy, healthy.Judge(well with { SilentSince = noon }));
+        var silent = After(healthy, healthy.RecordPollResult(well with { SilentSince = noon }));
         Assert.Equal(SourceState.Silent, silent.State);
-        Assert.Empty(silent.Judge(well with { SilentSince = noon }).Events);
-        Assert.Equal(SourceState.Healthy, After(silent, silent.Judge(well)).State);
+        Assert.Empty(silent.RecordPollResult(well with { SilentSince = noon }).Events);
+        Assert.Equal(SourceState.Healthy, After(silent, silent.RecordPollResult(well)).State);
     }
 
     [Fact]
@@ -166,11 +166,11 @@ public class DecidingAboutASource
     {
         var gone = After(
             healthy,
-            healthy.Judge(new(Failure: "source.gone", Failures: 1, IsGone: true, MovedTo: null, SilentSince: null))
+            healthy.RecordPollResult(new(FailureCode: "source.gone", ConsecutiveFailures: 1, IsGone: true, MovedTo: null, SilentSince: null))
         );
         Assert.Equal((SourceState.Stopped, "source.gone"), StateOf(gone));
-        Assert.Empty(gone.Judge(well).Events);
-        Assert.Equal("source.is_stopped", gone.MayPoll(As(Role.Editor, "kbt"))?.Code);
+        Assert.Empty(gone.RecordPollResult(well).Events);
+        Assert.Equal("source.is_stopped", gone.CheckCanPoll(As(Role.Editor, "kbt"))?.Code);
         Assert.Equal(
             (SourceState.Unread, null),
             StateOf(
@@ -182,17 +182,17 @@ public class DecidingAboutASource
     [Fact]
     public void what_moved_for_good_is_read_there_from_now_on()
     {
-        var moved = After(healthy, healthy.Judge(well with { MovedTo = "https://example.org/ny" }));
+        var moved = After(healthy, healthy.RecordPollResult(well with { MovedTo = "https://example.org/ny" }));
         Assert.Equal("https://example.org/ny", moved.Settings!.Address);
-        Assert.Empty(moved.Judge(well with { MovedTo = "https://example.org/ny" }).Events);
+        Assert.Empty(moved.RecordPollResult(well with { MovedTo = "https://example.org/ny" }).Events);
     }
 
     [Fact]
     public void what_is_stopped_or_removed_is_not_judged() =>
-        Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.Judge(Failed(9)).Events));
+        Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.RecordPollResult(Failed(9)).Events));
 
-    private static SourceAttempt Failed(int times) =>
-        new(Failure: "source.timed_out", Failures: times, IsGone: false, MovedTo: null, SilentSince: null);
+    private static PollAttempt Failed(int times) =>
+        new(FailureCode: "source.timed_out", ConsecutiveFailures: times, IsGone: false, MovedTo: null, SilentSince: null);
 
     private static (SourceState State, string? Reason) StateOf(Source source) => (source.State, source.Reason);
 

@@ -129,17 +129,17 @@ public partial class ReadingHostileFeeds
     private static void CheckOutcome(ParsedFeed read)
     {
         var feed = FeedCleaner.Clean(read, "Bikuben", "nb");
-        var keys = ItemKeys.Of(feed.Items, "src-a");
+        var keys = ItemKeys.Compute(feed.Items, "src-a");
         Assert.Equal(feed.Items.Length, keys.Length);
         foreach (var item in feed.Items)
         {
             Assert.NotEmpty(item.Title);
             Assert.DoesNotContain(item.Title, char.IsControl);
-            Assert.All(item.Pictures.Append(item.Link ?? "https://example.org/"), it =>
+            Assert.All(item.PictureUrls.Append(item.Url ?? "https://example.org/"), it =>
                 Assert.Matches("^https?://", it)
             );
-            var html = HtmlSanitizer.OfMarkdown(item.Body);
-            Assert.Equal(html, HtmlSanitizer.OfHtml(html));
+            var html = HtmlSanitizer.RenderMarkdown(item.MarkdownBody);
+            Assert.Equal(html, HtmlSanitizer.SanitizeHtml(html));
             Assert.All(Href().Matches(html).Select(it => it.Groups[1].Value), it =>
                 Assert.Matches("^(https?://|mailto:|tel:|sms:)", it)
             );

@@ -19,7 +19,7 @@ public class ReadingWhatASourceHas
                             GivenFeeds.Item("Tog", "Vi går i tog.", "<pubDate>17. mai 2025 kl. 09.30</pubDate>")
                         ),
                         language
-                    ).Items
+                    ).NewOrChangedItems
                 )
                 .Published
         );
@@ -35,7 +35,7 @@ public class ReadingWhatASourceHas
                             GivenFeeds.Item("Tog", "Vi går i tog.", "<pubDate>2025-05-17 09:30:00</pubDate>"),
                             "<title>Nytt</title><language>en-US</language>"
                         )
-                    ).Items
+                    ).NewOrChangedItems
                 )
                 .Published
         );
@@ -48,9 +48,9 @@ public class ReadingWhatASourceHas
         );
         Assert.Equal(
             [At("2026-10-01T08:00:00Z"), At("2026-10-08T08:00:00Z"), At("2026-10-15T08:00:00Z")],
-            reading.Items.Select(it => it.Published!.Value)
+            reading.NewOrChangedItems.Select(it => it.Published!.Value)
         );
-        Assert.Equal(At("2026-10-15T08:00:00Z"), reading.Record.Times[0]);
+        Assert.Equal(At("2026-10-15T08:00:00Z"), reading.NextPollRecord.Times[0]);
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public class ReadingWhatASourceHas
                 .Single(
                     Read(
                         """{ "version": "https://jsonfeed.org/version/1.1", "title": "Nytt", "items": [ { "id": "1", "content_text": "Vi går i tog.", "date_modified": "2026-10-01T08:00:00Z" } ] }"""
-                    ).Items
+                    ).NewOrChangedItems
                 )
                 .Published
         );
@@ -72,8 +72,8 @@ public class ReadingWhatASourceHas
     private static DateTimeOffset At(string time) =>
         DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
 
-    private static SourceReading Read(string feed, string language = "nb") =>
-        SourceReader.Delivered(
+    private static SourcePollResult Read(string feed, string language = "nb") =>
+        SourceReader.ReadHubDelivery(
             new("src-a"),
             new(GivenFeeds.Address.AbsoluteUri, "Nettsiden", language, false),
             "Bikuben",

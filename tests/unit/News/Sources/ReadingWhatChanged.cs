@@ -24,7 +24,7 @@ public class ReadingWhatChanged
         );
         Assert.Equal(
             (3, 0),
-            (reading.Items.Select(it => it.Keys[0]).Distinct().Count(), reading.Record.Dropped.Length)
+            (reading.NewOrChangedItems.Select(it => it.Keys[0]).Distinct().Count(), reading.NextPollRecord.Dropped.Length)
         );
     }
 
@@ -33,26 +33,26 @@ public class ReadingWhatChanged
     {
         var first = Read(PollRecord.None, Item("1", "Yoga") + Item("2", "Kor"));
         var second = Read(
-            first.Record,
+            first.NextPollRecord,
             "<!-- et sted -->" + Item("1", "Yoga") + Item("2", "Korøvelse") + Item("3", "Tur")
         );
-        Assert.Equal(["Korøvelse", "Tur"], second.Items.Select(it => it.Text.Title).Order());
+        Assert.Equal(["Korøvelse", "Tur"], second.NewOrChangedItems.Select(it => it.Text.Title).Order());
     }
 
     [Fact]
     public void says_what_stands_there_twice()
     {
         var reading = Read(PollRecord.None, Item("1", "Yoga") + Item("1", "Yoga"));
-        Assert.Single(reading.Items);
-        Assert.Equal([DropCodes.Repeated], reading.Record.Dropped.Select(it => it.Code));
+        Assert.Single(reading.NewOrChangedItems);
+        Assert.Equal([DropCodes.Repeated], reading.NextPollRecord.Dropped.Select(it => it.Code));
     }
 
     [Fact]
     public void knows_items_again_whose_ids_are_others_each_time()
     {
         var first = Read(PollRecord.None, Item("a1", "Yoga") + Item("a2", "Kor"));
-        var second = Read(first.Record, Item("b1", "Yoga") + Item("b2", "Kor"));
-        Assert.All(second.Items, it => Assert.Contains(it.Keys, key => first.Items.Any(old => old.Keys[0] == key)));
+        var second = Read(first.NextPollRecord, Item("b1", "Yoga") + Item("b2", "Kor"));
+        Assert.All(second.NewOrChangedItems, it => Assert.Contains(it.Keys, key => first.NewOrChangedItems.Any(old => old.Keys[0] == key)));
     }
 
     [Theory]
@@ -60,35 +60,35 @@ public class ReadingWhatChanged
     public void takes_this_weeks_invitation_for_another_than_last_weeks(string last, string now)
     {
         var first = Read(PollRecord.None, Item("uke-41", "Åpent hus", "/nytt", last));
-        var second = Read(first.Record, Item("uke-42", "Åpent hus", "/nytt", now));
-        Assert.DoesNotContain(first.Items.Single().Keys[0], second.Items.Single().Keys);
+        var second = Read(first.NextPollRecord, Item("uke-42", "Åpent hus", "/nytt", now));
+        Assert.DoesNotContain(first.NewOrChangedItems.Single().Keys[0], second.NewOrChangedItems.Single().Keys);
     }
 
     [Fact]
     public void compares_words_once_where_an_earlier_release_read_it_last()
     {
         var first = Read(beforeItemsWereKept, Item("1", "Yoga"));
-        Assert.Equal("Yoga\nMeld deg på i resepsjonen.", first.Items.Single().Words);
-        Assert.All(Read(first.Record, Item("1", "Yoga på mandag")).Items, it => Assert.Null(it.Words));
+        Assert.Equal("Yoga\nMeld deg på i resepsjonen.", first.NewOrChangedItems.Single().Words);
+        Assert.All(Read(first.NextPollRecord, Item("1", "Yoga på mandag")).NewOrChangedItems, it => Assert.Null(it.Words));
     }
 
     [Fact]
     public void does_not_take_a_hubs_new_item_for_the_whole_document()
     {
         var first = Read(PollRecord.None, Item("1", "Yoga"));
-        var told = SourceReader.Delivered(
+        var told = SourceReader.ReadHubDelivery(
             new("src-a"),
             Settings,
             "Bikuben",
-            first.Record,
+            first.NextPollRecord,
             Bytes(Item("2", "Kor")),
             null,
             GivenFeeds.Now
         );
-        Assert.Empty(Read(told.Record, Item("1", "Yoga") + Item("2", "Kor")).Items);
+        Assert.Empty(Read(told.NextPollRecord, Item("1", "Yoga") + Item("2", "Kor")).NewOrChangedItems);
         Assert.Null(
             SourceReader
-                .Delivered(
+                .ReadHubDelivery(
                     new("src-a"),
                     Settings,
                     "Bikuben",
@@ -97,7 +97,7 @@ public class ReadingWhatChanged
                     null,
                     GivenFeeds.Now
                 )
-                .Record.Items
+                .NextPollRecord.Items
         );
     }
 
@@ -118,8 +118,8 @@ public class ReadingWhatChanged
     private static byte[] Bytes(string items) => Encoding.UTF8.GetBytes(GivenFeeds.Rss(items));
 
     /// <summary>A whole document, as its server gives it.</summary>
-    private static SourceReading Read(PollRecord before, string items) =>
-        SourceReader.Content(
+    private static SourcePollResult Read(PollRecord before, string items) =>
+        SourceReader.ParseContent(
             new("src-a"),
             Settings,
             "Bikuben",

@@ -19,7 +19,7 @@ public class ReadingWhatFetchRssWrites
             items.Select(it => it.Title)
         );
         Assert.Equal(2, keys.Select(it => it[0]).Distinct().Count());
-        Assert.Equal("Suppa er varm fra klokka tolv, og døra er åpen for alle. 🍲", items[0].Body);
+        Assert.Equal("Suppa er varm fra klokka tolv, og døra er åpen for alle. 🍲", items[0].MarkdownBody);
     }
 
     [Fact]
@@ -28,7 +28,7 @@ public class ReadingWhatFetchRssWrites
         var (items, _) = Read("bikuben", "Bikuben Regionalt Brukerstyrt senter");
         var item = Assert.Single(items);
         Assert.Equal("Kurs i selvstyrking på nyåret & plass til flere", item.Title);
-        Assert.Equal("Kurs i selvstyrking på nyåret & plass til flere. Meld deg på innen 15. desember.", item.Body);
+        Assert.Equal("Kurs i selvstyrking på nyåret & plass til flere. Meld deg på innen 15. desember.", item.MarkdownBody);
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public class ReadingWhatFetchRssWrites
                 "I dag står vi på stand på arrangementet Verdensdagen for psykisk helse på Nidaros DPS.",
                 "https://scontent.example/501_n.jpg"
             ),
-            (Assert.Single(items).Title, items[0].Pictures.Single())
+            (Assert.Single(items).Title, items[0].PictureUrls.Single())
         );
     }
 
@@ -50,7 +50,7 @@ public class ReadingWhatFetchRssWrites
         foreach (var name in (string[])["rom-agder", "bikuben", "varres"])
         {
             Assert.All(Read(name, "X").Items, it =>
-                Assert.DoesNotContain("fetchrss", it.Body + it.Title, StringComparison.OrdinalIgnoreCase)
+                Assert.DoesNotContain("fetchrss", it.MarkdownBody + it.Title, StringComparison.OrdinalIgnoreCase)
             );
         }
     }
@@ -61,8 +61,8 @@ public class ReadingWhatFetchRssWrites
         const string own =
             "Verdensdagen for psykisk helse\nVårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat.";
         var (items, _) = Read("varres", "Vårres regionalt brukerstyrt senter");
-        Assert.InRange(TextSimilarity.OfEvents(items[0].Plain, own), TextSimilarity.Asked, 1);
-        Assert.InRange(TextSimilarity.Of(items[0].Plain, own), 0, 0.5);
+        Assert.InRange(TextSimilarity.RareWordOverlap(items[0].PlainBody, own), TextSimilarity.Asked, 1);
+        Assert.InRange(TextSimilarity.TrigramSimilarity(items[0].PlainBody, own), 0, 0.5);
     }
 
     private static (IReadOnlyList<CleanItem> Items, IReadOnlyList<IReadOnlyList<ItemKey>> Keys) Read(
@@ -71,6 +71,6 @@ public class ReadingWhatFetchRssWrites
     )
     {
         var feed = FeedCleaner.Clean(GivenFeeds.Read(GivenFeeds.FetchRss(name)), centre, "nb");
-        return (feed.Items, [.. ItemKeys.Of(feed.Items, "src-x").Select(it => (IReadOnlyList<ItemKey>)it)]);
+        return (feed.Items, [.. ItemKeys.Compute(feed.Items, "src-x").Select(it => (IReadOnlyList<ItemKey>)it)]);
     }
 }

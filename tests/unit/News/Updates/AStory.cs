@@ -96,8 +96,8 @@ public class AStory
         Do(_update.Answer(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
         Do(_update.Withdraw(Editor(Kbt), "Feil", "hash", Noon));
         Assert.Empty(Showing());
-        Assert.All(_feeds.Values, it => Assert.False(it.Known!.Present));
-        Assert.Equal(UpdateRefusals.Withdrawn, _update.Hidden(As("public")));
+        Assert.All(_feeds.Values, it => Assert.False(it.Known!.IsPresent));
+        Assert.Equal(UpdateRefusals.Withdrawn, _update.CheckVisible(As("public")));
     }
 
     private void Accept(string centre) => Do(_update.Answer(Editor(new(centre)), new(centre), ConsentAnswer.Accept));
@@ -110,7 +110,7 @@ public class AStory
         var before = _update;
         _update = before.After(decision);
         _version += decision.Events.Length;
-        foreach (var (feed, change) in FeedChanges.Of(new("upd-aaaaaaaa"), before, _update, _version, Noon))
+        foreach (var (feed, change) in FeedChanges.DeriveEvents(new("upd-aaaaaaaa"), before, _update, _version, Noon))
         {
             _feeds.TryAdd(feed, new());
             _feeds[feed].Take(change, _version);

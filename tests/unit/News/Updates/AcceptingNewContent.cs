@@ -35,7 +35,7 @@ public class AcceptingNewContent
     public void is_not_undone_by_a_later_correction()
     {
         var corrected = New.Written("Det motsatte!", UpdateChangeKind.Correction);
-        Assert.Empty(corrected.Accepted);
+        Assert.Empty(corrected.AcceptedCentres);
         Assert.Equal(1, Assert.Single(corrected.Unconfirmed).Writing);
     }
 
@@ -71,9 +71,9 @@ public class AcceptingNewContent
             .Written("Velkommen.", UpdateChangeKind.Correction)
             .Written("Velkommen!!", UpdateChangeKind.Correction);
         var accepted = corrected.After(corrected.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 2));
-        Assert.Equal([Varres], accepted.Accepted);
+        Assert.Equal([Varres], accepted.AcceptedCentres);
         Assert.Equal([new(Varres, 2) { Writing = 2 }], accepted.Unconfirmed.ToArray());
-        Assert.Contains(Varres, accepted.Unread.ToArray());
+        Assert.Contains(Varres, accepted.CentresWithUnread.ToArray());
     }
 
     [Fact]
@@ -89,9 +89,9 @@ public class AcceptingNewContent
         var followed = Accepted
             .After(Accepted.Read(Editor(Kbt), Kbt))
             .Written("Nytt sted.", UpdateChangeKind.Automatic);
-        Assert.Equal([Varres], followed.Accepted);
+        Assert.Equal([Varres], followed.AcceptedCentres);
         Assert.Empty(followed.Unconfirmed);
-        Assert.Empty(followed.Unread);
+        Assert.Empty(followed.CentresWithUnread);
     }
 
     [Fact]
@@ -109,19 +109,19 @@ public class AcceptingNewContent
                         }
                     )
                 )
-                .Accepted
+                .AcceptedCentres
         );
 
     [Fact]
     public void tells_the_owner_of_each_answer_until_it_is_read()
     {
         var answered = Published.Answered(ConsentAnswer.Decline);
-        Assert.Equal([Kbt], answered.Unread.ToArray());
+        Assert.Equal([Kbt], answered.CentresWithUnread.ToArray());
         Assert.Equal(UpdateRefusals.NotYourCentre, answered.Read(Editor(Varres), Kbt).Refusal);
 
         var read = answered.After(answered.Read(Editor(Kbt), Kbt));
 
-        Assert.Empty(read.Unread);
+        Assert.Empty(read.CentresWithUnread);
         Assert.Equal("so", Word(read.Read(Editor(Kbt), Kbt)));
     }
 
@@ -131,10 +131,10 @@ public class AcceptingNewContent
         var corrected = Accepted
             .After(Accepted.Read(Editor(Kbt), Kbt))
             .Written("Velkommen.", UpdateChangeKind.Correction);
-        Assert.Equal([Varres], corrected.Unread.ToArray());
+        Assert.Equal([Varres], corrected.CentresWithUnread.ToArray());
         var read = corrected.After(corrected.Read(Editor(Varres), Varres));
-        Assert.Empty(read.Unread);
-        Assert.Equal([Varres], read.Written("Velkommen hit.", UpdateChangeKind.Correction).Unread.ToArray());
+        Assert.Empty(read.CentresWithUnread);
+        Assert.Equal([Varres], read.Written("Velkommen hit.", UpdateChangeKind.Correction).CentresWithUnread.ToArray());
     }
 
     [Fact]

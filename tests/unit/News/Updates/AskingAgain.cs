@@ -46,15 +46,15 @@ public class AskingAgain
 
     [Fact]
     public void a_centre_that_was_never_asked_is_refused() =>
-        Assert.Equal(UpdateRefusals.CannotAskAgain, Rewritten(declined).AskAgain(Editor(Kbt), [Bikuben]).Refusal);
+        Assert.Equal(UpdateRefusals.CannotAskAgain, Rewritten(declined).ReinviteDeclined(Editor(Kbt), [Bikuben]).Refusal);
 
     [Fact]
     public void only_the_owner_asks() =>
-        Assert.Equal(UpdateRefusals.NotTheOwner, Rewritten(declined).AskAgain(Editor(Varres), [Varres]).Refusal);
+        Assert.Equal(UpdateRefusals.NotTheOwner, Rewritten(declined).ReinviteDeclined(Editor(Varres), [Varres]).Refusal);
 
-    private static string Asking(Update update) => Word(update.AskAgain(Editor(Kbt), [Varres]));
+    private static string Asking(Update update) => Word(update.ReinviteDeclined(Editor(Kbt), [Varres]));
 
-    private static Update Asked(Update update) => update.After(update.AskAgain(Editor(Kbt), [Varres]));
+    private static Update Asked(Update update) => update.After(update.ReinviteDeclined(Editor(Kbt), [Varres]));
 
     private static Update Answered(Update update, ConsentAnswer answer) =>
         update.After(update.Answer(Editor(Varres), Varres, answer));

@@ -46,7 +46,7 @@ public class CheckingContent
     [Fact]
     public void a_member_organisation_must_name_a_network()
     {
-        var ofMember = NothingMissing with { IsOfMember = true };
+        var ofMember = NothingMissing with { IsOwnedByMember = true };
         Assert.Equal("yes", Decide(Content, ofMember));
         Assert.Equal("update.owner_not_a_centre", Decide(Content with { Networks = [] }, ofMember));
     }

@@ -37,9 +37,9 @@ public class DeletingADraft
     [Fact]
     public void hides_it_from_everybody()
     {
-        Assert.Equal("update.deleted", Word(Deleted.Hidden(Editor(Kbt))));
-        Assert.Equal("update.deleted", Word(Deleted.Hidden(Editor(Varres))));
-        Assert.Equal("update.not_found", Word(Deleted.Hidden(Editor(Bikuben))));
+        Assert.Equal("update.deleted", Word(Deleted.CheckVisible(Editor(Kbt))));
+        Assert.Equal("update.deleted", Word(Deleted.CheckVisible(Editor(Varres))));
+        Assert.Equal("update.not_found", Word(Deleted.CheckVisible(Editor(Bikuben))));
         Assert.Equal("update.deleted", Word(Deleted.Publish(Editor(Kbt), NothingMissing, Noon)));
         Assert.Equal("update.deleted", Word(Deleted.Revise(Editor(Kbt), NoChange)));
     }
@@ -50,31 +50,31 @@ public class DeletingADraft
         var planned = Inviting.After(Inviting.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon));
         var deleted = planned.After(planned.Delete(Editor(Kbt), Noon));
         var back = deleted.After(deleted.Restore(Editor(Kbt)));
-        Assert.Equal((UpdateState.Inviting, null, null), (back.State, back.PublishAt, back.Due));
+        Assert.Equal((UpdateState.Inviting, null, null), (back.State, back.PublishAt, back.NextDeadline));
         Assert.Equal(Inviting.Others, back.Others);
     }
 
     [Fact]
     public void erases_it_after_thirty_days_unless_it_is_restored()
     {
-        Assert.Equal(Noon.AddDays(30), Deleted.Due);
-        Assert.Equal("so", Word(Deleted.DiscardWhenDue("r", "hash", Noon.AddDays(29))));
-        Assert.Equal("yes", Word(Deleted.DiscardWhenDue("r", "hash", Noon.AddDays(30))));
+        Assert.Equal(Noon.AddDays(30), Deleted.NextDeadline);
+        Assert.Equal("so", Word(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(29))));
+        Assert.Equal("yes", Word(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30))));
         Assert.Equal(
             "so",
-            Word(Deleted.After(Deleted.Restore(Editor(Kbt))).DiscardWhenDue("r", "hash", Noon.AddDays(30)))
+            Word(Deleted.After(Deleted.Restore(Editor(Kbt))).WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)))
         );
     }
 
     [Fact]
     public void stays_due_until_its_texts_are_erased()
     {
-        var withdrawn = Deleted.After(Deleted.DiscardWhenDue("r", "hash", Noon.AddDays(30)));
-        Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.Due));
+        var withdrawn = Deleted.After(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)));
+        Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.NextDeadline));
 
         var erased = withdrawn.After(
             withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Hashes.Texts, "hash", Noon.AddDays(30))
         );
-        Assert.Null(erased.Due);
+        Assert.Null(erased.NextDeadline);
     }
 }

@@ -95,7 +95,7 @@ public class DraftingAnUpdate
                 {
                     Content = Content with
                     {
-                        Texts = [.. Update.Languages.Select(it => new UpdateText(it, "Tittel", ""))],
+                        Texts = [.. Update.SupportedLanguages.Select(it => new UpdateText(it, "Tittel", ""))],
                     },
                 }
             ).Refusal
@@ -139,7 +139,7 @@ public class DraftingAnUpdate
     public void is_refused_when_the_owner_is_no_centre() =>
         Assert.Equal(
             UpdateRefusals.OwnerCannotPublish,
-            Decide(Written, facts: NothingMissing with { NotCentres = [Kbt] }).Refusal
+            Decide(Written, facts: NothingMissing with { NonCentres = [Kbt] }).Refusal
         );
 
     [Fact]
@@ -153,7 +153,7 @@ public class DraftingAnUpdate
                 },
                 facts: NothingMissing with
                 {
-                    NotCentres = [new("ks"), new("napha")],
+                    NonCentres = [new("ks"), new("napha")],
                 }
             ).Refusal
         );
@@ -184,8 +184,8 @@ public class DraftingAnUpdate
     [Fact]
     public void is_refused_with_a_network_that_is_none() =>
         Assert.Equal(
-            UpdateRefusals.NotNetworks("nowhere"),
-            Decide(Written, facts: NothingMissing with { NotNetworks = [new("nowhere")] }).Refusal
+            UpdateRefusals.UnknownNetworks("nowhere"),
+            Decide(Written, facts: NothingMissing with { UnknownNetworks = [new("nowhere")] }).Refusal
         );
 
     [Fact]

@@ -57,7 +57,7 @@ internal static class Example
 
     public static Caller Leader(OrganisationId of) => TestCaller.Leader(of);
 
-    public static ContentHashes SaidIn(UpdateContent content) => UpdateTexts.Of(content).Said;
+    public static ContentHashes SaidIn(UpdateContent content) => UpdateTexts.ToHashesAndTexts(content).Said;
 
     public static Update After(this Update update, Decision<UpdateEvent> decision) =>
         decision.Refusal is { } refusal
@@ -80,7 +80,7 @@ internal static class Example
         return update.Revise(
             by,
             change,
-            UpdateTexts.Changed(update.Hashes, change),
+            UpdateTexts.ApplyChange(update.Hashes, change),
             content,
             NothingMissing,
             now ?? Noon

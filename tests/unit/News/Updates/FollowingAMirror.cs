@@ -11,27 +11,27 @@ public class FollowingAMirror
 
     [Fact]
     public void new_labels_leave_the_post_unlocked() =>
-        Assert.False(mirrored.With(mirrored.WritingOf(labelled, Noon)).IsLocked);
+        Assert.False(mirrored.With(mirrored.CreateContentEvent(labelled, Noon)).IsLockedAgainstMirroring);
 
     [Fact]
     public void new_labels_with_a_picture_lock_the_post() =>
-        Assert.True(mirrored.With(mirrored.WritingOf(labelled with { Picture = new("pic-aaaaaaaa") }, Noon)).IsLocked);
+        Assert.True(mirrored.With(mirrored.CreateContentEvent(labelled with { Picture = new("pic-aaaaaaaa") }, Noon)).IsLockedAgainstMirroring);
 
     [Fact]
     public void a_post_locked_by_labels_in_an_earlier_release_stays_locked() =>
-        Assert.True(mirrored.With(new UpdateRevised(2, labelled, Noon)).IsLocked);
+        Assert.True(mirrored.With(new UpdateRevised(2, labelled, Noon)).IsLockedAgainstMirroring);
 
     [Fact]
     public void the_sound_of_a_source_stays_and_the_mirrors_own_goes()
     {
         MediaLink sound = new(MediaKind.Sound, "https://senteret.example/1.mp3");
         ImportedFrom source = new(new("src-website0"), LinkHash: null, labelled.Texts[0]);
-        var history = PostHistory.Of([("", new UpdateDrafted(Kbt, labelled, Noon, Noon, Imported: source))]);
+        var history = PostHistory.FromEvents([("", new UpdateDrafted(Kbt, labelled, Noon, Noon, Imported: source))]);
         PostRevision first = new(history, Content with { Media = [sound] }, PostWriter.Mirror);
 
         var stored = Content with { Media = [sound with { Url = "https://senteret.example/2.mp3" }, sound] };
         PostRevision second = new(first.History, stored, PostWriter.Mirror);
 
-        Assert.Equal(sound, Assert.Single(second.Merge(bare with { Media = [] }).Media!.Value));
+        Assert.Equal(sound, Assert.Single(second.MergeWithOthersParts(bare with { Media = [] }).Media!.Value));
     }
 }

@@ -38,7 +38,7 @@ public class FollowingASource
             Hashes = published.Hashes with { Networks = [own, added], Topics = ["hope", "x"] },
         };
         var cancelled = Follow(labelled, cancellation);
-        Assert.Equal(HashOf(cancellation), cancelled.Readable.Single());
+        Assert.Equal(HashOf(cancellation), cancelled.UnredactedTexts.Single());
         Assert.True(cancelled.Feeds.SetEquals(labelled.Feeds));
     }
 
@@ -65,7 +65,7 @@ public class FollowingASource
         var inTwo = Follow(ofMember with { Hashes = ofMember.Hashes with { Networks = [own, added] } }, removal);
 
         Assert.Contains(FeedId.OfNetwork(added), inTwo.Feeds);
-        Assert.Equal(HashOf(cancellation), inTwo.Readable.Single());
+        Assert.Equal(HashOf(cancellation), inTwo.UnredactedTexts.Single());
         Assert.Equal(UpdateState.Withdrawn, Follow(ofMember, removal).State);
         Assert.Equal(UpdateState.Unknown, Follow(Update.None, removal).State);
     }
@@ -79,15 +79,15 @@ public class FollowingASource
     {
         var withdrawn = published.With(new UpdateWithdrawn("reason", now));
         Assert.Same(withdrawn, Follow(withdrawn, cancellation));
-        Assert.Empty(new AnnouncementDecision(cancellation, [], now).TextsOf(withdrawn));
+        Assert.Empty(new AnnouncementDecision(cancellation, [], now).TextsToStore(withdrawn));
     }
 
     [Fact]
     public void keeps_a_withdrawn_consent_until_the_party_joins_again()
     {
         var refused = published.With(new ConsentGiven(partner, ConsentState.Withdrawn));
-        Assert.Empty(Follow(refused, cancellation).Accepted);
-        Assert.Single(Follow(refused, cancellation with { Joined = [partner] }).Accepted);
+        Assert.Empty(Follow(refused, cancellation).AcceptedCentres);
+        Assert.Single(Follow(refused, cancellation with { Joined = [partner] }).AcceptedCentres);
     }
 
     [Theory, InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
@@ -95,7 +95,7 @@ public class FollowingASource
     {
         var edited = published with { Hashes = published.Hashes with { Texts = [edit] } };
         var after = Follow(edited, cancellation with { ReplacesEdits = replaces, ErasesEarlier = erases });
-        Assert.Equal(stays ? edit : HashOf(cancellation), after.Readable.Single());
+        Assert.Equal(stays ? edit : HashOf(cancellation), after.UnredactedTexts.Single());
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public class FollowingASource
     {
         TextsRedacted erasure = new(1, ["nb"], [HashOf(invitation).Hash], "reason", now);
         var resumed = Follow(Follow(published, cancellation).With(erasure), invitation);
-        Assert.NotEqual(HashOf(cancellation), Assert.Single(resumed.Readable));
+        Assert.NotEqual(HashOf(cancellation), Assert.Single(resumed.UnredactedTexts));
     }
 
     [Theory, InlineData(1), InlineData(2), InlineData(3)]
@@ -111,7 +111,7 @@ public class FollowingASource
     {
         var events = new AnnouncementDecision(invitation, [], now).Decide(Update.None);
         var completed = Follow(Update.None.With(events[..steps]), invitation);
-        Assert.Equal((UpdateState.Published, ConsentState.Accepted), (completed.State, completed.Others.Of(partner)));
+        Assert.Equal((UpdateState.Published, ConsentState.Accepted), (completed.State, completed.Others.ConsentOf(partner)));
     }
 
     private static TextHash HashOf(Announcement wanted) =>

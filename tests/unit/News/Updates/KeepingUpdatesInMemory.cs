@@ -16,7 +16,7 @@ public class KeepingUpdatesInMemory
             Activate(i);
         }
 
-        active.Use(first);
+        active.MarkUsed(first);
         Assert.Empty(deactivated);
 
         Activate(-1);
@@ -31,7 +31,7 @@ public class KeepingUpdatesInMemory
         Activate(0);
         for (var i = 1; i <= 2 * ActiveUpdates.Most; i++)
         {
-            active.Forget(Activate(i));
+            active.Remove(Activate(i));
         }
 
         Assert.Empty(deactivated);
@@ -40,7 +40,7 @@ public class KeepingUpdatesInMemory
     private LinkedListNode<Action> Activate(int number)
     {
         LinkedListNode<Action> node = new(() => deactivated.Add(number));
-        active.Use(node);
+        active.MarkUsed(node);
         return node;
     }
 }

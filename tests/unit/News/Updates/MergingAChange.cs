@@ -48,7 +48,7 @@ public class MergingAChange
     public void a_new_byline_keeps_the_files_and_links_that_are_stored_with_it()
     {
         var merged = Merge(changes["byline"]);
-        var text = Assert.Single(merged.Texts, it => it.Hash == merged.ApplyTo(hashes).Attached);
+        var text = Assert.Single(merged.TextsToStore, it => it.Hash == merged.ApplyTo(hashes).Attached);
         var attachments = Attachments.Of(text.Body);
 
         Assert.Equal(("Styret", stored.OriginalUrl), (attachments.Byline, attachments.OriginalUrl));
@@ -114,7 +114,7 @@ public class MergingAChange
         var edited = before.With(new UpdateEdited(hashes with { Topics = [] }));
         RevisionDecision revision = new(before, Merge(changes["tags"]), NothingMissing)
         {
-            Replaced = new(new(["names"], [new("fil-old")], "reason"), before.Writings),
+            FilesToErase = new(new(["names"], [new("fil-old")], "reason"), before.Writings),
         };
 
         Assert.IsType<TextsRedacted>(revision.Decide(before, Editor(Kbt), Noon).Events[^1]);

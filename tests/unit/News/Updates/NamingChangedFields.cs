@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Updates;
 public class NamingChangedFields
 {
     [Fact]
-    public void an_unchanged_update_has_none() => Assert.Empty(Published.ChangedSince(Published));
+    public void an_unchanged_update_has_none() => Assert.Empty(Published.FieldsChangedSince(Published));
 
     [Fact]
     public void content_comes_before_consents_and_state()
@@ -24,7 +24,7 @@ public class NamingChangedFields
 
         Assert.Equal(
             "texts.nn texts.nb topics tags networks audience picture pictures media originalDate centres.varres state publishAt",
-            string.Join(' ', changed.ChangedSince(Draft))
+            string.Join(' ', changed.FieldsChangedSince(Draft))
         );
     }
 
@@ -32,6 +32,6 @@ public class NamingChangedFields
     public void a_new_file_is_not_named_as_media()
     {
         var changed = Draft with { Hashes = Draft.Hashes with { Files = [new("fil-a")], Attached = "hash" } };
-        Assert.Equal("files", Assert.Single(changed.ChangedSince(Draft)));
+        Assert.Equal("files", Assert.Single(changed.FieldsChangedSince(Draft)));
     }
 }

@@ -98,9 +98,9 @@ public class WithdrawingAnUpdate
 
     [Fact]
     public void leaves_a_tombstone_for_the_public() =>
-        Assert.Equal(UpdateRefusals.Withdrawn, Withdrawn.Hidden(As("public")));
+        Assert.Equal(UpdateRefusals.Withdrawn, Withdrawn.CheckVisible(As("public")));
 
     [Fact]
     public void of_what_was_never_out_leaves_nothing_for_the_public() =>
-        Assert.Equal(UpdateRefusals.NotFound, Dropped.Hidden(As("public")));
+        Assert.Equal(UpdateRefusals.NotFound, Dropped.CheckVisible(As("public")));
 }

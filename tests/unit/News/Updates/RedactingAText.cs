@@ -60,7 +60,7 @@ public class RedactingAText
     public void is_possible_after_the_withdrawal()
     {
         var redacted = Withdrawn.After(Withdrawn.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
-        Assert.True(redacted.Readable.IsEmpty);
+        Assert.True(redacted.UnredactedTexts.IsEmpty);
     }
 
     [Fact]

@@ -23,16 +23,16 @@ public class RestoringAMirroredUpdate
         UpdateWithdrawn lost = new("second", noon, isAtSource);
         UpdateRemovals removals = new();
         var steps = removals
-            .In(new(backup, [lost], backup.With(lost), backup.SystemEditor, default))
+            .RemovalsIn(new(backup, [lost], backup.With(lost), backup.SystemEditor, default))
             .Where(it => !it.IsReversed);
 
         var restored = backup;
         foreach (var step in steps)
         {
-            var events = removals.Repeat(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon)).Events;
+            var events = removals.RepeatRemoval(restored, step, new RemovalContext("update/u:upd-aaaaaaaa", noon)).Events;
             restored = events.IsDefaultOrEmpty ? restored : restored.With(events);
         }
 
-        Assert.Equal((UpdateState.Withdrawn, !isAtSource), (restored.State, restored.IsLocked));
+        Assert.Equal((UpdateState.Withdrawn, !isAtSource), (restored.State, restored.IsLockedAgainstMirroring));
     }
 }

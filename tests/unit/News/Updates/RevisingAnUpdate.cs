@@ -18,7 +18,7 @@ public class RevisingAnUpdate
         var without = Draft.After(Draft.Revise(Editor(Kbt), NoChange with { Networks = [] }));
         var forMembers = NoChange with { Audience = Audience.Members };
         var (said, readBefore) = (
-            UpdateTexts.Changed(without.Hashes, forMembers),
+            UpdateTexts.ApplyChange(without.Hashes, forMembers),
             Content with
             {
                 Audience = Audience.Members,

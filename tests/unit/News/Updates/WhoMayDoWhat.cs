@@ -44,7 +44,7 @@ public class WhoMayDoWhat
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "yes", "yes")]
     public void sees_it(string caller, params string[] expected) =>
-        Assert.Equal(expected, states.Select(it => Word(In(it).Hidden(As(caller)))));
+        Assert.Equal(expected, states.Select(it => Word(In(it).CheckVisible(As(caller)))));
 
     [Theory]
     [InlineData(
@@ -428,8 +428,8 @@ public class WhoMayDoWhat
     [InlineData("other editor", false)]
     [InlineData("public", false)]
     public void sees_more_of_a_published_update_than_the_public(string caller, bool expected) =>
-        Assert.Equal(expected, Published.Concerns(As(caller)));
+        Assert.Equal(expected, Published.IsInvolved(As(caller)));
 
     [Fact]
-    public void nothing_concerns_anybody_before_it_is_written() => Assert.False(Update.None.Concerns(As("operator")));
+    public void nothing_concerns_anybody_before_it_is_written() => Assert.False(Update.None.IsInvolved(As("operator")));
 }

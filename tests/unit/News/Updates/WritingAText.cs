@@ -30,7 +30,7 @@ public class WritingAText
     public void keeps_what_was_written_as_it_is() =>
         Assert.Equal(
             ("*Tittel*", "**Tekst**"),
-            (WrittenText.Of("*Tittel*", "**Tekst**").Title, WrittenText.Of("*Tittel*", "**Tekst**").Body)
+            (WrittenText.ToStored("*Tittel*", "**Tekst**").Title, WrittenText.ToStored("*Tittel*", "**Tekst**").Body)
         );
 
     [Theory]
@@ -47,26 +47,26 @@ public class WritingAText
     [InlineData("<script>alert(1)</script>", "")]
     [InlineData("1 &lt; 2 &amp; 3", "1 < 2 & 3")]
     [InlineData("`kode`", "kode")]
-    public void begins_as_plain_text(string body, string summary) => Assert.Equal(summary, WrittenText.Summary(body));
+    public void begins_as_plain_text(string body, string summary) => Assert.Equal(summary, WrittenText.Summarise(body));
 
     [Fact]
-    public void of_280_characters_is_whole() => Assert.Equal(280, WrittenText.Summary(new string('a', 280)).Length);
+    public void of_280_characters_is_whole() => Assert.Equal(280, WrittenText.Summarise(new string('a', 280)).Length);
 
     [Fact]
     public void of_more_ends_in_an_ellipsis() =>
-        Assert.Equal(new string('a', 279) + "…", WrittenText.Summary(new string('a', 281)));
+        Assert.Equal(new string('a', 279) + "…", WrittenText.Summarise(new string('a', 281)));
 
     [Fact]
     public void is_cut_between_words()
     {
-        var summary = WrittenText.Summary(string.Join(' ', Enumerable.Repeat("senter", 100)));
+        var summary = WrittenText.Summarise(string.Join(' ', Enumerable.Repeat("senter", 100)));
         Assert.EndsWith(" senter…", summary, StringComparison.Ordinal);
     }
 
     [Fact]
     public void is_cut_inside_a_word_that_is_longer_than_half()
     {
-        var summary = WrittenText.Summary("kort " + new string('a', 400));
+        var summary = WrittenText.Summarise("kort " + new string('a', 400));
         Assert.Equal(280, summary.Length);
     }
 
@@ -79,7 +79,7 @@ public class WritingAText
     {
         for (var before = 0; before < 12; before++)
         {
-            var summary = WrittenText.Summary(
+            var summary = WrittenText.Summarise(
                 new string('x', before) + string.Concat(Enumerable.Repeat(character, 300))
             );
             var characters = StringInfo.ParseCombiningCharacters(summary).Length;
@@ -92,7 +92,7 @@ public class WritingAText
     public void begins_within_a_very_long_one() =>
         Assert.StartsWith(
             "ord ord",
-            WrittenText.Summary(string.Concat(Enumerable.Repeat("ord ", 50_000))),
+            WrittenText.Summarise(string.Concat(Enumerable.Repeat("ord ", 50_000))),
             StringComparison.Ordinal
         );
 
@@ -103,5 +103,5 @@ public class WritingAText
     [InlineData("*a ")]
     [InlineData("<b>")]
     public void nested_without_end_is_taken_all_the_same(string nesting) =>
-        Assert.True(WrittenText.Of("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length <= 280);
+        Assert.True(WrittenText.ToStored("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length <= 280);
 }

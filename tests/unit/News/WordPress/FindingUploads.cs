@@ -80,7 +80,7 @@ public sealed class FindingUploads : IDisposable
         var text = WordPressText.Of(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ =>
             null
         );
-        var addresses = NetworkBackend.Sources.Cleaning.CleanText.Of(text.Html, new(Site), null).Pictures;
+        var addresses = NetworkBackend.Sources.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
         var uploads = Uploads(null);
 
         var taken = uploads.ShownIn(Item(0, ""), text, addresses).Where(it => uploads.ReasonAgainst(it) is null);
@@ -104,7 +104,7 @@ public sealed class FindingUploads : IDisposable
     private static string Shown(string html)
     {
         var text = WordPressText.Of(html, _ => null);
-        var address = NetworkBackend.Sources.Cleaning.CleanText.Of(text.Html, new(Site), null).Pictures;
+        var address = NetworkBackend.Sources.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
         return Path.GetFileName(
             new Uri(Assert.Single(Uploads(null).ShownIn(Item(9, ""), text, address)).Upload!.Address).AbsolutePath
         );

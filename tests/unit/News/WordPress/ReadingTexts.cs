@@ -113,7 +113,7 @@ public class ReadingTexts
     /// <summary>Escapes and ways to break a line are another matter.</summary>
     private static string Markdown(WordPressText text) =>
         CleanText
-            .Of(text.Html, null, null)
+            .FromHtml(text.Html, null, null)
             .Markdown.Replace("\\\n", "\n", StringComparison.Ordinal)
             .Replace("\\", "", StringComparison.Ordinal);
 }

@@ -10,7 +10,7 @@ public class ClosingACentre
     private static readonly OrganisationId id = new("kbtt");
     private static readonly OrganisationId right = new("kbt");
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-    private static readonly ClosingContext quiet = new(ExpectsPeople: false, HasSources: false, IsSuccessorOpen: true);
+    private static readonly ClosingContext quiet = new(HasUpcomingItems: false, HasNewsSources: false, IsSuccessorOpen: true);
     private static readonly Centre centre = Centre.None.With(
         new CentreCreated(
             new(
@@ -51,11 +51,11 @@ public class ClosingACentre
 
     [Fact]
     public void is_refused_while_people_would_come_in_vain() =>
-        Assert.Equal(CentreRefusals.ExpectsPeople, Close(quiet with { ExpectsPeople = true }).Refusal);
+        Assert.Equal(CentreRefusals.ExpectsPeople, Close(quiet with { HasUpcomingItems = true }).Refusal);
 
     [Fact]
     public void is_refused_while_news_is_imported() =>
-        Assert.Equal(CentreRefusals.HasSources, Close(quiet with { HasSources = true }).Refusal);
+        Assert.Equal(CentreRefusals.HasSources, Close(quiet with { HasNewsSources = true }).Refusal);
 
     [Fact]
     public void leads_nobody_to_itself_or_to_a_closed_one()

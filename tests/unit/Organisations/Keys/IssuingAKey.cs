@@ -227,5 +227,5 @@ public class PresentingAKey
 
     [Fact]
     public void leaves_no_secret_in_a_log() =>
-        Assert.DoesNotContain(Secret, key.View(id, Secret, null).ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(Secret, key.ToView(id, Secret, null).ToString(), StringComparison.Ordinal);
 }

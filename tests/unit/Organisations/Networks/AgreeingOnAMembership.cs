@@ -10,18 +10,18 @@ public class AgreeingOnAMembership
     private static readonly DateOnly today = new(2026, 3, 1);
     private static readonly MembershipContext nobody = new(
         NetworkExists: true,
-        IsClosed: false,
+        IsNetworkClosed: false,
         OrganisationExists: true,
-        ForNetwork: false,
-        ForMember: false,
+        MayActForNetwork: false,
+        MayActForMember: false,
         IsOperator: false
     );
-    private static readonly MembershipContext coordinator = nobody with { ForNetwork = true };
-    private static readonly MembershipContext member = nobody with { ForMember = true };
+    private static readonly MembershipContext coordinator = nobody with { MayActForNetwork = true };
+    private static readonly MembershipContext member = nobody with { MayActForMember = true };
     private static readonly MembershipContext oper = nobody with
     {
-        ForNetwork = true,
-        ForMember = true,
+        MayActForNetwork = true,
+        MayActForMember = true,
         IsOperator = true,
     };
     private static readonly Membership none = Membership.None;
@@ -208,16 +208,16 @@ public class AgreeingOnAMembership
     [Fact]
     public void is_over_when_the_network_is_closed()
     {
-        Assert.Equal(MembershipRefusals.Closed, none.Invite(coordinator with { IsClosed = true }, "member").Refusal);
-        Assert.Equal(MembershipRefusals.Closed, none.Apply(member with { IsClosed = true }, "member").Refusal);
-        Assert.Equal(MembershipRefusals.Closed, invited.Accept(member with { IsClosed = true }, null, today).Refusal);
-        Assert.Equal(MembershipRefusals.Closed, active.Leave(member with { IsClosed = true }, today).Refusal);
-        Assert.Equal(MembershipRefusals.Closed, active.Leave(coordinator with { IsClosed = true }, today).Refusal);
+        Assert.Equal(MembershipRefusals.Closed, none.Invite(coordinator with { IsNetworkClosed = true }, "member").Refusal);
+        Assert.Equal(MembershipRefusals.Closed, none.Apply(member with { IsNetworkClosed = true }, "member").Refusal);
+        Assert.Equal(MembershipRefusals.Closed, invited.Accept(member with { IsNetworkClosed = true }, null, today).Refusal);
+        Assert.Equal(MembershipRefusals.Closed, active.Leave(member with { IsNetworkClosed = true }, today).Refusal);
+        Assert.Equal(MembershipRefusals.Closed, active.Leave(coordinator with { IsNetworkClosed = true }, today).Refusal);
     }
 
     [Fact]
     public void of_a_closed_network_can_be_brought_in_by_the_operator() =>
-        Assert.Null(invited.Accept(oper with { IsClosed = true }, null, today).Refusal);
+        Assert.Null(invited.Accept(oper with { IsNetworkClosed = true }, null, today).Refusal);
 
     [Fact]
     public void needs_a_network() =>
@@ -234,7 +234,7 @@ public class AgreeingOnAMembership
     public void a_yes_is_recorded_only_by_the_network_for_an_invited_organisation_without_staff()
     {
         RecordedYes yes = new(TakesPart: true);
-        var unattended = coordinator with { IsUnattended = true };
+        var unattended = coordinator with { HasNoEditorOrLeader = true };
         var invitedAgain = invited.With(invited.Leave(member, today).Events[0]).With(new MemberInvited("member"));
 
         Assert.Equal("yes", Word(invited.RecordYes(unattended, yes)));
@@ -243,7 +243,7 @@ public class AgreeingOnAMembership
         Assert.Equal("membership.not_coordinator", Word(invited.RecordYes(member, yes)));
         Assert.Equal("membership.nothing_to_accept", Word(left.RecordYes(unattended, yes)));
         Assert.Equal("membership.has_declined", Word(invitedAgain.RecordYes(unattended, yes)));
-        Assert.Equal("network.closed", Word(invited.RecordYes(unattended with { IsClosed = true }, yes)));
+        Assert.Equal("network.closed", Word(invited.RecordYes(unattended with { IsNetworkClosed = true }, yes)));
     }
 
     [Theory, InlineData(true), InlineData(false)]
@@ -255,10 +255,10 @@ public class AgreeingOnAMembership
         RemovalContext context = new("membership/m:a/b", TestClock.Now);
 
         var restored = backup;
-        foreach (var step in removals.In(new(backup, ended.Events, backup.With(ended.Events[0]), Caller.System, today)))
+        foreach (var step in removals.RemovalsIn(new(backup, ended.Events, backup.With(ended.Events[0]), Caller.System, today)))
         {
             restored = removals
-                .Repeat(restored, step, context)
+                .RepeatRemoval(restored, step, context)
                 .Events.Aggregate(restored, (it, change) => it.With(change));
         }
 

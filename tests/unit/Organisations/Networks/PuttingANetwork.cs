@@ -41,7 +41,7 @@ public class PuttingANetwork
     [Fact]
     public void leaves_kind_national_period_and_reopening_to_the_operator()
     {
-        NetworkContext lastDay = new(profile.To!.Value, Coordinates: true, IsNameTaken: true);
+        NetworkContext lastDay = new(profile.To!.Value, LeadsCoordinator: true, IsNameTaken: true);
         var longer = profile with { To = new(2019, 1, 1) };
         var national = Network.None.With(new NetworkCreated(profile with { Kind = NetworkKind.National }));
 
@@ -72,7 +72,7 @@ public class PuttingANetwork
     [InlineData("Pa\u030A vei")]
     [InlineData("På\u200Bvei 🌱")]
     public void takes_other_spellings_for_the_same_name(string name) =>
-        Assert.Equal(NetworkNames.KeyOf("På vei"), NetworkNames.KeyOf(name));
+        Assert.Equal(NetworkNames.ComparisonKeyOf("På vei"), NetworkNames.ComparisonKeyOf(name));
 
     [Fact]
     public void is_refused_to_a_leader_who_does_not_coordinate() =>

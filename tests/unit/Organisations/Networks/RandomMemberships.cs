@@ -103,10 +103,10 @@ public class RandomMemberships
                 "coordinator",
                 new(
                     NetworkExists: true,
-                    IsClosed: false,
+                    IsNetworkClosed: false,
                     OrganisationExists: true,
-                    ForNetwork: true,
-                    ForMember: true,
+                    MayActForNetwork: true,
+                    MayActForMember: true,
                     IsOperator: true
                 )
             )

@@ -27,11 +27,11 @@ public class RemovingAJointText
         var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
         var editor = TestCaller.Editor(shown.Owner);
 
-        var erasure = Assert.Single(removed.AcknowledgeRemoval(editor, network, Stream).ExtraStatements!.Value);
+        var erasure = Assert.Single(removed.AcknowledgeNetworkRemoval(editor, network, Stream).ExtraStatements!.Value);
 
         Assert.True(erasure.ErasesTextWithHash!("hash"));
         Assert.NotNull(
-            removed.AcknowledgeRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal
+            removed.AcknowledgeNetworkRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal
         );
     }
 
@@ -40,11 +40,11 @@ public class RemovingAJointText
     {
         ResponseRemovals removals = new();
         var events = shown.RemoveNetwork(network, "hash").Events;
-        var step = Assert.Single(removals.In(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue)));
+        var step = Assert.Single(removals.RemovalsIn(new(shown, events, shown.With(events), Caller.System, DateOnly.MinValue)));
 
-        var restored = shown.With(removals.Repeat(shown, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
+        var restored = shown.With(removals.RepeatRemoval(shown, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
 
         Assert.Null(restored.Profile.Network);
-        Assert.Empty(removals.Repeat(restored, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
+        Assert.Empty(removals.RepeatRemoval(restored, step, new(Stream, DateTimeOffset.UnixEpoch)).Events);
     }
 }

@@ -11,17 +11,17 @@ public class SynchronisingMemberships
     private static readonly DateOnly before = new(2018, 1, 1);
     private static readonly MembershipContext nobody = new(
         NetworkExists: true,
-        IsClosed: false,
+        IsNetworkClosed: false,
         OrganisationExists: true,
-        ForNetwork: false,
-        ForMember: false,
+        MayActForNetwork: false,
+        MayActForMember: false,
         IsOperator: false
     );
-    private static readonly MembershipContext coordinator = nobody with { ForNetwork = true };
+    private static readonly MembershipContext coordinator = nobody with { MayActForNetwork = true };
     private static readonly MembershipContext oper = nobody with
     {
-        ForNetwork = true,
-        ForMember = true,
+        MayActForNetwork = true,
+        MayActForMember = true,
         IsOperator = true,
     };
     private static readonly Membership none = Membership.None;
@@ -31,10 +31,10 @@ public class SynchronisingMemberships
     private static readonly Membership left = active.With(new MemberLeft(today));
     private static readonly SyncContext known = new(
         NetworkExists: true,
-        IsClosed: false,
-        ForNetwork: true,
+        IsNetworkClosed: false,
+        MayActForNetwork: true,
         IsOperator: false,
-        Unknown: []
+        UnknownOrganisations: []
     );
     private static readonly ImmutableArray<SyncEntry> list =
     [
@@ -94,7 +94,7 @@ public class SynchronisingMemberships
         );
         Assert.Equal(
             MembershipRefusals.NotForTheNetwork,
-            applied.Sync(nobody with { ForMember = true }, "member", null, today).Refusal
+            applied.Sync(nobody with { MayActForMember = true }, "member", null, today).Refusal
         );
         Assert.Equal(MembershipRefusals.NotForTheNetwork, none.Sync(nobody, "member", null, today).Refusal);
     }
@@ -115,11 +115,11 @@ public class SynchronisingMemberships
     {
         Assert.Equal(
             MembershipRefusals.Closed,
-            active.Sync(coordinator with { IsClosed = true }, "observer", null, today).Refusal
+            active.Sync(coordinator with { IsNetworkClosed = true }, "observer", null, today).Refusal
         );
-        Assert.Null(none.Sync(oper with { IsClosed = true }, "observer", before, today).Refusal);
-        Assert.Equal(MembershipRefusals.Closed, Begin(known with { IsClosed = true }, list));
-        Assert.Null(Begin(known with { IsClosed = true, IsOperator = true }, list));
+        Assert.Null(none.Sync(oper with { IsNetworkClosed = true }, "observer", before, today).Refusal);
+        Assert.Equal(MembershipRefusals.Closed, Begin(known with { IsNetworkClosed = true }, list));
+        Assert.Null(Begin(known with { IsNetworkClosed = true, IsOperator = true }, list));
     }
 
     [Fact]
@@ -136,13 +136,13 @@ public class SynchronisingMemberships
     public void is_refused_as_a_whole()
     {
         Assert.Equal(NetworkRefusals.NotFound, Begin(known with { NetworkExists = false }, list));
-        Assert.Equal(MembershipRefusals.NotForTheNetwork, Begin(known with { ForNetwork = false }, list));
+        Assert.Equal(MembershipRefusals.NotForTheNetwork, Begin(known with { MayActForNetwork = false }, list));
     }
 
     [Fact]
     public void names_the_entries_that_are_to_blame()
     {
-        Assert.Equal(("membership.no_organisation", "1"), Blamed(Begin(known with { Unknown = [new("napha")] }, list)));
+        Assert.Equal(("membership.no_organisation", "1"), Blamed(Begin(known with { UnknownOrganisations = [new("napha")] }, list)));
         Assert.Equal(
             ("membership.unknown_role", "0"),
             Blamed(Begin(known, list.SetItem(0, list[0] with { Role = "boss" })))
@@ -164,7 +164,7 @@ public class SynchronisingMemberships
         var begun = MembershipSync.None.With(new SyncBegun(2));
         Assert.Equal([new SyncBegun(2)], MembershipSync.None.Begin(known, list, today).Events.ToArray());
         Assert.True(
-            begun.Begin(known with { ForNetwork = false }, list, today) is { Refusal: null, Events.IsEmpty: true }
+            begun.Begin(known with { MayActForNetwork = false }, list, today) is { Refusal: null, Events.IsEmpty: true }
         );
         Assert.IsType<SyncFinished>(begun.Finish([]).Events.Single());
         Assert.True(begun.With(new SyncFinished([])).Finish([]) is { Refusal: null, Events.IsEmpty: true });

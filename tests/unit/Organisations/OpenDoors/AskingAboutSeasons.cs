@@ -21,22 +21,22 @@ public class AskingAboutSeasons
     [InlineData(2027, 3, 28, null)]
     [InlineData(2027, 6, 1, Season.Summer)]
     public void begins_some_weeks_before(int year, int month, int day, Season? season) =>
-        Assert.Equal(season, Seasons.Question(hours, new(year, month, day))?.Season);
+        Assert.Equal(season, Seasons.UnansweredQuestion(hours, new(year, month, day))?.Season);
 
     [Fact]
     public void ends_with_an_answer_for_every_day()
     {
         DateOnly today = new(2026, 12, 10);
-        Assert.NotNull(Seasons.Question(With(new(new(2026, 12, 24), null, [])), today)); // 31 December is open
-        Assert.Null(Seasons.Question(With(new(new(2026, 12, 24), new(2027, 1, 1), [])), today));
-        Assert.Null(Seasons.Question(With(new(new(2026, 12, 24), new(2027, 1, 1), [], AsUsual: true)), today));
+        Assert.NotNull(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), null, [])), today)); // 31 December is open
+        Assert.Null(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [])), today));
+        Assert.Null(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), new(2027, 1, 1), [], AsUsual: true)), today));
     }
 
     [Fact]
     public void asks_no_centre_without_hours_or_visits()
     {
-        Assert.Null(Seasons.Question(hours with { Week = WeeklyTimes.None }, new(2026, 12, 10)));
-        Assert.Null(Seasons.Question(hours with { Visits = Visits.NoVisits }, new(2026, 12, 10)));
+        Assert.Null(Seasons.UnansweredQuestion(hours with { Week = WeeklyTimes.None }, new(2026, 12, 10)));
+        Assert.Null(Seasons.UnansweredQuestion(hours with { Visits = Visits.NoVisits }, new(2026, 12, 10)));
     }
 
     private static CentreHours With(WeeklyException answer) => hours with { Week = hours.Week.With(answer) };

@@ -39,7 +39,7 @@ public class FindingAPlace
     [InlineData("9170", "Longyearbyen")]
     [InlineData("Kautokeino/Guovdageainnu", "Kautokeino")]
     public void takes_names_as_people_type_them(string typed, string name) =>
-        Assert.Equal(name, PlaceNames.Find(typed)[0].Name);
+        Assert.Equal(name, PlaceNames.FindByNameOrPostcode(typed)[0].Name);
 
     [Theory]
     [InlineData("rus")]
@@ -47,7 +47,7 @@ public class FindingAPlace
     [InlineData("hjelp i dag")]
     [InlineData("")]
     [InlineData("Stockholm")]
-    public void finds_none_in_other_words(string typed) => Assert.Empty(PlaceNames.Find(typed));
+    public void finds_none_in_other_words(string typed) => Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
 
     [Theory]
     [InlineData("elvrum", "Elverum")]
@@ -58,8 +58,8 @@ public class FindingAPlace
     [InlineData("Storgata 1, 2406 Elvrum", "Elverum")]
     public void guesses_what_was_meant(string typed, string name)
     {
-        Assert.Empty(PlaceNames.Find(typed));
-        Assert.Equal(name, PlaceNames.Guess(typed)[0].Name);
+        Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
+        Assert.Equal(name, PlaceNames.GuessPlaces(typed)[0].Name);
     }
 
     [Theory]
@@ -69,28 +69,28 @@ public class FindingAPlace
     [InlineData("hvor som helst")]
     [InlineData("konferanse 2025")]
     [InlineData("2025 konferanse")]
-    public void guesses_nothing_far_from_a_name(string typed) => Assert.Empty(PlaceNames.Guess(typed));
+    public void guesses_nothing_far_from_a_name(string typed) => Assert.Empty(PlaceNames.GuessPlaces(typed));
 
     [Fact]
     public void chooses_among_places_of_one_name_by_the_postcode() =>
-        Assert.Equal("Østfold", Assert.Single(PlaceNames.Find("1592 Våler")).Area);
+        Assert.Equal("Østfold", Assert.Single(PlaceNames.FindByNameOrPostcode("1592 Våler")).CountyOrMunicipality);
 
     [Fact]
-    public void knows_all_municipalities_and_more() => Assert.True(PlaceList.All.Places.Count > 2000);
+    public void knows_all_municipalities_and_more() => Assert.True(PlaceList.Instance.Places.Count > 2000);
 
     [Fact]
     public void asks_which_of_two_is_meant()
     {
-        Assert.Equal(["Våler, Østfold", "Våler, Innlandet"], PlaceNames.Find("våler").Select(it => it.FullName));
-        Assert.Equal("Innlandet", Assert.Single(PlaceNames.Find("Våler, Innlandet")).Area);
-        Assert.Equal("Østfold", Assert.Single(PlaceNames.Find("valer (ostfold)")).Area);
-        Assert.Equal(["Telemark", "Nordland"], PlaceNames.Find("Bø").Select(it => it.Area));
+        Assert.Equal(["Våler, Østfold", "Våler, Innlandet"], PlaceNames.FindByNameOrPostcode("våler").Select(it => it.FullName));
+        Assert.Equal("Innlandet", Assert.Single(PlaceNames.FindByNameOrPostcode("Våler, Innlandet")).CountyOrMunicipality);
+        Assert.Equal("Østfold", Assert.Single(PlaceNames.FindByNameOrPostcode("valer (ostfold)")).CountyOrMunicipality);
+        Assert.Equal(["Telemark", "Nordland"], PlaceNames.FindByNameOrPostcode("Bø").Select(it => it.CountyOrMunicipality));
     }
 
     [Fact]
     public void leads_from_elverum_to_hamar()
     {
-        var doors = new OpenCentres(houses, now).From(PlaceNames.Find("Elverum")[0]);
+        var doors = new OpenCentres(houses, now).ByDistanceFrom(PlaceNames.FindByNameOrPostcode("Elverum")[0]);
         Assert.Equal(
             ["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"],
             doors.Select(it => it.Centre.Value)
@@ -108,9 +108,9 @@ public class FindingAPlace
 
         Assert.Equal(
             new(new("sagatun"), "62 50 97 55"),
-            new OpenCentres(all, now).Doors.Single(it => it.Centre.Value == "midtpunktet").Instead
+            new OpenCentres(all, now).InDisplayOrder.Single(it => it.Centre.Value == "midtpunktet").Instead
         );
-        Assert.All(new OpenCentres(all, now.AddHours(9)).Doors, it => Assert.Null(it.Instead));
+        Assert.All(new OpenCentres(all, now.AddHours(9)).InDisplayOrder, it => Assert.Null(it.Instead));
     }
 
     private static CentreWithHours Centre(string id, string place, string? region, string? telephone = null) =>

@@ -45,7 +45,7 @@ public class FindingHelp
     ]
     [InlineData("someone to talk to", "116 123"), InlineData("hearing voices", "116 117")]
     public void gives_help_or_a_place_first(string typed, string target) =>
-        Assert.Equal(target, HelpWordMatches.Of(typed, DefaultHelpWords.All).FirstOrDefault()?.Target);
+        Assert.Equal(target, HelpWordMatches.FindTargets(typed, DefaultHelpWords.All).FirstOrDefault()?.Target);
 
     [Theory]
     [InlineData("årsmøte")]
@@ -56,20 +56,20 @@ public class FindingHelp
     [InlineData("")]
     [InlineData("*")]
     public void leaves_other_searches_alone(string typed) =>
-        Assert.Empty(HelpWordMatches.Of(typed, DefaultHelpWords.All));
+        Assert.Empty(HelpWordMatches.FindTargets(typed, DefaultHelpWords.All));
 
     [Fact]
     public void follows_the_centres_own_words()
     {
         HelpEntry own = new(["kaffe"], [new(HelpKind.Centre, "sagatun", "")]);
-        Assert.Equal("sagatun", Assert.Single(HelpWordMatches.Of("kaffe", [own])).Target);
-        Assert.Empty(HelpWordMatches.Of("alkohol", [own]));
+        Assert.Equal("sagatun", Assert.Single(HelpWordMatches.FindTargets("kaffe", [own])).Target);
+        Assert.Empty(HelpWordMatches.FindTargets("alkohol", [own]));
     }
 
     /// <summary>Nobody can take the help numbers away from somebody in a crisis, not by mistake either.</summary>
     [Fact]
     public void keeps_the_help_numbers_for_words_of_crisis() =>
-        Assert.Equal(["113", "116 117", "116 123"], HelpWordMatches.Of("selvmord", []).Select(it => it.Target));
+        Assert.Equal(["113", "116 117", "116 123"], HelpWordMatches.FindTargets("selvmord", []).Select(it => it.Target));
 
     [Fact]
     public void says_everything_in_both_languages() =>
@@ -88,7 +88,7 @@ public class FindingHelp
     {
         var stored = DefaultHelpWords.Crisis.LeadsTo[2] with { TitleInEnglish = null, TextInEnglish = null };
 
-        Assert.Equal("Someone to talk to", DefaultHelpWords.Translated(stored).TitleInEnglish);
-        Assert.Null(DefaultHelpWords.Translated(stored with { Text = "Bare på hverdager." }).TextInEnglish);
+        Assert.Equal("Someone to talk to", DefaultHelpWords.WithEnglishTexts(stored).TitleInEnglish);
+        Assert.Null(DefaultHelpWords.WithEnglishTexts(stored with { Text = "Bare på hverdager." }).TextInEnglish);
     }
 }

@@ -31,9 +31,9 @@ public class ForecastingDoors
         )
         {
             OpenCentres street = new(houses, now);
-            Assert.Equal(street.Doors.AsEnumerable(), copy.Doors(now));
+            Assert.Equal(street.InDisplayOrder.AsEnumerable(), copy.Doors(now));
             Assert.Equal(
-                street.From(NetworkBackend.Places.PlaceNames.Find("Elverum")[0]).AsEnumerable(),
+                street.ByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0]).AsEnumerable(),
                 copy.Near("elverum", now)!.Doors
             );
         }
@@ -76,7 +76,7 @@ public class ForecastingDoors
         );
 
     private static DoorCopy Copy(CentreWithHours[] houses, DateTimeOffset now) =>
-        new(new SiteContext(SiteWords.Bokmal, "", "/", now), Forecasts.Of(houses, now), Change: 7, now);
+        new(new SiteContext(SiteWords.Bokmal, "", "/", now), OpeningForecasts.Compute(houses, now), Change: 7, now);
 
     private static CentreWithHours[] Houses(DateOnly today)
     {
@@ -111,7 +111,7 @@ public class ForecastingDoors
                 "55 00 00 01",
                 usual with
                 {
-                    Checked = today.AddDays(1 - DoorDays.DaysUntilUnchecked),
+                    Checked = today.AddDays(1 - OpeningDays.DaysUntilUnchecked),
                 }
             ),
         ];

@@ -5,7 +5,7 @@ using NetworkBackend.Waiting;
 
 namespace NetworkBackend.Tests.OpenDoors;
 
-/// <summary>What <see cref="Whereabouts.Of"/> makes of the town and the address of a centre, an offering or an activity.</summary>
+/// <summary>What <see cref="PlaceLocator.Locate"/> makes of the town and the address of a centre, an offering or an activity.</summary>
 public class PlacingACentre
 {
     [Theory]
@@ -17,7 +17,7 @@ public class PlacingACentre
     [InlineData("Nes", "3540 Nesbyen", "Nes, Buskerud")]
     [InlineData("Eide", "Eidevegen 1, 4885 Grimstad", "Grimstad, Agder")]
     public void lets_the_postcode_decide_between_places_of_one_name(string town, string address, string place) =>
-        Assert.Equal(place, Whereabouts.Of(town, address, region: "Vestland")?.FullName);
+        Assert.Equal(place, PlaceLocator.Locate(town, address, region: "Vestland")?.FullName);
 
     [Theory]
     [InlineData("Våler", "Innlandet", "Innlandet")]
@@ -27,7 +27,7 @@ public class PlacingACentre
     [InlineData("Bø", "Sortland", "Nordland")]
     [InlineData("Bø", "Hele landet", "Telemark")]
     public void lets_the_region_decide_without_a_postcode(string town, string region, string county) =>
-        Assert.Equal(county, Whereabouts.Of(town, "Storgata 1", region)?.Area);
+        Assert.Equal(county, PlaceLocator.Locate(town, "Storgata 1", region)?.CountyOrMunicipality);
 
     [Theory]
     [InlineData("Elverum", "Storgata 1, 2317 Hamar")]
@@ -35,7 +35,7 @@ public class PlacingACentre
     [InlineData("Grue", "Storgata 1, 2260 Kirkenær")]
     [InlineData("Tynset", "Granli")]
     public void keeps_a_town_that_leaves_no_doubt(string town, string address) =>
-        Assert.Equal(town, Whereabouts.Of(town, address, region: null)?.Name);
+        Assert.Equal(town, PlaceLocator.Locate(town, address, region: null)?.Name);
 
     [Theory]
     [InlineData(
@@ -64,7 +64,7 @@ public class PlacingACentre
     [InlineData("Tynset", "Tynset", "Tynset rådhus", "Storgata 1 Tynset")]
     [InlineData("Ski", "Ski bibliotek", "Storgata 1, Ski", "1400 Ski")]
     public void finds_the_town_in_a_line(string town, params string[] lines) =>
-        Assert.All(lines, line => Assert.Equal(town, Whereabouts.Of(town: null, line, region: null)?.Name));
+        Assert.All(lines, line => Assert.Equal(town, PlaceLocator.Locate(town: null, line, region: null)?.Name));
 
     [Fact]
     public void takes_no_street_or_room_for_a_town() =>
@@ -89,7 +89,7 @@ public class PlacingACentre
                 "Innlandet",
                 "Hammar",
             ],
-            (string line) => Assert.Null(Whereabouts.Of(town: null, line, region: null))
+            (string line) => Assert.Null(PlaceLocator.Locate(town: null, line, region: null))
         );
 
     [Theory]
@@ -100,11 +100,11 @@ public class PlacingACentre
     [InlineData("Hamar", "Storgata 12", null)]
     [InlineData(null, null, null)]
     public void asks_staff_for_the_postcode_if_it_is_needed(string? town, string? address, string? task) =>
-        Assert.Equal(task, PlaceTasks.Of(Profile(town, address), hours: null).SingleOrDefault()?.Type);
+        Assert.Equal(task, PlaceTasks.MissingPostcodeTasks(Profile(town, address), hours: null).SingleOrDefault()?.Type);
 
     [Fact]
     public void asks_nothing_of_a_centre_that_takes_no_visits() =>
-        Assert.Empty(PlaceTasks.Of(Profile(town: null, "Postboks 12"), new(new([], []), Visits.NoVisits)));
+        Assert.Empty(PlaceTasks.MissingPostcodeTasks(Profile(town: null, "Postboks 12"), new(new([], []), Visits.NoVisits)));
 
     private static CentreProfile Profile(string? town, string? address) =>
         new(

@@ -30,19 +30,19 @@ public class SayingWhetherADoorIsOpen
     [InlineData("2026-12-20T12:00+01:00", DoorState.ClosedToday, "2026-12-21T00:00+01:00")]
     public void follows_the_hours_of_the_day(string now, DoorState state, string changesAt)
     {
-        var door = DoorDays.At(hours, Time(now));
+        var door = OpeningDays.StateAt(hours, Time(now));
         Assert.Equal((state, Time(changesAt)), (door.State, door.ChangesAt));
     }
 
     [Fact]
     public void gives_norwegian_local_time() =>
-        Assert.Equal(new TimeSpan(8, 0, 0), DoorDays.At(hours, Time("2026-12-21T09:00Z")).Opening!.Opens.TimeOfDay);
+        Assert.Equal(new TimeSpan(8, 0, 0), OpeningDays.StateAt(hours, Time("2026-12-21T09:00Z")).Opening!.Opens.TimeOfDay);
 
     /// <summary>25 December 2026 is a Friday.</summary>
     [Fact]
     public void opens_no_door_on_christmas_day()
     {
-        var door = DoorDays.At(hours, Time("2026-12-25T10:00+01:00"));
+        var door = OpeningDays.StateAt(hours, Time("2026-12-25T10:00+01:00"));
         Assert.Equal(DoorState.ClosedToday, door.State);
         Assert.Equal(Time("2026-12-28T08:00+01:00"), door.Next!.Opens);
     }
@@ -52,7 +52,7 @@ public class SayingWhetherADoorIsOpen
     [InlineData("2026-12-31T10:00+01:00", DoorState.RingFirst)]
     [InlineData("2027-01-04T10:00+01:00", DoorState.Open)]
     public void asks_people_to_ring_on_the_eves_until_somebody_answers(string now, DoorState state) =>
-        Assert.Equal(state, DoorDays.At(hours, Time(now)).State);
+        Assert.Equal(state, OpeningDays.StateAt(hours, Time(now)).State);
 
     [Fact]
     public void asks_people_to_ring_on_easter_saturday()
@@ -62,8 +62,8 @@ public class SayingWhetherADoorIsOpen
             Week = WeeklyTimes.None with { Times = [new([DayOfWeek.Saturday], new(10, 0), new(14, 0))] },
             Checked = new(2027, 3, 1),
         };
-        Assert.Equal(DoorState.RingFirst, DoorDays.At(saturdays, Time("2027-03-27T11:00+01:00")).State);
-        Assert.Equal(DoorState.Open, DoorDays.At(saturdays, Time("2027-03-20T11:00+01:00")).State);
+        Assert.Equal(DoorState.RingFirst, OpeningDays.StateAt(saturdays, Time("2027-03-27T11:00+01:00")).State);
+        Assert.Equal(DoorState.Open, OpeningDays.StateAt(saturdays, Time("2027-03-20T11:00+01:00")).State);
     }
 
     [Fact]
@@ -75,21 +75,21 @@ public class SayingWhetherADoorIsOpen
         Assert.Equal(DoorState.HasClosed, On(new(eve, null, [new(new(8, 0), new(9, 0))])));
 
         DoorState On(WeeklyException answer) =>
-            DoorDays.At(hours with { Week = hours.Week.With(answer) }, Time("2026-12-24T10:00+01:00")).State;
+            OpeningDays.StateAt(hours with { Week = hours.Week.With(answer) }, Time("2026-12-24T10:00+01:00")).State;
     }
 
     [Theory]
     [InlineData("2027-01-29T10:00+01:00", DoorState.Open)]
     [InlineData("2027-02-01T10:00+01:00", DoorState.RingFirst)]
     public void forgets_hours_that_nobody_checked_for_60_days(string now, DoorState state) =>
-        Assert.Equal(state, DoorDays.At(hours with { Checked = new(2026, 12, 3) }, Time(now)).State);
+        Assert.Equal(state, OpeningDays.StateAt(hours with { Checked = new(2026, 12, 3) }, Time(now)).State);
 
     [Fact]
     public void believes_a_closing_without_a_check() =>
         Assert.Equal(
             DoorState.ClosedToday,
-            DoorDays
-                .At(
+            OpeningDays
+                .StateAt(
                     hours with
                     {
                         Week = hours.Week.With(new(new(2027, 3, 1), null, [])),
@@ -101,21 +101,21 @@ public class SayingWhetherADoorIsOpen
 
     [Fact]
     public void does_not_announce_an_opening_beyond_these_60_days() =>
-        Assert.Null(DoorDays.At(hours with { Checked = new(2026, 12, 1) }, Time("2027-01-29T16:00+01:00")).Next);
+        Assert.Null(OpeningDays.StateAt(hours with { Checked = new(2026, 12, 1) }, Time("2027-01-29T16:00+01:00")).Next);
 
     [Fact]
     public void asks_people_to_ring_without_hours_and_without_a_check()
     {
         var now = Time("2026-12-21T10:00+01:00");
-        Assert.Equal(DoorState.RingFirst, DoorDays.At(null, now).State);
-        Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Week = WeeklyTimes.None }, now).State);
-        Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Checked = null }, now).State);
-        Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Visits = Visits.RingFirst }, now).State);
+        Assert.Equal(DoorState.RingFirst, OpeningDays.StateAt(null, now).State);
+        Assert.Equal(DoorState.RingFirst, OpeningDays.StateAt(hours with { Week = WeeklyTimes.None }, now).State);
+        Assert.Equal(DoorState.RingFirst, OpeningDays.StateAt(hours with { Checked = null }, now).State);
+        Assert.Equal(DoorState.RingFirst, OpeningDays.StateAt(hours with { Visits = Visits.RingFirst }, now).State);
         Assert.Equal(
             DoorState.RingFirst,
-            DoorDays.At(hours with { Week = hours.Week with { Until = new(2026, 12, 18) } }, now).State
+            OpeningDays.StateAt(hours with { Week = hours.Week with { Until = new(2026, 12, 18) } }, now).State
         );
-        Assert.Equal(DoorState.NoVisits, DoorDays.At(hours with { Visits = Visits.NoVisits }, now).State);
+        Assert.Equal(DoorState.NoVisits, OpeningDays.StateAt(hours with { Visits = Visits.NoVisits }, now).State);
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public class SayingWhetherADoorIsOpen
                 new(new(2027, 1, 8), new(2027, 1, 10), [new(new(10, 0), new(13, 0))], Reason: "Kort dag")
             ),
         };
-        Assert.Equal(["Kort dag", null, null], DoorDays.Week(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason));
+        Assert.Equal(["Kort dag", null, null], OpeningDays.WeekFrom(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason));
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public class SayingWhetherADoorIsOpen
         {
             Week = hours.Week.With(new(new(2026, 12, 28), new(2027, 1, 3), [], Reason: "Stengt i romjula")),
         };
-        var days = DoorDays.Exceptions(closed, new(2026, 12, 21));
+        var days = OpeningDays.UpcomingExceptions(closed, new(2026, 12, 21));
         Assert.Equal([24, 25, 28, 29, 30, 31, 1, 2, 3], days.Select(it => it.Date.Day));
         Assert.Equal(["Julaften", "1. juledag", "Stengt i romjula"], days.Select(it => it.Reason).Distinct());
         Assert.True(days[0].IsUncertain);

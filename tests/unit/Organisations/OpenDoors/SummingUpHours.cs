@@ -34,12 +34,12 @@ public class SummingUpHours
     public void asks_people_to_ring_when_nobody_checked_them()
     {
         var hours = Hours(new WeeklyTime(workdays, new(8, 0), new(15, 30)));
-        Assert.Equal("Ring før du kommer", HoursSummary.Of(hours with { Checked = today.AddDays(-60) }, today));
-        Assert.Null(HoursSummary.Of(hours with { Week = WeeklyTimes.None }, today));
-        Assert.Null(HoursSummary.Of(hours with { Visits = Visits.NoVisits }, today));
+        Assert.Equal("Ring før du kommer", HoursSummary.Format(hours with { Checked = today.AddDays(-60) }, today));
+        Assert.Null(HoursSummary.Format(hours with { Week = WeeklyTimes.None }, today));
+        Assert.Null(HoursSummary.Format(hours with { Visits = Visits.NoVisits }, today));
     }
 
-    private static string? Of(params ImmutableArray<WeeklyTime> times) => HoursSummary.Of(Hours(times), today);
+    private static string? Of(params ImmutableArray<WeeklyTime> times) => HoursSummary.Format(Hours(times), today);
 
     private static CentreHours Hours(params ImmutableArray<WeeklyTime> times) =>
         new(WeeklyTimes.None with { Times = times }, Visits.WalkIn, Checked: today);

@@ -3,7 +3,7 @@ using NetworkBackend.Places;
 
 namespace NetworkBackend.Tests.OpenDoors;
 
-/// <summary>What <see cref="Whereabouts.Sought"/> makes of a visitor's text.</summary>
+/// <summary>What <see cref="PlaceLocator.FindSoughtPlace"/> makes of a visitor's text.</summary>
 public class TypingAPlace
 {
     [Theory]
@@ -89,8 +89,8 @@ public class TypingAPlace
     [InlineData("Frogner, Akershus", "2016 Frogner", "Frogner i Lillestrøm", "2016")]
     public void finds_one_place_for_certain(string name, params string[] texts) => Assert.All(texts, text =>
         {
-            var sought = Whereabouts.Sought(text);
-            Assert.Equal((name, false, 0), (sought?.Name, sought?.IsGuess, sought?.Others.Length));
+            var sought = PlaceLocator.FindSoughtPlace(text);
+            Assert.Equal((name, false, 0), (sought?.Name, sought?.IsGuess, sought?.OtherCandidates.Length));
         });
 
     [Theory]
@@ -125,9 +125,9 @@ public class TypingAPlace
     [InlineData("8099", "Olonkinbyen")]
     public void knows_districts_former_municipalities_and_small_post_towns(string typed, string neighbour)
     {
-        var sought = Whereabouts.Sought(typed)!;
+        var sought = PlaceLocator.FindSoughtPlace(typed)!;
         Assert.False(sought.IsGuess);
-        Assert.InRange(sought.Place.DistanceTo(PlaceNames.Find(neighbour)[0]), 0, 25);
+        Assert.InRange(sought.Place.DistanceTo(PlaceNames.FindByNameOrPostcode(neighbour)[0]), 0, 25);
     }
 
     [Theory]
@@ -136,8 +136,8 @@ public class TypingAPlace
     [InlineData("Halsa", "Halsa, Nordland", "Halsa, Trøndelag")]
     public void offers_the_other_places_of_a_name(string typed, string first, string other)
     {
-        var sought = Whereabouts.Sought(typed)!;
-        Assert.Equal((first, other, false), (sought.Name, Assert.Single(sought.Others), sought.IsGuess));
+        var sought = PlaceLocator.FindSoughtPlace(typed)!;
+        Assert.Equal((first, other, false), (sought.Name, Assert.Single(sought.OtherCandidates), sought.IsGuess));
     }
 
     [Theory]
@@ -163,7 +163,7 @@ public class TypingAPlace
     [InlineData("Svolvær", "Å i Lofoten")]
     public void says_that_a_guess_is_one(string name, params string[] texts) => Assert.All(texts, text =>
         {
-            var sought = Whereabouts.Sought(text);
+            var sought = PlaceLocator.FindSoughtPlace(text);
             Assert.Equal((name, true, false), (sought?.Place.Name, sought?.IsGuess, sought?.IsArea));
         });
 
@@ -176,9 +176,9 @@ public class TypingAPlace
     [InlineData("Lofoten", "Svolvær")]
     public void guesses_towns_for_a_county(string typed, string name)
     {
-        var sought = Whereabouts.Sought(typed)!;
+        var sought = PlaceLocator.FindSoughtPlace(typed)!;
         Assert.Equal((name, true, true), (sought.Name, sought.IsGuess, sought.IsArea));
-        Assert.NotEmpty(sought.Others);
+        Assert.NotEmpty(sought.OtherCandidates);
     }
 
     [Theory]
@@ -190,7 +190,7 @@ public class TypingAPlace
     ]
     [InlineData("cristiansand", "kristiansand", 1)]
     public void keeps_the_first_letter_of_a_short_name(string typed, string name, int? wrong) =>
-        Assert.Equal(wrong, NearSpellings.Between(typed, name));
+        Assert.Equal(wrong, NearSpellings.DistanceIfClose(typed, name));
 
     [Fact]
     public void finds_nothing_in_texts_without_a_place() =>
@@ -209,16 +209,16 @@ public class TypingAPlace
                 "\ud83d",
                 new string('a', 5000),
             ],
-            (string text) => Assert.Null(Whereabouts.Sought(text))
+            (string text) => Assert.Null(PlaceLocator.FindSoughtPlace(text))
         );
 
     [Fact]
-    public void finds_every_place_again_by_the_names_in_its_answer() => Assert.All(PlaceList.All.Places, place =>
+    public void finds_every_place_again_by_the_names_in_its_answer() => Assert.All(PlaceList.Instance.Places, place =>
         {
-            var sought = Whereabouts.Sought(place.FullName)!;
+            var sought = PlaceLocator.FindSoughtPlace(place.FullName)!;
             Assert.False(sought.IsGuess);
             Assert.InRange(sought.Place.DistanceTo(place), 0, 30);
-            Assert.Equal(sought.Place, Whereabouts.Sought(sought.Name)!.Place);
+            Assert.Equal(sought.Place, PlaceLocator.FindSoughtPlace(sought.Name)!.Place);
         });
 
     [Theory]
@@ -227,12 +227,12 @@ public class TypingAPlace
     [InlineData(true, 61, null)]
     [InlineData(false, null, null)]
     public void is_far_if_no_door_is_within_reach(bool isFar, int? first, int? second) =>
-        Assert.Equal(isFar, Whereabouts.Sought("Alta")!.With([DoorAt(first), DoorAt(second)]).IsFar);
+        Assert.Equal(isFar, PlaceLocator.FindSoughtPlace("Alta")!.WithCentres([DoorAt(first), DoorAt(second)]).IsFar);
 
     [Fact]
     public void is_far_beside_a_centre_that_takes_no_visits() =>
         Assert.True(
-            Whereabouts.Sought("Alta")!.With([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)]).IsFar
+            PlaceLocator.FindSoughtPlace("Alta")!.WithCentres([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)]).IsFar
         );
 
     private static Door DoorAt(int? kilometres) =>

@@ -30,7 +30,7 @@ public class WritingHours
         Assert.Equal(HoursRefusals.NotAnEditor, OpeningHours.None.Put(editor, new("kbt"), hours, today).Refusal);
         Assert.Equal(
             HoursRefusals.NotAnEditor,
-            written.Check(editor with { Role = Role.Reader }, centre, today).Refusal
+            written.ConfirmHours(editor with { Role = Role.Reader }, centre, today).Refusal
         );
     }
 
@@ -68,13 +68,13 @@ public class WritingHours
             new HoursWritten(hours with { Telephone = "61 00 00 00", Address = "Storgata 1" })
         );
         ContactChanged changed = new(CentreVersion: 2, Telephone: true, Address: false);
-        var followed = earlier.With(Assert.Single(earlier.Follow(changed).Events));
+        var followed = earlier.With(Assert.Single(earlier.FollowContact(changed).Events));
         Assert.Equal((null, "Storgata 1"), (followed.Hours!.Telephone, followed.Hours.Address));
-        Assert.Empty(followed.Follow(changed).Events);
-        Assert.Single(followed.Follow(changed with { CentreVersion = 3 }).Events);
+        Assert.Empty(followed.FollowContact(changed).Events);
+        Assert.Single(followed.FollowContact(changed with { CentreVersion = 3 }).Events);
 
         // A message can be overtaken.
-        Assert.Single(followed.Follow(new(CentreVersion: 1, Telephone: false, Address: true)).Events);
+        Assert.Single(followed.FollowContact(new(CentreVersion: 1, Telephone: false, Address: true)).Events);
     }
 
     [Fact]
@@ -87,9 +87,9 @@ public class WritingHours
     [Fact]
     public void confirms_them_once_a_day()
     {
-        var now = written.With(Assert.Single(written.Check(editor, centre, today).Events));
+        var now = written.With(Assert.Single(written.ConfirmHours(editor, centre, today).Events));
         Assert.Equal(today, now.Hours!.Checked);
-        Assert.Empty(now.Check(editor, centre, today).Events);
-        Assert.Equal(HoursRefusals.NotFound, OpeningHours.None.Check(editor, centre, today).Refusal);
+        Assert.Empty(now.ConfirmHours(editor, centre, today).Events);
+        Assert.Equal(HoursRefusals.NotFound, OpeningHours.None.ConfirmHours(editor, centre, today).Refusal);
     }
 }

@@ -52,7 +52,7 @@ public class ActingForAnOrganisation
     public void is_granted_by_the_organisations_leader() =>
         Assert.Equal(
             [new AuthorityGranted(kbt, Role.Editor)],
-            registered.Grant(As(Role.Leader), kbt, Role.Editor, facts).Events.ToArray()
+            registered.GrantRole(As(Role.Leader), kbt, Role.Editor, facts).Events.ToArray()
         );
 
     [Theory]
@@ -63,38 +63,38 @@ public class ActingForAnOrganisation
     {
         Assert.Equal(
             PersonRefusals.NotTheirLeader,
-            registered.Grant(As(role, organisation), kbt, Role.Editor, facts).Refusal
+            registered.GrantRole(As(role, organisation), kbt, Role.Editor, facts).Refusal
         );
-        Assert.Equal(PersonRefusals.NotTheirLeader, editor.Revoke(As(role, organisation), kbt).Refusal);
+        Assert.Equal(PersonRefusals.NotTheirLeader, editor.RevokeRole(As(role, organisation), kbt).Refusal);
     }
 
     [Fact]
     public void says_nothing_of_a_person_to_who_may_not_ask() =>
         Assert.Equal(
             PersonRefusals.NotTheirLeader,
-            Person.None.Grant(As(Role.Editor), kbt, Role.Editor, facts).Refusal
+            Person.None.GrantRole(As(Role.Editor), kbt, Role.Editor, facts).Refusal
         );
 
     [Fact]
     public void needs_somebody() =>
-        Assert.Equal(PersonRefusals.NotFound, Person.None.Grant(Caller.System, kbt, Role.Editor, facts).Refusal);
+        Assert.Equal(PersonRefusals.NotFound, Person.None.GrantRole(Caller.System, kbt, Role.Editor, facts).Refusal);
 
     [Fact]
     public void needs_an_organisation() =>
         Assert.Equal(
             CentreRefusals.NotFound,
-            registered.Grant(Caller.System, kbt, Role.Editor, facts with { OrganisationExists = false }).Refusal
+            registered.GrantRole(Caller.System, kbt, Role.Editor, facts with { OrganisationExists = false }).Refusal
         );
 
     [Theory]
     [InlineData(Role.None)]
     [InlineData(Role.Operator)]
     public void needs_a_role_in_it(Role role) =>
-        Assert.Equal(PersonRefusals.UnknownRole, registered.Grant(As(Role.Leader), kbt, role, facts).Refusal);
+        Assert.Equal(PersonRefusals.UnknownRole, registered.GrantRole(As(Role.Leader), kbt, role, facts).Refusal);
 
     [Fact]
     public void twice_in_the_same_role_changes_nothing() =>
-        Assert.True(IsSo(editor.Grant(As(Role.Leader), kbt, Role.Editor, facts)));
+        Assert.True(IsSo(editor.GrantRole(As(Role.Leader), kbt, Role.Editor, facts)));
 
     [Fact]
     public void has_one_role_at_a_time() =>
@@ -118,9 +118,9 @@ public class ActingForAnOrganisation
 
     [Fact]
     public void ends_twice_without_a_change() =>
-        Assert.True(IsSo(editor.With(new AuthorityRevoked(kbt)).Revoke(As(Role.Leader), kbt)));
+        Assert.True(IsSo(editor.With(new AuthorityRevoked(kbt)).RevokeRole(As(Role.Leader), kbt)));
 
     [Fact]
     public void of_nobody_cannot_end() =>
-        Assert.Equal(PersonRefusals.NotFound, Person.None.Revoke(As(Role.Leader), kbt).Refusal);
+        Assert.Equal(PersonRefusals.NotFound, Person.None.RevokeRole(As(Role.Leader), kbt).Refusal);
 }

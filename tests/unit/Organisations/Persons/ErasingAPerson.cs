@@ -44,7 +44,7 @@ public class ErasingAPerson
     [Fact]
     public void lets_nobody_be_that_person_again()
     {
-        Assert.Equal(PersonRefusals.Erased, erased.Grant(Leader("kbt"), kbt, Role.Editor, new(true)).Refusal);
+        Assert.Equal(PersonRefusals.Erased, erased.GrantRole(Leader("kbt"), kbt, Role.Editor, new(true)).Refusal);
         Assert.Equal(PersonRefusals.Exists, erased.Register(Caller.System, new("Kari", null)).Refusal);
     }
 }

@@ -15,7 +15,7 @@ public class GivingSomebodyARole
     private static readonly Person operators = Person.None.With(new PersonRegistered(null));
 
     private static string? Refused(Person person, Role role = Role.Reader, GrantContext? known = null) =>
-        person.Grant(leader, kbt, role, known ?? facts).Refusal?.Code;
+        person.GrantRole(leader, kbt, role, known ?? facts).Refusal?.Code;
 
     [Fact]
     public void is_for_the_leader_whose_organisation_registered_them() => Assert.Null(Refused(own));
@@ -23,19 +23,19 @@ public class GivingSomebodyARole
     [Fact]
     public void is_refused_for_people_of_others_as_if_there_were_nobody()
     {
-        var refusal = Person.None.Grant(leader, kbt, Role.Reader, facts).Refusal;
+        var refusal = Person.None.GrantRole(leader, kbt, Role.Reader, facts).Refusal;
 
         Assert.Equal("person.not_found", refusal?.Code);
         Assert.Equal(
             refusal,
-            Person.None.With(new PersonRegistered(varres)).Grant(leader, kbt, Role.Reader, facts).Refusal
+            Person.None.With(new PersonRegistered(varres)).GrantRole(leader, kbt, Role.Reader, facts).Refusal
         );
-        Assert.Equal(refusal, operators.Grant(leader, kbt, Role.Reader, facts).Refusal);
+        Assert.Equal(refusal, operators.GrantRole(leader, kbt, Role.Reader, facts).Refusal);
         Assert.Equal(
             refusal,
-            own.With(new AuthorityGranted(varres, Role.Reader)).Grant(leader, kbt, Role.Reader, facts).Refusal
+            own.With(new AuthorityGranted(varres, Role.Reader)).GrantRole(leader, kbt, Role.Reader, facts).Refusal
         );
-        Assert.Equal(refusal, own.Grant(leader, kbt, Role.Reader, facts with { Operates = true }).Refusal);
+        Assert.Equal(refusal, own.GrantRole(leader, kbt, Role.Reader, facts with { HasOperatorKey = true }).Refusal);
     }
 
     [Fact]
@@ -46,14 +46,14 @@ public class GivingSomebodyARole
         Assert.Equal("staff.needs_operator", Refused(editor, Role.Leader));
         Assert.Null(Refused(editor, Role.Editor));
         Assert.Null(Refused(editor, Role.Reader));
-        Assert.Null(editor.Revoke(leader, kbt).Refusal);
+        Assert.Null(editor.RevokeRole(leader, kbt).Refusal);
     }
 
     [Fact]
     public void is_for_operators_in_any_case() =>
         Assert.Null(
             own.With(new AuthorityGranted(varres, Role.Reader))
-                .Grant(Caller.System, kbt, Role.Leader, facts with { Operates = true })
+                .GrantRole(Caller.System, kbt, Role.Leader, facts with { HasOperatorKey = true })
                 .Refusal
         );
 
@@ -61,6 +61,6 @@ public class GivingSomebodyARole
     public void is_refused_to_a_leader_elsewhere_who_would_end_one() =>
         Assert.Equal(
             "staff.not_leader",
-            own.With(new AuthorityGranted(varres, Role.Reader)).Revoke(leader, varres).Refusal?.Code
+            own.With(new AuthorityGranted(varres, Role.Reader)).RevokeRole(leader, varres).Refusal?.Code
         );
 }

@@ -47,8 +47,8 @@ public class KnowingAPerson
     {
         Assert.Equal("person.acts_elsewhere", Refused(atBoth, By("kbt", Role.Reader, id)));
         Assert.Equal("person.acts_elsewhere", Refused(moved, By("varres", Role.Reader, id), operates: true));
-        Assert.False(atBoth.IsOwn(By("kbt", Role.Leader, id), id, operates: false));
-        Assert.False(moved.IsOwn(By("varres", Role.Leader, id), id, operates: true));
+        Assert.False(atBoth.IsSelfOrOperator(By("kbt", Role.Leader, id), id, operates: false));
+        Assert.False(moved.IsSelfOrOperator(By("varres", Role.Leader, id), id, operates: true));
     }
 
     [Fact]

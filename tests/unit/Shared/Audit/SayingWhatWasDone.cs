@@ -69,7 +69,7 @@ public class SayingWhatWasDone
     [InlineData("editor", "kbt", null, "A machine client of kbt, as editor,")]
     [InlineData("none", null, null, "Somebody who is not named")]
     public void says_who_did_it(string role, string? organisation, string? person, string who) =>
-        Assert.Equal(who, Actor.Of(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
+        Assert.Equal(who, Actor.Describe(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
 
     [Fact]
     public void reads_as_a_sentence() =>

@@ -11,10 +11,10 @@ namespace NetworkBackend.Tests.Exports;
 public partial class ExportingHtml
 {
     [Fact]
-    public void is_as_it_was() => Golden.Check("response.html", HtmlExport.Of(AResponse.Rich));
+    public void is_as_it_was() => Golden.Check("response.html", HtmlExport.Render(AResponse.Rich));
 
     [Fact]
-    public void is_a_page_that_everybody_can_read() => PageRules.Check(HtmlExport.Of(AResponse.Rich));
+    public void is_a_page_that_everybody_can_read() => PageRules.Check(HtmlExport.Render(AResponse.Rich));
 
     [
         Theory,
@@ -24,7 +24,7 @@ public partial class ExportingHtml
     ]
     public void is_in_its_language(string language, string tag, string contents)
     {
-        var page = PageRules.Check(HtmlExport.Of(AResponse.Rich with { Language = language }));
+        var page = PageRules.Check(HtmlExport.Render(AResponse.Rich with { Language = language }));
 
         Assert.Equal(tag, page.DocumentElement.GetAttribute("lang"));
         Assert.Equal(contents, page.QuerySelector("nav h2")!.TextContent);
@@ -33,7 +33,7 @@ public partial class ExportingHtml
     [Fact]
     public void has_contents_of_all_chapters_and_what_is_right_below()
     {
-        var page = PageRules.Check(HtmlExport.Of(AResponse.Rich));
+        var page = PageRules.Check(HtmlExport.Render(AResponse.Rich));
 
         Assert.Equal(
             page.QuerySelectorAll("main h2, main h3").Select(it => it.TextContent),
@@ -44,7 +44,7 @@ public partial class ExportingHtml
     [Fact]
     public void names_the_rows_of_who_signs()
     {
-        var table = PageRules.Check(HtmlExport.Of(AResponse.Rich)).QuerySelector("#signatories + table")!;
+        var table = PageRules.Check(HtmlExport.Render(AResponse.Rich)).QuerySelector("#signatories + table")!;
 
         Assert.Equal("Hvem som står bak", table.QuerySelector("caption")!.TextContent);
         Assert.Equal(
@@ -57,7 +57,7 @@ public partial class ExportingHtml
     public void quotes_dissent_in_full_under_its_name()
     {
         var quote = PageRules
-            .Check(HtmlExport.Of(AResponse.Dissenting("En.\n\n# To\n\n> Tre")))
+            .Check(HtmlExport.Render(AResponse.Dissenting("En.\n\n# To\n\n> Tre")))
             .QuerySelector("h3 + p + blockquote")!;
 
         Assert.Equal("KBT (12. januar 2027): Tar dissens. Med egne ord:", quote.PreviousElementSibling!.TextContent);
@@ -75,13 +75,13 @@ public partial class ExportingHtml
     public void shows_a_name_as_it_is(string name)
     {
         var page = PageRules.Check(
-            HtmlExport.Of(
+            HtmlExport.Render(
                 AResponse.Rich with
                 {
                     Title = name,
                     Issuer = name,
                     Reference = name,
-                    Lead = name,
+                    LeadCentreName = name,
                     Sections = [new(1, name, name)],
                     Verdicts = [AResponse.Verdict(name, ResponseVerdict.Dissent, name)],
                 }
@@ -106,7 +106,7 @@ public partial class ExportingHtml
             try
             {
                 PageRules.Check(
-                    HtmlExport.Of(
+                    HtmlExport.Render(
                         AResponse.With(text) with
                         {
                             Title = $"T{words}",
@@ -126,7 +126,7 @@ public partial class ExportingHtml
     public void says_the_words_that_were_written()
     {
         var page = new HtmlParser().ParseDocument(
-            HtmlExport.Of(AResponse.With("a<b & c\n\n- `x > y`\n\n![æ](https://e.example/i.png)"))
+            HtmlExport.Render(AResponse.With("a<b & c\n\n- `x > y`\n\n![æ](https://e.example/i.png)"))
         );
 
         Assert.Equal(
@@ -163,7 +163,7 @@ public partial class ExportingHtml
         Assert.DoesNotMatch("(?i)url\\(|@import|@font-face|javascript:", StyleSheet.Text);
 
     [Fact]
-    public void is_the_same_on_every_machine() => Elsewhere.AssertSame(() => HtmlExport.Of(AResponse.Rich));
+    public void is_the_same_on_every_machine() => Elsewhere.AssertSame(() => HtmlExport.Render(AResponse.Rich));
 
     private static IEnumerable<string> Colours(IEnumerable<string> rules, string property) =>
         rules

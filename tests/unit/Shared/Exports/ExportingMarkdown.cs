@@ -14,23 +14,23 @@ namespace NetworkBackend.Tests.Exports;
 public class ExportingMarkdown(ITestOutputHelper output)
 {
     [Fact]
-    public void is_as_it_was() => Golden.Check("response.md", MarkdownExport.Of(AResponse.Rich));
+    public void is_as_it_was() => Golden.Check("response.md", MarkdownExport.Render(AResponse.Rich));
 
     [Fact]
-    public void is_the_same_on_every_machine() => Elsewhere.AssertSame(() => MarkdownExport.Of(AResponse.Rich));
+    public void is_the_same_on_every_machine() => Elsewhere.AssertSame(() => MarkdownExport.Render(AResponse.Rich));
 
     [Fact]
     public void puts_a_texts_own_headings_below_its_own() =>
         Assert.Equal(
             ["h1 T", "h2 Innhold", "h2 Tekst", "h3 En", "h4 To", "h3 Tre", "h4 Fire", "h2 Hvem som står bak"],
-            Headings(MarkdownExport.Of(AResponse.With("# En\n\n#### To\n\n# Tre\n\n## Fire\n\n#") with { Title = "T" }))
+            Headings(MarkdownExport.Render(AResponse.With("# En\n\n#### To\n\n# Tre\n\n## Fire\n\n#") with { Title = "T" }))
         );
 
     [Fact]
     public void has_contents_that_lead_to_headings()
     {
         var page = Page(
-            MarkdownExport.Of(
+            MarkdownExport.Render(
                 AResponse.Rich with
                 {
                     Sections =
@@ -57,7 +57,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [Fact]
     public void shows_who_signs_as_a_table_with_dates()
     {
-        var rows = Page(MarkdownExport.Of(AResponse.Rich))
+        var rows = Page(MarkdownExport.Render(AResponse.Rich))
             .QuerySelectorAll("#hvem-som-står-bak + table tr")
             .Select(it => string.Join("|", it.Children.Select(cell => cell.TextContent)));
 
@@ -76,7 +76,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [Fact]
     public void quotes_dissent_in_full_under_its_name()
     {
-        var page = Page(MarkdownExport.Of(AResponse.Dissenting("En.\n\n# To\n\n> Tre")));
+        var page = Page(MarkdownExport.Render(AResponse.Dissenting("En.\n\n# To\n\n> Tre")));
 
         var quote = page.QuerySelector("h3 + p + blockquote")!;
         Assert.Equal("KBT (12. januar 2027): Tar dissens. Med egne ord:", quote.PreviousElementSibling!.TextContent);
@@ -94,7 +94,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     public void lets_no_text_reach_into_another(string text)
     {
         var page = Page(
-            MarkdownExport.Of(
+            MarkdownExport.Render(
                 AResponse.Rich with
                 {
                     Sections = [new(1, "En", text), new(2, "To", "Se [Unntak] og *dette*.")],
@@ -122,14 +122,14 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("https://e.example/ ~~x~~ ==y==")]
     public void shows_a_name_as_it_is(string name)
     {
-        var shown = PlainText.OfName(name);
+        var shown = PlainText.CleanName(name);
         var page = Page(
-            MarkdownExport.Of(
+            MarkdownExport.Render(
                 AResponse.Rich with
                 {
                     Title = name,
                     Issuer = name,
-                    Lead = name,
+                    LeadCentreName = name,
                     Reference = name,
                     Sections = [new(1, name, "x")],
                     Verdicts =
@@ -162,9 +162,9 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData(">www.x.langtordlangtordlangtordlangtordlangtordlangtordlangtordpå")]
     public void keeps_the_words_beside_odd_links_code_and_breaks(string text)
     {
-        var blocks = Passage.Of(text, 2, "a");
+        var blocks = PassageParser.Parse(text, 2, "a");
 
-        Assert.Equal(Shape.WordsOf(blocks), Shape.WordsOf(Passage.Of(MarkdownBlocks.Of(blocks), 2, "a")));
+        Assert.Equal(Shape.WordsOf(blocks), Shape.WordsOf(PassageParser.Parse(MarkdownBlocks.Render(blocks), 2, "a")));
     }
 
     [Theory]
@@ -176,9 +176,9 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("- > Før\n  <!-- -->\n  | a | b |\n  |---|---|")]
     public void keeps_a_table_apart_from_its_neighbours_in_a_tight_list(string text)
     {
-        var blocks = Passage.Of(text, 2, "a");
+        var blocks = PassageParser.Parse(text, 2, "a");
 
-        var again = Passage.Of(MarkdownBlocks.Of(blocks), 2, "a");
+        var again = PassageParser.Parse(MarkdownBlocks.Render(blocks), 2, "a");
 
         Assert.Contains("<table>", Shape.Of(again), StringComparison.Ordinal);
         Assert.Equal(Shape.WordsOf(blocks), Shape.WordsOf(again));
@@ -197,12 +197,12 @@ public class ExportingMarkdown(ITestOutputHelper output)
         for (var i = 0; i < trials; i++)
         {
             var text = RandomMarkdown.Of(random);
-            var blocks = Passage.Of(text, 2, "a");
-            var again = Passage.Of(MarkdownBlocks.Of(blocks), 2, "a");
+            var blocks = PassageParser.Parse(text, 2, "a");
+            var again = PassageParser.Parse(MarkdownBlocks.Render(blocks), 2, "a");
             differ += Shape.Of(blocks) == Shape.Of(again) ? 0 : 1;
             Assert.True(
                 Shape.WordsOf(blocks) == Shape.WordsOf(again),
-                $"seed {Trials.Seed}, trial {i}:\n{text}\n-----\n{MarkdownBlocks.Of(blocks)}\n----- {Shape.Of(blocks)}\n----- {Shape.Of(again)}"
+                $"seed {Trials.Seed}, trial {i}:\n{text}\n-----\n{MarkdownBlocks.Render(blocks)}\n----- {Shape.Of(blocks)}\n----- {Shape.Of(again)}"
             );
         }
 

@@ -22,7 +22,7 @@ public class ExportingOffice
     ]
     public void is_as_it_was(string part)
     {
-        using ZipArchive zip = new(new MemoryStream(OfficeExport.Of(AResponse.Rich)));
+        using ZipArchive zip = new(new MemoryStream(OfficeExport.Render(AResponse.Rich)));
         using var content = zip.GetEntry(part)!.Open();
         Golden.Check(Path.GetFileName(part), XDocument.Load(content).ToString() + "\n");
     }
@@ -31,17 +31,17 @@ public class ExportingOffice
     public void is_as_it_was_to_the_last_byte() =>
         Golden.Check(
             "response.docx.sha256",
-            Convert.ToHexStringLower(SHA256.HashData(OfficeExport.Of(AResponse.Rich))) + "\n"
+            Convert.ToHexStringLower(SHA256.HashData(OfficeExport.Render(AResponse.Rich))) + "\n"
         );
 
     [Fact]
     public void is_the_same_on_every_machine() =>
-        Elsewhere.AssertSame(() => Convert.ToHexString(OfficeExport.Of(AResponse.Rich)));
+        Elsewhere.AssertSame(() => Convert.ToHexString(OfficeExport.Render(AResponse.Rich)));
 
     [Fact]
     public void has_nothing_of_the_moment_in_it()
     {
-        using ZipArchive zip = new(new MemoryStream(OfficeExport.Of(AResponse.Rich)));
+        using ZipArchive zip = new(new MemoryStream(OfficeExport.Render(AResponse.Rich)));
 
         Assert.Equal(
             [
@@ -64,7 +64,7 @@ public class ExportingOffice
     [Theory, InlineData("nb", "nb-NO"), InlineData("nn", "nn-NO"), InlineData("en", "en-GB")]
     public void is_a_valid_document_in_its_language(string language, string tag)
     {
-        using var document = Open(OfficeExport.Of(AResponse.Rich with { Language = language }));
+        using var document = Open(OfficeExport.Render(AResponse.Rich with { Language = language }));
 
         Assert.Empty(Errors(document));
         Assert.Equal(
@@ -76,7 +76,7 @@ public class ExportingOffice
     [Fact]
     public void says_who_made_it_and_when()
     {
-        using var document = Open(OfficeExport.Of(AResponse.Rich));
+        using var document = Open(OfficeExport.Render(AResponse.Rich));
 
         Assert.Equal(
             (
@@ -97,7 +97,7 @@ public class ExportingOffice
     [Fact]
     public void has_headings_that_the_contents_lead_to()
     {
-        using var document = Open(OfficeExport.Of(AResponse.Rich));
+        using var document = Open(OfficeExport.Render(AResponse.Rich));
         var body = document.MainDocumentPart!.Document!.Body!;
         var headings = body.Elements<Paragraph>().Where(it => StyleOf(it) is "Heading1" or "Heading2").ToList();
 
@@ -118,7 +118,7 @@ public class ExportingOffice
     [Fact]
     public void has_every_kind_of_block_in_a_style_that_exists()
     {
-        using var document = Open(OfficeExport.Of(AResponse.Rich));
+        using var document = Open(OfficeExport.Render(AResponse.Rich));
         var styles = document
             .MainDocumentPart!.StyleDefinitionsPart!.Styles!.Elements<Style>()
             .Select(it => it.StyleId!.Value)
@@ -156,7 +156,7 @@ public class ExportingOffice
     public void numbers_each_list_from_where_it_begins()
     {
         using var document = Open(
-            OfficeExport.Of(AResponse.With("1. a\n2. b\n   1. c\n   2. d\n\ntekst\n\n7. e\n8. f\n\n- g"))
+            OfficeExport.Render(AResponse.With("1. a\n2. b\n   1. c\n   2. d\n\ntekst\n\n7. e\n8. f\n\n- g"))
         );
         var numbering = document.MainDocumentPart!.NumberingDefinitionsPart!.Numbering!;
         var items = document
@@ -178,7 +178,7 @@ public class ExportingOffice
     [Fact]
     public void repeats_the_header_of_who_signs_on_each_page()
     {
-        using var document = Open(OfficeExport.Of(AResponse.Rich));
+        using var document = Open(OfficeExport.Render(AResponse.Rich));
         var table = document.MainDocumentPart!.Document!.Body!.Elements<Table>().ElementAt(1);
 
         Assert.Equal("Hvem som står bak", table.GetFirstChild<TableProperties>()!.TableCaption!.Val);
@@ -196,7 +196,7 @@ public class ExportingOffice
     [Fact]
     public void has_the_numbers_of_pages_at_their_feet()
     {
-        using var document = Open(OfficeExport.Of(AResponse.Rich));
+        using var document = Open(OfficeExport.Render(AResponse.Rich));
 
         Assert.Equal(
             [" PAGE ", " NUMPAGES "],
@@ -219,7 +219,7 @@ public class ExportingOffice
     [InlineData("![Før&#3;etter](https://x.example/i.png)", "Før etter")]
     public void a_reference_to_a_character_that_xml_forbids_is_replaced(string text, string expected)
     {
-        using var document = Open(OfficeExport.Of(AResponse.With(text)));
+        using var document = Open(OfficeExport.Render(AResponse.With(text)));
 
         Assert.Empty(Errors(document));
         Assert.Contains(expected, document.MainDocumentPart!.Document!.Body!.InnerText, StringComparison.Ordinal);
@@ -236,10 +236,10 @@ public class ExportingOffice
             var response = AResponse.With(text) with
             {
                 Title = $"T{words}",
-                Lead = words,
+                LeadCentreName = words,
                 Verdicts = [AResponse.Verdict($"O{text}", ResponseVerdict.Dissent, words)],
             };
-            using var document = Open(OfficeExport.Of(response));
+            using var document = Open(OfficeExport.Render(response));
             Assert.True(
                 Errors(document) is [] && Says(document, response),
                 $"seed {Trials.Seed}, trial {i}:\n{text}\n-----\n{words}\n-----\n{string.Join('\n', Errors(document))}"
@@ -250,7 +250,7 @@ public class ExportingOffice
     /// <summary>The same words as the page has, in the same order.</summary>
     private static bool Says(WordprocessingDocument document, ExportedResponse response)
     {
-        var page = new AngleSharp.Html.Parser.HtmlParser().ParseDocument(HtmlExport.Of(response));
+        var page = new AngleSharp.Html.Parser.HtmlParser().ParseDocument(HtmlExport.Render(response));
         return Letters(
                 document
                     .MainDocumentPart!.Document!.Body!.Elements()

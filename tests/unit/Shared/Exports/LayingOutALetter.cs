@@ -20,13 +20,13 @@ public class LayingOutALetter
     {
         var letter = SignedBy(signers);
 
-        Assert.Contains(("Signert av", expected), ResponseDocumentModel.Of(letter).Facts);
+        Assert.Contains(("Signert av", expected), ResponseDocumentModel.Of(letter).HeaderFacts);
         Assert.Contains(
             ("Signert av", expected),
-            ResponseDocumentModel.OfOralHearing(letter, heldAt: null, speakers: []).Facts
+            ResponseDocumentModel.OfOralHearing(letter, heldAt: null, speakers: []).HeaderFacts
         );
-        var withoutLead = ResponseDocumentModel.Of(letter with { Lead = "", AreSignersSenders = true });
-        Assert.Equal("Avsender", Assert.Single(withoutLead.Facts, it => it.Value == expected).Name);
+        var withoutLead = ResponseDocumentModel.Of(letter with { LeadCentreName = "", AreSignersSenders = true });
+        Assert.Equal("Avsender", Assert.Single(withoutLead.HeaderFacts, it => it.Value == expected).Name);
     }
 
     [Theory, InlineData("nb", "Svaret vårt"), InlineData("nn", "Svaret vårt"), InlineData("en", "Our response")]
@@ -41,7 +41,7 @@ public class LayingOutALetter
         );
 
         Assert.Equal(["2 1. Innledning", "3 Bakgrunn"], Headings(letter).Take(2));
-        Assert.Empty(letter.Contents);
+        Assert.Empty(letter.ContentsHeadings);
     }
 
     [Fact]
@@ -66,21 +66,21 @@ public class LayingOutALetter
     [Fact]
     public void a_table_without_a_header_begins_with_an_ordinary_row()
     {
-        var pasted = ClipboardText.Markdown("<table><tr><td>Hamar<td>5<tr><td>Bodø<td>7</table>")!;
+        var pasted = ClipboardText.ToMarkdown("<table><tr><td>Hamar<td>5<tr><td>Bodø<td>7</table>")!;
         var letter = AResponse.With(pasted);
 
-        using var file = WordprocessingDocument.Open(new MemoryStream(OfficeExport.Of(letter)), isEditable: false);
+        using var file = WordprocessingDocument.Open(new MemoryStream(OfficeExport.Render(letter)), isEditable: false);
         var row = file.MainDocumentPart!.Document.Descendants<TableRow>().First();
         Assert.Equal("Hamar5", row.InnerText);
         Assert.Empty(row.Descendants<TableHeader>());
-        Assert.All([HtmlExport.Of(letter), HtmlSanitizer.OfMarkdown(MarkdownExport.Of(letter))], page =>
+        Assert.All([HtmlExport.Render(letter), HtmlSanitizer.RenderMarkdown(MarkdownExport.Render(letter))], page =>
             Assert.Equal("<td>Hamar</td>", new HtmlParser().ParseDocument(page).QuerySelector("tr > *")!.OuterHtml)
         );
-        Assert.Equal(pasted, ClipboardText.Markdown(HtmlSanitizer.OfMarkdown(pasted)));
+        Assert.Equal(pasted, ClipboardText.ToMarkdown(HtmlSanitizer.RenderMarkdown(pasted)));
     }
 
     private static IEnumerable<string> Headings(DocumentModel document) =>
-        document.AllHeadings.Select(it => $"{it.Level} {PlainText.Of(it.Words)}");
+        document.AllHeadings.Select(it => $"{it.Level} {PlainText.Of(it.Inlines)}");
 
     private static ExportedResponse SignedBy(int signers) =>
         AResponse.Rich with

@@ -19,7 +19,7 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
         var right = 0;
         foreach (var (query, ids) in Corpus.Queries)
         {
-            var terms = SearchCriterion.In(query);
+            var terms = SearchCriterion.ParseQuery(query);
             string[] answer =
             [
                 .. Corpus.Documents.Where(it => InMemory.Fits(terms, it.Title, it.Text)).Select(it => it.Id),

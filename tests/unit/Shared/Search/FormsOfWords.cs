@@ -84,7 +84,7 @@ public class FormsOfWords
     [InlineData("senterleder", "senter leder")]
     [InlineData("rusomsorg", "rus omsorg")]
     public void comes_apart_where_every_part_is_a_word(string word, string parts) =>
-        Assert.Equal(parts, string.Join(' ', Compounds.Of(word)));
+        Assert.Equal(parts, string.Join(' ', Compounds.SplitIntoKnownWords(word)));
 
     [Theory]
     [InlineData("")]
@@ -94,5 +94,5 @@ public class FormsOfWords
     public void is_found_by_itself_whatever_it_is(string word) => Assert.True(Fits(word, word));
 
     private static bool Fits(string query, string text) =>
-        WordForms.OfQuery(query).Intersect(WordForms.OfText(text)).Any() || WordForms.Spellings(query).Contains(text);
+        WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any() || WordForms.PlainSpellings(query).Contains(text);
 }

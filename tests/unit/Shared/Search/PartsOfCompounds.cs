@@ -37,7 +37,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
 
     [Fact]
     public void were_not_known_before() =>
-        Assert.All(Corpus.Compounds, it => Assert.DoesNotContain(it.Word, Lexicon.Forms.Keys));
+        Assert.All(Corpus.Compounds, it => Assert.DoesNotContain(it.Word, Lexicon.CanonicalWordsByForm.Keys));
 
     [Theory]
     [InlineData("møte", "årsmøtet")]
@@ -72,7 +72,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
         Assert.Equal(word, string.Concat(CompoundSplitter.Split(word)));
 
     private static bool Fits(string query, string text) =>
-        WordForms.OfQuery(query).Intersect(WordForms.OfText(text)).Any() || WordForms.Spellings(query).Contains(text);
+        WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any() || WordForms.PlainSpellings(query).Contains(text);
 
     private void Say(string line)
     {

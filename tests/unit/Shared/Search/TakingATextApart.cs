@@ -23,7 +23,7 @@ public class TakingATextApart
     [InlineData("\uD83D alene \uDE00", "alene")]
     [InlineData("--- *** ...", "")]
     public void gives_its_words(string text, string words) =>
-        Assert.Equal(words, string.Join(' ', SearchWords.Of(text).Select(it => it.Word)));
+        Assert.Equal(words, string.Join(' ', SearchWords.Split(text).Select(it => it.Word)));
 
     [Fact]
     public void says_where_they_stand()
@@ -31,7 +31,7 @@ public class TakingATextApart
         const string text = "Les e-posten: «Åpent\u00AD hus» i dag.";
         Assert.Equal(
             ["Les", "e", "posten", "e-posten", "Åpent", "hus", "i", "dag"],
-            SearchWords.Of(text).Select(it => text.Substring(it.Start, it.Length).TrimEnd('\u00AD'))
+            SearchWords.Split(text).Select(it => text.Substring(it.Start, it.Length).TrimEnd('\u00AD'))
         );
     }
 
@@ -39,7 +39,7 @@ public class TakingATextApart
     public void keeps_the_beginning_of_what_is_longer_than_a_word() =>
         Assert.Equal(
             new string('a', SearchWords.Longest),
-            Assert.Single(SearchWords.Of(new string('a', 1_000_000))).Word
+            Assert.Single(SearchWords.Split(new string('a', 1_000_000))).Word
         );
 
     [Fact]
@@ -72,7 +72,7 @@ public class TakingATextApart
             var text = string.Concat(
                 Enumerable.Range(0, random.Next(12)).Select(_ => pieces[random.Next(pieces.Length)])
             );
-            foreach (var word in SearchWords.Of(text))
+            foreach (var word in SearchWords.Split(text))
             {
                 Assert.InRange(word.Start + word.Length, word.Start + 1, text.Length);
                 Assert.True(word.Word.Length is > 0 and <= SearchWords.Longest, text);
@@ -85,7 +85,7 @@ public class TakingATextApart
     [InlineData("t", "høring", "thxf8xring")]
     [InlineData("b", "xyz9", "bx78xyz9")]
     public void writes_terms_in_letters_and_digits_of_ascii(string what, string word, string term) =>
-        Assert.Equal(term, SearchTerms.Term(what[0], word));
+        Assert.Equal(term, SearchTerms.EncodeTerm(what[0], word));
 
     [Fact]
     public void writes_no_more_terms_than_a_database_takes()

@@ -9,9 +9,9 @@ public class TheLexicon
     public void has_each_form_of_a_word_on_one_line_alone()
     {
         var twice = Lexicon
-            .Lines("lexicon.txt")
+            .ReadLines("lexicon.txt")
             .SelectMany(line =>
-                Lexicon.Entries(line).SelectMany(it => it.Forms).Distinct().Select(form => (form, line))
+                Lexicon.ParseEntries(line).SelectMany(it => it.Forms).Distinct().Select(form => (form, line))
             )
             .GroupBy(it => it.form)
             .Where(it => it.Count() > 1);
@@ -20,10 +20,10 @@ public class TheLexicon
 
     [Fact]
     public void has_nothing_but_words() =>
-        Assert.All(Lexicon.Forms.Keys.Concat(Lexicon.StopWords), it =>
-            Assert.Equal(it, Assert.Single(SearchWords.Of(it)).Word)
+        Assert.All(Lexicon.CanonicalWordsByForm.Keys.Concat(Lexicon.StopWords), it =>
+            Assert.Equal(it, Assert.Single(SearchWords.Split(it)).Word)
         );
 
     [Fact]
-    public void has_no_word_that_stops_a_search() => Assert.Empty(Lexicon.Forms.Keys.Intersect(Lexicon.StopWords));
+    public void has_no_word_that_stops_a_search() => Assert.Empty(Lexicon.CanonicalWordsByForm.Keys.Intersect(Lexicon.StopWords));
 }

@@ -43,10 +43,10 @@ public sealed class SelectingAnArea
     [InlineData("Nord-Norge", "", "Troms Nordland Finnmark")]
     public void guesses_one_town_only_as_a_last_resort(string text, string places, string counties)
     {
-        var area = SelectedArea.Of(text)!;
+        var area = SelectedArea.FromText(text)!;
         Assert.Equal(
             (places, counties),
-            (string.Join(' ', area.Around.Select(it => it.Place.Name)), string.Join(' ', area.InCounties))
+            (string.Join(' ', area.AroundPlaces.Select(it => it.Place.Name)), string.Join(' ', area.InCounties))
         );
     }
 
@@ -57,13 +57,13 @@ public sealed class SelectingAnArea
     [InlineData("Os, Innlandet", false)]
     [InlineData("Evje og Hornnes", false)]
     public void knows_when_a_name_adds_nothing(string text, bool hasFewer) =>
-        Assert.Equal(hasFewer, SelectedArea.Of(text)!.HasFewerThan(text));
+        Assert.Equal(hasFewer, SelectedArea.FromText(text)!.OmitsPartOf(text));
 
     [Fact]
     public void has_every_place_in_a_county() =>
-        Assert.Equal(Counties.All.Order(), PlaceList.All.Places.Select(PlaceList.All.CountyOf).Distinct().Order());
+        Assert.Equal(Counties.All.Order(), PlaceList.Instance.Places.Select(PlaceList.Instance.CountyOf).Distinct().Order());
 
     [Fact]
     public void takes_every_county_as_a_place() =>
-        Assert.All(Counties.All.Remove("Oslo"), it => Assert.Equal(it, Assert.Single(SelectedArea.Of(it)!.InCounties)));
+        Assert.All(Counties.All.Remove("Oslo"), it => Assert.Equal(it, Assert.Single(SelectedArea.FromText(it)!.InCounties)));
 }

@@ -58,7 +58,7 @@ public partial class EditingAsItLooks
         {
             var parts = EditableText.Of(text);
             Assert.Equal(text, Edit(text, it => it));
-            Assert.Equal(Shown(HtmlSanitizer.OfMarkdown(text)), Shown(string.Concat(parts.Html)));
+            Assert.Equal(Shown(HtmlSanitizer.RenderMarkdown(text)), Shown(string.Concat(parts.Html)));
 
             // A new paragraph leaves all others as they were, and what they look like.
             var all = parts.Html.ToArray();
@@ -69,20 +69,20 @@ public partial class EditingAsItLooks
                 edited.Trim('\n')
             );
             var before = $"{string.Concat(all[..at])}<p>Nytt.</p>{string.Concat(all[at..])}";
-            var after = HtmlSanitizer.OfMarkdown(edited);
+            var after = HtmlSanitizer.RenderMarkdown(edited);
             if (!NumberedLine().IsMatch(text))
             {
                 Assert.Equal(Shown(before), Shown(after));
             }
 
             // "3. En", "5. To" and "6. Tre" are no list. Without the first, the others are, with the same numbers.
-            Assert.Equal(Letters(PlainTextRenderer.Of(before)), Letters(PlainTextRenderer.Of(after)));
+            Assert.Equal(Letters(PlainTextRenderer.Render(before)), Letters(PlainTextRenderer.Render(after)));
 
             // What was written in the editor looks the same when it is read.
             var whole = string.Concat(parts.Html);
             Assert.Equal(
-                Letters(HtmlSanitizer.PlainOfMarkdown(text)),
-                Letters(HtmlSanitizer.PlainOfMarkdown(parts.With([new(null, whole)])))
+                Letters(HtmlSanitizer.RenderMarkdownAsPlainText(text)),
+                Letters(HtmlSanitizer.RenderMarkdownAsPlainText(parts.With([new(null, whole)])))
             );
         }
     }

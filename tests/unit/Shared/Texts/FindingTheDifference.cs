@@ -27,7 +27,7 @@ public class FindingTheDifference
     [InlineData("linje\r\n", "linje\n", "linje{-\r\n}{+\n}")]
     [InlineData("- en\n- to\n- tre\n", "- en\n- tre\n", "- en\n- {-to\n- }tre\n")]
     public void shows_whole_words(string before, string after, string shown) =>
-        Assert.Equal(shown, Shown(Difference.Runs(before, after)));
+        Assert.Equal(shown, Shown(Difference.RunsBetween(before, after)));
 
     [Fact]
     public void gives_both_texts_back()
@@ -45,8 +45,8 @@ public class FindingTheDifference
     public void of_what_is_the_same_is_nothing()
     {
         var text = new RandomTexts(7).Text(500);
-        Assert.Empty(Difference.Between(text, text));
-        Assert.Equal(new(RunKind.Kept, text), Assert.Single(Difference.Runs(text, text)));
+        Assert.Empty(Difference.ReplacementsBetween(text, text));
+        Assert.Equal(new(RunKind.Kept, text), Assert.Single(Difference.RunsBetween(text, text)));
     }
 
     /// <summary>Against the longest common subsequence, found the slow way.</summary>
@@ -59,7 +59,7 @@ public class FindingTheDifference
             int[] before = [.. Enumerable.Range(0, random.Next(30)).Select(_ => random.Next(5))];
             int[] after = [.. Enumerable.Range(0, random.Next(30)).Select(_ => random.Next(5))];
             EditScript script = new(before, after);
-            script.Compare(new(0, before.Length, 0, after.Length));
+            script.MarkDifferencesIn(new(0, before.Length, 0, after.Length));
             var kept = before.Where((_, i) => !script.Removed[i]).ToArray();
             Assert.Equal(kept, after.Where((_, i) => !script.Added[i]));
             Assert.Equal(LongestCommon(before, after), kept.Length);
@@ -75,7 +75,7 @@ public class FindingTheDifference
         var third = texts.Text(6000);
         var before = $"{one}SKILLE\n{other}SLUTT\n{third}";
         var after = $"{one}SKILLE\n{texts.Text(4000)}{other}SLUTT\n{texts.Line(4000)}{third}";
-        Assert.InRange(Difference.Between(before, after).Length, 1, 6);
+        Assert.InRange(Difference.ReplacementsBetween(before, after).Length, 1, 6);
         IsRight(before, after);
     }
 
@@ -115,7 +115,7 @@ public class FindingTheDifference
 
     private static void IsRight(string before, string after)
     {
-        var runs = Difference.Runs(before, after);
+        var runs = Difference.RunsBetween(before, after);
         Assert.Equal(before, string.Concat(runs.Where(it => it.Kind != RunKind.Added).Select(it => it.Text)));
         Assert.Equal(after, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
         Assert.DoesNotContain(runs, it => it.Text.Length == 0);
@@ -123,10 +123,10 @@ public class FindingTheDifference
             Assert.True(it.First.Kind < it.Second.Kind || it.Second.Kind == RunKind.Kept)
         );
 
-        var replacements = Difference.Between(before, after);
+        var replacements = Difference.ReplacementsBetween(before, after);
         Assert.Equal(after, Replacements.Apply(before, replacements));
         Assert.All(replacements.Zip(replacements.Skip(1)), it => Assert.True(it.First.To < it.Second.From));
-        Assert.All(replacements, it => Assert.Null(it.Check(before)));
+        Assert.All(replacements, it => Assert.Null(it.CheckAppliesTo(before)));
         var characters = StringInfo.ParseCombiningCharacters(before).Append(before.Length).ToHashSet();
         Assert.All(replacements, it => Assert.True(characters.Contains(it.From) && characters.Contains(it.To)));
     }

@@ -14,13 +14,13 @@ public class KeepingBlocksApart
     [InlineData("<div><p>Utsikt</p></div><div><p>Toppen</p></div>", "<p>Utsikt</p><p>Toppen</p>")]
     [InlineData("<span>Ut</span><span>sikt</span>", "Utsikt")]
     public void separates_words_where_a_browser_does(string html, string expected) =>
-        Assert.Equal(expected, HtmlSanitizer.OfHtml(html));
+        Assert.Equal(expected, HtmlSanitizer.SanitizeHtml(html));
 
     [Fact]
     public void names_pasted_pictures_but_no_emoji_or_tracker() =>
         Assert.Equal(
             ["Et bål", "på tur.jpg", ""],
-            HtmlPictures.NamesIn(
+            HtmlPictures.DisplayNamesIn(
                 """<img alt="Et bål"><img src="https://a.example/på tur.jpg"><img><img alt="🎉"><img width=1>"""
             )
         );

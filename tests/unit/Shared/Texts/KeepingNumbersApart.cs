@@ -19,7 +19,7 @@ public class KeepingNumbersApart
     public void shifted_digits_stay_shifted_in_texts_titles_and_summaries(string html, string expected)
     {
         AssertReads(expected, html);
-        Assert.Equal(expected, FeedHeading.OfHtml(html));
+        Assert.Equal(expected, FeedHeading.FromHtml(html));
     }
 
     [Theory]
@@ -32,16 +32,16 @@ public class KeepingNumbersApart
 
     [Fact]
     public void an_edited_paragraph_keeps_its_reference() =>
-        Assert.Equal("363¹ på 40 m²", ClipboardText.Markdown(HtmlSanitizer.OfMarkdown("363^1^ på 40 m^2^")));
+        Assert.Equal("363¹ på 40 m²", ClipboardText.ToMarkdown(HtmlSanitizer.RenderMarkdown("363^1^ på 40 m^2^")));
 
     [Fact]
     public void a_formula_stays_one_word_for_the_search() =>
-        Assert.Equal("CO2", HtmlSanitizer.PlainOfMarkdown("CO~2~").Trim());
+        Assert.Equal("CO2", HtmlSanitizer.RenderMarkdownAsPlainText("CO~2~").Trim());
 
     private static void AssertReads(string expected, string html)
     {
-        Assert.Equal(expected, ClipboardText.Markdown($"<p>{html}</p>"));
-        Assert.Equal(expected, CleanText.Of($"<p>{html}</p>", null, null).Plain);
-        Assert.Equal(expected, HtmlSanitizer.PlainOfMarkdown($"<p>{html}</p>").Trim());
+        Assert.Equal(expected, ClipboardText.ToMarkdown($"<p>{html}</p>"));
+        Assert.Equal(expected, CleanText.FromHtml($"<p>{html}</p>", null, null).Plain);
+        Assert.Equal(expected, HtmlSanitizer.RenderMarkdownAsPlainText($"<p>{html}</p>").Trim());
     }
 }

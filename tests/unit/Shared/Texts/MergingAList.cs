@@ -22,9 +22,9 @@ public class MergingAList
         Assert.All(new[] { (Mine: one, Theirs: other), (Mine: other, Theirs: one) }, edits =>
         {
             var saved = Saved(before, edits.Mine, edits.Theirs);
-            var conflict = Amendment.MergeInto(before, edits.Mine, edits.Theirs).Conflict;
+            var conflict = Amendment.MergeThreeWay(before, edits.Mine, edits.Theirs).Conflict;
             Assert.Equal(edits, (saved.Mine, saved.Theirs));
-            Assert.Contains("ikke", conflict?.Now, StringComparison.Ordinal);
+            Assert.Contains("ikke", conflict?.CurrentText, StringComparison.Ordinal);
         });
     }
 
@@ -40,11 +40,11 @@ public class MergingAList
         var both = Written(marked, " ikke", " ikke");
 
         Assert.Equal(both, Saved(before, one, other).Both);
-        Assert.Equal(new(both, Conflict: null), Amendment.MergeInto(before, one, other));
+        Assert.Equal(new(both, Conflict: null), Amendment.MergeThreeWay(before, one, other));
     }
 
     private static MergedText Saved(string before, string mine, string theirs) =>
-        MergedText.Of(SectionHistory.PartsOf(Merge.Of(before, mine, theirs).BySentences()));
+        MergedText.Of(SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()));
 
     private static (string Before, string One, string Other) Edits(string marked) =>
         (Written(marked, "", ""), Written(marked, " ikke", ""), Written(marked, "", " ikke"));

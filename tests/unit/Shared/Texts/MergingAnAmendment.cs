@@ -34,8 +34,8 @@ public class MergingAnAmendment
     [InlineData("En.  To. Tre.", "En. To. Tre.", "En.  To. Tri.", "En. To. Tri.")]
     public void keeps_both_changes_once_in_either_order(string basedOn, string one, string other, string expected)
     {
-        Assert.Equal(new(expected, Conflict: null), Amendment.MergeInto(basedOn, one, other));
-        Assert.Equal(new(expected, Conflict: null), Amendment.MergeInto(basedOn, other, one));
+        Assert.Equal(new(expected, Conflict: null), Amendment.MergeThreeWay(basedOn, one, other));
+        Assert.Equal(new(expected, Conflict: null), Amendment.MergeThreeWay(basedOn, other, one));
     }
 
     [Theory]
@@ -51,14 +51,14 @@ public class MergingAnAmendment
     [InlineData("Vi ber.", "Vi ber ikke", "Vi ber. NAV betaler.")]
     public void collides_in_either_order(string basedOn, string one, string other)
     {
-        Assert.NotNull(Amendment.MergeInto(basedOn, one, other).Conflict);
-        Assert.NotNull(Amendment.MergeInto(basedOn, other, one).Conflict);
+        Assert.NotNull(Amendment.MergeThreeWay(basedOn, one, other).Conflict);
+        Assert.NotNull(Amendment.MergeThreeWay(basedOn, other, one).Conflict);
     }
 
     [Fact]
     public void offers_the_authors_sentence_among_the_changes_of_others()
     {
-        var merged = Amendment.MergeInto("Ja. Gi oss 20 dager.", "Ja. Gi oss 30 dager.", "Nei. Gi dem 20 dager.");
+        var merged = Amendment.MergeThreeWay("Ja. Gi oss 20 dager.", "Ja. Gi oss 30 dager.", "Nei. Gi dem 20 dager.");
 
         Assert.Equal(new("Nei. Gi oss 30 dager.", new("Gi oss 20 dager.", "Gi dem 20 dager.", From: 5)), merged);
     }
@@ -69,7 +69,7 @@ public class MergingAnAmendment
         var old = string.Join(' ', Enumerable.Range(0, 5000).Select(it => $"Sak {it} haster."));
         var rewritten = old.Replace("haster", "venter", StringComparison.Ordinal);
 
-        var merged = Amendment.MergeInto($"{old} Takk.", $"{rewritten} Takk.", $"{old} Hilsen oss.");
+        var merged = Amendment.MergeThreeWay($"{old} Takk.", $"{rewritten} Takk.", $"{old} Hilsen oss.");
 
         Assert.Equal(new($"{rewritten} Hilsen oss.", Conflict: null), merged);
     }
@@ -90,7 +90,7 @@ public class MergingAnAmendment
                 var text = TextOf(original);
                 foreach (var proposal in proposals)
                 {
-                    var merged = Amendment.MergeInto(TextOf(original), TextOf(proposal), text);
+                    var merged = Amendment.MergeThreeWay(TextOf(original), TextOf(proposal), text);
                     text = merged.Conflict is null ? merged.Text : text;
                     var rest = known.Aggregate(merged.Text, (left, it) =>
                         left.Replace(it, "", StringComparison.Ordinal)
@@ -122,7 +122,7 @@ public class MergingAnAmendment
             var text = TextAfter();
             foreach (var author in authors)
             {
-                var merged = Amendment.MergeInto(TextAfter(), TextAfter(author), text);
+                var merged = Amendment.MergeThreeWay(TextAfter(), TextAfter(author), text);
                 Assert.True(merged.Conflict is null, $"seed {seed}: {merged.Conflict}");
                 text = merged.Text;
             }

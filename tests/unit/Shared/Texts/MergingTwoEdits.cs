@@ -44,13 +44,13 @@ public class MergingTwoEdits
         "= Sentrene mener at loven er god.|!  Den bør vedtas.><\u0020Den bør nok vedtas.|= \n"
     )]
     public void shows_who_did_what(string mine, string theirs, string parts) =>
-        Assert.Equal(parts, string.Join('|', Merge.Of(Base, mine, theirs).Parts.Select(Shown)));
+        Assert.Equal(parts, string.Join('|', ThreeWayComparison.Of(Base, mine, theirs).Parts.Select(Shown)));
 
     [Fact]
     public void proposes_the_text_with_both() =>
         Assert.Equal(
             "Vi mener at loven er god. Den bør ikke vedtas.\n",
-            Merge
+            ThreeWayComparison
                 .Of(
                     Base,
                     "Vi mener at loven er god. Den bør vedtas.\n",
@@ -62,7 +62,7 @@ public class MergingTwoEdits
     [Fact]
     public void proposes_nothing_where_they_collide() =>
         Assert.Null(
-            Merge
+            ThreeWayComparison
                 .Of(
                     Base,
                     Base.Replace("god", "bra", StringComparison.Ordinal),
@@ -73,7 +73,7 @@ public class MergingTwoEdits
 
     [Fact]
     public void takes_changes_side_by_side_for_two() =>
-        Assert.Equal("en,To!\n", Merge.Of("en to\n", "en,to\n", "en To!\n").Proposal());
+        Assert.Equal("en,To!\n", ThreeWayComparison.Of("en to\n", "en,to\n", "en To!\n").Proposal());
 
     [Fact]
     public void gives_all_three_texts_back()
@@ -81,7 +81,7 @@ public class MergingTwoEdits
         for (var seed = 0; seed < 400; seed++)
         {
             var (before, mine, theirs) = Three(seed);
-            var parts = Merge.Of(before, mine, theirs).Parts;
+            var parts = ThreeWayComparison.Of(before, mine, theirs).Parts;
             Assert.Equal(before, string.Concat(parts.Select(it => it.Base)));
             Assert.Equal(mine, string.Concat(parts.Select(it => it.Mine)));
             Assert.Equal(theirs, string.Concat(parts.Select(it => it.Theirs)));
@@ -96,10 +96,10 @@ public class MergingTwoEdits
         for (var seed = 0; seed < 400; seed++)
         {
             var (before, mine, theirs) = Three(seed);
-            var proposal = Merge.Of(before, mine, theirs).Proposal();
-            Assert.Equal(proposal, Merge.Of(before, theirs, mine).Proposal());
-            Assert.Equal(mine, Merge.Of(before, mine, before).Proposal());
-            Assert.Equal(mine, Merge.Of(before, mine, mine).Proposal());
+            var proposal = ThreeWayComparison.Of(before, mine, theirs).Proposal();
+            Assert.Equal(proposal, ThreeWayComparison.Of(before, theirs, mine).Proposal());
+            Assert.Equal(mine, ThreeWayComparison.Of(before, mine, before).Proposal());
+            Assert.Equal(mine, ThreeWayComparison.Of(before, mine, mine).Proposal());
             proposed += proposal is null ? 0 : 1;
         }
 
@@ -118,7 +118,7 @@ public class MergingTwoEdits
             var mine = Rewritten(before, "mitt", random);
             var theirs = Rewritten(before, "deres", random);
             if (
-                Merge.Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs)).Proposal() is
+                ThreeWayComparison.Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs)).Proposal() is
                 { } proposal
             )
             {
@@ -153,28 +153,28 @@ public class MergingTwoEdits
         return (before, texts.Edited(before, seed % 7), texts.Edited(before, seed % 5));
     }
 
-    private static PartKind KindOf(MergePart part)
+    private static MergePartKind KindOf(MergePart part)
     {
         if (part.Mine == part.Theirs)
         {
-            return part.Mine == part.Base ? PartKind.Unchanged : PartKind.BothTheSame;
+            return part.Mine == part.Base ? MergePartKind.Unchanged : MergePartKind.BothTheSame;
         }
 
         if (part.Theirs == part.Base)
         {
-            return PartKind.OnlyMine;
+            return MergePartKind.OnlyMine;
         }
 
-        return part.Mine == part.Base ? PartKind.OnlyTheirs : PartKind.Conflict;
+        return part.Mine == part.Base ? MergePartKind.OnlyTheirs : MergePartKind.Conflict;
     }
 
     private static string Shown(MergePart part) =>
         part.Kind switch
         {
-            PartKind.Unchanged => $"= {part.Base}",
-            PartKind.OnlyMine => $"m {part.Mine}",
-            PartKind.OnlyTheirs => $"t {part.Theirs}",
-            PartKind.BothTheSame => $"s {part.Mine}",
+            MergePartKind.Unchanged => $"= {part.Base}",
+            MergePartKind.OnlyMine => $"m {part.Mine}",
+            MergePartKind.OnlyTheirs => $"t {part.Theirs}",
+            MergePartKind.BothTheSame => $"s {part.Mine}",
             _ => $"! {part.Base}>{part.Mine}<{part.Theirs}",
         };
 }
@@ -182,8 +182,8 @@ public class MergingTwoEdits
 internal static class MergedEdits
 {
     /// <summary>The text with both edits applied; null if they collide.</summary>
-    public static string? Proposal(this Merge merge) =>
-        merge.Parts.Any(it => it.Kind == PartKind.Conflict)
+    public static string? Proposal(this ThreeWayComparison merge) =>
+        merge.Parts.Any(it => it.Kind == MergePartKind.Conflict)
             ? null
-            : string.Concat(merge.Parts.Select(it => it.Kind == PartKind.OnlyTheirs ? it.Theirs : it.Mine));
+            : string.Concat(merge.Parts.Select(it => it.Kind == MergePartKind.OnlyTheirs ? it.Theirs : it.Mine));
 }

@@ -42,7 +42,7 @@ public class NormalisingAText
     [InlineData(1, 97, 0xfffe)]
     public void is_refused_when_something_in_it_is_no_character(int place, params int[] units)
     {
-        var (text, refusal) = NormalisedText.Of(string.Concat(units.Select(it => (char)it)));
+        var (text, refusal) = NormalisedText.Normalise(string.Concat(units.Select(it => (char)it)));
         Assert.Equal((null, "text.unwritable"), (text, refusal?.Code));
         Assert.Contains($"at offset {place}.", refusal!.Detail, StringComparison.Ordinal);
     }
@@ -80,7 +80,7 @@ public class NormalisingAText
 
     private static NormalisedText Normalised(string written)
     {
-        var (text, refusal) = NormalisedText.Of(written);
+        var (text, refusal) = NormalisedText.Normalise(written);
         Assert.Null(refusal);
         return text!;
     }

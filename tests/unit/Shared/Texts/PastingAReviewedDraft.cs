@@ -31,7 +31,7 @@ public class PastingAReviewedDraft
     [InlineData("<p>Nei<a href='applewebdata://1#_msocom_1'>[K1]</a></p><div class=msocomtxt><p>Tør vi?</div>", "Nei")]
     public void changes_are_accepted_and_comments_are_removed(string html, string expected)
     {
-        Assert.Equal(expected, ClipboardText.Markdown(html));
+        Assert.Equal(expected, ClipboardText.ToMarkdown(html));
         Assert.True(ClipboardText.HasReviewMarks(html));
     }
 
@@ -42,7 +42,7 @@ public class PastingAReviewedDraft
     [InlineData("<div style='mso-element:footnote-list'><p>Se side 4.</div>", "Se side 4.")]
     public void the_authors_own_text_stays(string html, string expected)
     {
-        Assert.Equal(expected, ClipboardText.Markdown(html));
+        Assert.Equal(expected, ClipboardText.ToMarkdown(html));
         Assert.False(ClipboardText.HasReviewMarks(html));
     }
 }

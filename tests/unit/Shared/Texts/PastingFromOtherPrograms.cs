@@ -64,7 +64,7 @@ public class PastingFromOtherPrograms
     public void keeps_its_shape(string html, string typed) =>
         Assert.Equal(
             typed,
-            ClipboardText.Markdown($"<html><body><!--StartFragment-->{html}<!--EndFragment--></body></html>")
+            ClipboardText.ToMarkdown($"<html><body><!--StartFragment-->{html}<!--EndFragment--></body></html>")
         );
 
     [Fact]
@@ -83,10 +83,10 @@ public class PastingFromOtherPrograms
             <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{secondNumber}Middag</p>
             """;
 
-        Assert.Equal("- Kaffe\n  - med kake\n- Tur\n\nProgram:\n\n1. Møte\n2. Middag", ClipboardText.Markdown(html));
+        Assert.Equal("- Kaffe\n  - med kake\n- Tur\n\nProgram:\n\n1. Møte\n2. Middag", ClipboardText.ToMarkdown(html));
     }
 
     [Fact]
     public void gives_up_on_what_nobody_wrote() =>
-        Assert.Null(ClipboardText.Markdown(string.Concat(Enumerable.Repeat("<div>", 10_000))));
+        Assert.Null(ClipboardText.ToMarkdown(string.Concat(Enumerable.Repeat("<div>", 10_000))));
 }

@@ -76,7 +76,7 @@ public class PastingLabelsOfLists
     [InlineData("1. x\n   1) y\n   2) z\n2. æ", "1. x 1) y 2) z 2. æ")]
     [InlineData("a) x\n    i. y\nb) z", "a) x \u2003\u2003i. y b) z")]
     public void keeps_those_of_plain_text(string text, string expected) =>
-        AssertShown(HtmlSanitizer.OfMarkdown(PlainClipboardText.Markdown(text)), expected);
+        AssertShown(HtmlSanitizer.RenderMarkdown(PlainClipboardText.ToMarkdown(text)), expected);
 
     [Fact]
     public void does_not_join_long_items_as_if_they_were_wrapped()
@@ -84,11 +84,11 @@ public class PastingLabelsOfLists
         const string Line = "kommunen skal sørge for at alle som trenger det, får en egen bolig";
         string[] pasted =
         [
-            PlainClipboardText.Markdown($"a) {Line}\nb) {Line}"),
-            ClipboardText.Markdown($"a) {Line}<br>b) {Line}")!,
+            PlainClipboardText.ToMarkdown($"a) {Line}\nb) {Line}"),
+            ClipboardText.ToMarkdown($"a) {Line}<br>b) {Line}")!,
         ];
 
-        Assert.All(pasted, it => Assert.Matches(@">\s*b\) ", HtmlSanitizer.OfMarkdown(it)));
+        Assert.All(pasted, it => Assert.Matches(@">\s*b\) ", HtmlSanitizer.RenderMarkdown(it)));
     }
 
     private static string FromWord(string label, string text, int level = 1) =>
@@ -97,16 +97,16 @@ public class PastingLabelsOfLists
     /// <summary>In the editor, after an edit there, and in the letter, from which the public page is made.</summary>
     private static void AssertShown(string html, string expected)
     {
-        var pasted = ClipboardText.Markdown(html)!;
-        var edited = ClipboardText.Markdown(HtmlSanitizer.OfMarkdown(pasted))!;
-        var letter = MarkdownBlocks.Of(Passage.Of(edited, 2, "section"));
+        var pasted = ClipboardText.ToMarkdown(html)!;
+        var edited = ClipboardText.ToMarkdown(HtmlSanitizer.RenderMarkdown(pasted))!;
+        var letter = MarkdownBlocks.Render(PassageParser.Parse(edited, 2, "section"));
         Assert.All([pasted, edited, letter], it => Assert.Equal(expected, Shown(it)));
     }
 
     private static string Shown(string markdown)
     {
         var page = new HtmlParser().ParseDocument(
-            HtmlSanitizer.OfMarkdown(markdown).Replace("<", " <", StringComparison.Ordinal)
+            HtmlSanitizer.RenderMarkdown(markdown).Replace("<", " <", StringComparison.Ordinal)
         );
         foreach (var list in page.QuerySelectorAll("ol, ul"))
         {

@@ -97,7 +97,7 @@ public class SayingWhatWasTyped
     public void joins_lines_that_a_program_wrapped() =>
         Assert.DoesNotContain(
             "<br>",
-            HtmlSanitizer.OfMarkdown(
+            HtmlSanitizer.RenderMarkdown(
                 "Dette er en lang linje som er brukket av et e-postprogram ved en fast bredde på\nomtrent sytti tegn, og som derfor går videre på neste linje uten at noen har ment\ndet slik."
             ),
             StringComparison.Ordinal
@@ -128,22 +128,22 @@ public class SayingWhatWasTyped
     }
 
     private static void Shows(string typed, string html) =>
-        Assert.Equal(html, HtmlSanitizer.OfMarkdown(typed).Replace("\n", "", StringComparison.Ordinal));
+        Assert.Equal(html, HtmlSanitizer.RenderMarkdown(typed).Replace("\n", "", StringComparison.Ordinal));
 
     private static IEnumerable<(string Path, string Shown)> Paths(string typed)
     {
-        yield return ("page and feeds", ShownWords.OfHtml(HtmlSanitizer.OfMarkdown(typed)));
-        yield return ("search result", WrittenText.Plain(typed));
-        var summary = WrittenText.Summary(typed);
+        yield return ("page and feeds", ShownWords.OfHtml(HtmlSanitizer.RenderMarkdown(typed)));
+        yield return ("search result", WrittenText.ToPlainText(typed));
+        var summary = WrittenText.Summarise(typed);
         if (!summary.EndsWith('…'))
         {
             yield return ("summary", summary);
         }
 
         var response = AResponse.With($"{Before}\n\n{typed}\n\n{After}");
-        yield return (".md", Section(ShownWords.OfMarkdown(MarkdownExport.Of(response))));
-        yield return (".html", Section(ShownWords.OfHtml(HtmlExport.Of(response))));
-        yield return (".docx", Section(ShownWords.OfOffice(OfficeExport.Of(response))));
+        yield return (".md", Section(ShownWords.OfMarkdown(MarkdownExport.Render(response))));
+        yield return (".html", Section(ShownWords.OfHtml(HtmlExport.Render(response))));
+        yield return (".docx", Section(ShownWords.OfOffice(OfficeExport.Render(response))));
     }
 
     private static string Section(string document) =>

@@ -70,19 +70,19 @@ public class AddingAnException
     public void replaces_one_that_lies_under_another() =>
         Assert.Empty(
             Added(week.With(Open(8, 10)).With(Open(9, 9)).With(Open(10, 12)), Closed(8, 14), Overlap.Replace)
-                .Between(March(8), March(14))
+                .ScheduledDaysBetween(March(8), March(14))
         );
 
     [Fact]
     public void closes_days_that_were_confirmed_without_asking() =>
         Assert.Empty(
-            Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14)).Between(March(8), March(14))
+            Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14)).ScheduledDaysBetween(March(8), March(14))
         );
 
     [Fact]
     public void confirms_days_without_opening_a_closed_one() =>
         Assert.Empty(
-            Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace).On(March(9)).Times
+            Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace).ScheduleOn(March(9)).Times
         );
 
     [Fact]
@@ -107,7 +107,7 @@ public class AddingAnException
         to.Add(exception, overlap, March(1)).Value!;
 
     private static int[] AtNoon(WeeklyTimes times) =>
-        [.. times.Between(March(1), March(31)).Where(it => it.Times[0] == noon[0]).Select(it => it.Date.Day)];
+        [.. times.ScheduledDaysBetween(March(1), March(31)).Where(it => it.Times[0] == noon[0]).Select(it => it.Date.Day)];
 
     private static WeeklyException Open(int first, int last) => Closed(first, last) with { Times = noon };
 

@@ -43,24 +43,24 @@ public class ChangingASeries
     [Fact]
     public void changes_nothing_the_second_time()
     {
-        var once = wednesdays.After(before, Day(1));
-        Assert.Equal(once, wednesdays.After(once, Day(1)));
+        var once = wednesdays.AfterSeriesChange(before, Day(1));
+        Assert.Equal(once, wednesdays.AfterSeriesChange(once, Day(1)));
     }
 
     [Fact]
     public void brings_the_date_back_with_the_series()
     {
-        var moved = wednesdays.After(before, Day(1));
-        Assert.Equal(later, Assert.Single((moved with { Times = [tuesdays] }).After(moved, Day(1)).On(Day(16)).Times));
+        var moved = wednesdays.AfterSeriesChange(before, Day(1));
+        Assert.Equal(later, Assert.Single((moved with { Times = [tuesdays] }).AfterSeriesChange(moved, Day(1)).ScheduleOn(Day(16)).Times));
     }
 
     [Fact]
     public void adds_a_time_to_the_usual_one_once()
     {
         TimeOfDay morning = new(new(10, 0), new(12, 0));
-        var added = before.With(before.WithTime(Day(9), morning));
-        Assert.Equal([morning, tuesdays.TimeOfDay], added.On(Day(9)).Times.AsEnumerable());
-        Assert.Equal(added, added.With(added.WithTime(Day(9), morning)));
+        var added = before.With(before.ExceptionAddingTime(Day(9), morning));
+        Assert.Equal([morning, tuesdays.TimeOfDay], added.ScheduleOn(Day(9)).Times.AsEnumerable());
+        Assert.Equal(added, added.With(added.ExceptionAddingTime(Day(9), morning)));
     }
 
     [Fact]
@@ -68,17 +68,17 @@ public class ChangingASeries
         Assert.Equal(
             (true, true, false),
             (
-                before.CanCancel(Day(20)),
-                before.With(new(Day(20), null, [])).CanCancel(Day(20)),
-                before.CanCancel(Day(21))
+                before.CanCancelDate(Day(20)),
+                before.With(new(Day(20), null, [])).CanCancelDate(Day(20)),
+                before.CanCancelDate(Day(21))
             )
         );
 
     private static int[] OwnDates(WeeklyTimes changed) =>
         [
             .. changed
-                .After(before, Day(1))
-                .Between(Day(1), Day(28))
+                .AfterSeriesChange(before, Day(1))
+                .ScheduledDaysBetween(Day(1), Day(28))
                 .Where(it => it.Times[0] == later)
                 .Select(it => it.Date.Day),
         ];

@@ -10,10 +10,10 @@ public class CheckingTimes
 
     [Fact]
     public void accepts_a_week() =>
-        Assert.Null((valid with { Times = [monday, monday with { OfMonth = WeekOfMonth.Last }] }).Error());
+        Assert.Null((valid with { Times = [monday, monday with { OfMonth = WeekOfMonth.Last }] }).Check());
 
     [Fact]
-    public void accepts_no_times_at_all() => Assert.Null(WeeklyTimes.None.Error());
+    public void accepts_no_times_at_all() => Assert.Null(WeeklyTimes.None.Check());
 
     [Fact]
     public void names_the_time_that_ends_before_it_starts() =>
@@ -22,7 +22,7 @@ public class CheckingTimes
             {
                 Elements = [1],
             },
-            (valid with { Times = [monday, monday with { Ends = new(10, 0) }] }).Error()
+            (valid with { Times = [monday, monday with { Ends = new(10, 0) }] }).Check()
         );
 
     [Fact]
@@ -32,12 +32,12 @@ public class CheckingTimes
             {
                 Elements = [0],
             },
-            (valid with { From = day.AddDays(1), Until = day.AddDays(6) }).Error()
+            (valid with { From = day.AddDays(1), Until = day.AddDays(6) }).Check()
         );
 
     [Fact]
     public void refuses_the_default_date_as_the_last_day() =>
-        Assert.Equal(WeeklyRefusals.NoDate with { Elements = [0] }, (valid with { Until = DateOnly.MinValue }).Error());
+        Assert.Equal(WeeklyRefusals.NoDate with { Elements = [0] }, (valid with { Until = DateOnly.MinValue }).Check());
 
     /// <summary>The only Monday of the period is 17 May.</summary>
     [Fact]
@@ -47,19 +47,19 @@ public class CheckingTimes
             {
                 Elements = [0],
             },
-            (valid with { From = new(2027, 5, 12), Until = new(2027, 5, 20) }).Error()
+            (valid with { From = new(2027, 5, 12), Until = new(2027, 5, 20) }).Check()
         );
 
     [Fact]
     public void refuses_a_last_day_before_the_first() =>
-        Assert.Equal(WeeklyRefusals.EndsBeforeItBegins, (valid with { From = day, Until = day.AddDays(-1) }).Error());
+        Assert.Equal(WeeklyRefusals.EndsBeforeItBegins, (valid with { From = day, Until = day.AddDays(-1) }).Check());
 
     [Fact]
     public void needs_a_first_week_for_every_second_one()
     {
         var other = valid with { Times = [monday with { Every = 2 }] };
-        Assert.Equal(WeeklyRefusals.NoFirstWeek with { Elements = [0] }, other.Error());
-        Assert.Null((other with { From = day }).Error());
+        Assert.Equal(WeeklyRefusals.NoFirstWeek with { Elements = [0] }, other.Check());
+        Assert.Null((other with { From = day }).Check());
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public class CheckingTimes
             {
                 Elements = [0],
             },
-            (valid with { From = day, Times = [monday with { Every = 2, OfMonth = WeekOfMonth.First }] }).Error()
+            (valid with { From = day, Times = [monday with { Every = 2, OfMonth = WeekOfMonth.First }] }).Check()
         );
 
     [Fact]
@@ -80,28 +80,28 @@ public class CheckingTimes
             {
                 Elements = [0],
             },
-            valid.With(new(day, day.AddDays(-1), [])).Error()
+            valid.With(new(day, day.AddDays(-1), [])).Check()
         );
         Assert.Equal(
             WeeklyRefusals.ExceptionEndsTooEarly with
             {
                 Elements = [0],
             },
-            valid.With(new(day, null, [new(new(12, 0), new(11, 0))])).Error()
+            valid.With(new(day, null, [new(new(12, 0), new(11, 0))])).Check()
         );
         Assert.Equal(
             WeeklyRefusals.ExceptionBoth with
             {
                 Elements = [0],
             },
-            valid.With(new(day, null, [new(new(11, 0), new(12, 0))], AsUsual: true)).Error()
+            valid.With(new(day, null, [new(new(11, 0), new(12, 0))], AsUsual: true)).Check()
         );
         Assert.Equal(
             WeeklyRefusals.ExceptionTwice with
             {
                 Elements = [1],
             },
-            (valid with { Exceptions = [new(day, null, []), new(day, day, [])] }).Error()
+            (valid with { Exceptions = [new(day, null, []), new(day, day, [])] }).Check()
         );
     }
 }

@@ -27,7 +27,7 @@ public class ComputingDates
     public void follows_the_clocks_in_norway(string day, string starts) =>
         Assert.Equal(
             DateTimeOffset.Parse(starts, CultureInfo.InvariantCulture),
-            WeeklyDates.InstantsOf(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).On(Day(day)).Times)).Starts
+            WeeklyDates.StartAndEndInstants(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).ScheduleOn(Day(day)).Times)).Starts
         );
 
     [Fact]
@@ -83,7 +83,7 @@ public class ComputingDates
         var may = Times([DayOfWeek.Monday, DayOfWeek.Friday])
             .With(new(Day("2027-05-14"), Day("2027-05-21"), [new(new(10, 0), new(13, 0))]));
         Assert.Equal(["2027-05-14", "2027-05-21"], Dates(may, "2027-05-14", "2027-05-21"));
-        Assert.Equal(new TimeOnly(13, 0), may.On(Day("2027-05-21")).Times[0].Ends);
+        Assert.Equal(new TimeOnly(13, 0), may.ScheduleOn(Day("2027-05-21")).Times[0].Ends);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public class ComputingDates
         };
         Assert.Equal(
             [(9, 15), (18, 20)],
-            times.On(Day("2027-02-01")).Times.Select(it => (it.Starts.Hour, it.Ends.Hour))
+            times.ScheduleOn(Day("2027-02-01")).Times.Select(it => (it.Starts.Hour, it.Ends.Hour))
         );
     }
 
@@ -120,7 +120,7 @@ public class ComputingDates
     private static string[] Dates(WeeklyTimes times, string from = "2027-01-01", string until = "2027-12-31") =>
         [
             .. times
-                .Between(Day(from), Day(until))
+                .ScheduledDaysBetween(Day(from), Day(until))
                 .Select(it => it.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
         ];
 

@@ -20,8 +20,8 @@ public class PassingMidnight
     public void needs_a_confirmation_only_for_what_looks_like_a_slip(string times, bool isPlain)
     {
         var week = Daily(times);
-        Assert.Equal(isPlain ? null : "weekly.ends", week.Error()?.Code);
-        Assert.Null((week with { Times = [week.Times[0] with { Overnight = true }] }).Error());
+        Assert.Equal(isPlain ? null : "weekly.ends", week.Check()?.Code);
+        Assert.Null((week with { Times = [week.Times[0] with { Overnight = true }] }).Check());
     }
 
     [Theory]
@@ -32,7 +32,7 @@ public class PassingMidnight
     [InlineData("00:00-00:00 09:00-15:00", "00:00-00:00")]
     [InlineData("00:00-00:00 22:00-02:00", "00:00-22:00 22:00-02:00")]
     public void joins_the_times_that_start_on_a_day(string times, string joined) =>
-        Assert.Equal(joined.Split(' ').Select(Time), Daily(times).On(new(2027, 2, 5)).Times);
+        Assert.Equal(joined.Split(' ').Select(Time), Daily(times).ScheduleOn(new(2027, 2, 5)).Times);
 
     [Theory]
     [InlineData("2027-02-05", "22:00-06:00", 8)]
@@ -43,7 +43,7 @@ public class PassingMidnight
     [InlineData("2027-03-28", "02:30-03:00", 0.5)]
     public void follows_the_clocks(string day, string time, double hours)
     {
-        var (starts, ends) = WeeklyDates.InstantsOf(DateOnly.Parse(day, CultureInfo.InvariantCulture), Time(time));
+        var (starts, ends) = WeeklyDates.StartAndEndInstants(DateOnly.Parse(day, CultureInfo.InvariantCulture), Time(time));
         Assert.Equal(hours, (ends - starts).TotalHours);
     }
 
@@ -91,7 +91,7 @@ public class PassingMidnight
     private static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) DoorAt(
         WeeklyTimes week,
         string now
-    ) => DoorDays.At(new(week, Visits.WalkIn, Checked: new(2026, 12, 30)), Winter(now));
+    ) => OpeningDays.StateAt(new(week, Visits.WalkIn, Checked: new(2026, 12, 30)), Winter(now));
 
     private static WeeklyTimes Daily(string times) =>
         new(

@@ -67,12 +67,12 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var offerings = list
-            .Rows.Where(row => row.IsListed)
+            .Rows.Where(row => row.IsIncludedInImport)
             .Select(row => new ListedOffering(request.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
         var results = await grains
             .OfferingImport(request.Organisation)
             .Import(request.Command(), [.. offerings], button == ImportButtons.Publish, cancellation);
-        list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.Imported(result)) };
+        list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.WithImportResult(result)) };
         var number = results.Count(result => result.Succeeded);
         var page = await Page(
             number == 0
@@ -103,11 +103,11 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             }
         }
 
-        var text = (file?.Text ?? request.Text("liste", ListFiles.Largest))
+        var text = (file?.TableText ?? request.Text("liste", ListFiles.Largest))
             .ReplaceLineEndings("\n")
             .Replace("\0", "", StringComparison.Ordinal)
             .Trim('\uFEFF');
-        var table = ListedTable.In(text);
+        var table = ListedTable.FindIn(text);
         var lack = table switch
         {
             _ when string.IsNullOrWhiteSpace(text) => words.NoListYet,
@@ -147,12 +147,12 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         );
         var rows = table
             .Rows.Select(row =>
-                (Row: row, Fields: isSame ? Corrected(request, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))
+                (Row: row, Fields: isSame ? Corrected(request, row.Number, reader.CorrectableFieldsOf(row)) : reader.CorrectableFieldsOf(row))
             )
             .ToArray();
         var centre = (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile;
-        var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
-        RowPlaces places = new(centre, await ListedTowns.Find(grains, request, named, cancellation));
+        var named = rows.SelectMany(one => reader.TownNamesToLookUp(one.Row, one.Fields)).Concat(RowPlaceResolver.TownNamesToLookUp(centre));
+        RowPlaceResolver places = new(centre, await ListedTowns.Find(grains, request, named, cancellation));
 
         // What the list calls off is left out until somebody who has seen the preview takes it in.
         var ticked = isSame ? request.Form["uten"] : default;
@@ -160,13 +160,13 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
             || (!(isSame && request.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
-        var read = rows.Select(one => reader.Read(one.Row, one.Fields, places))
+        var read = rows.Select(one => reader.ToImportedRow(one.Row, one.Fields, places))
             .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row)
             .ToArray();
         var matches = await grains
             .OfferingImport(request.Organisation)
-            .Compare(request.By, read.ListedFacts(), cancellation);
-        return read.WithResults(matches, (row, match) => row.Compared(match));
+            .Compare(request.By, read.FactsOfIncludedRows(), cancellation);
+        return read.WithResults(matches, (row, match) => row.WithComparisonResult(match));
     }
 
     private static RowFields Corrected(DeskRequest request, int number, RowFields listed)

@@ -77,9 +77,9 @@ internal static class ImportWords
             "Vi har lese endringane, men ikkje lagra noko enno. Sjå over radene, og trykk på knappen ein gong til.",
             "We have read the changes, but saved nothing yet. Check the rows, and press the button again."];
         public string MarksInText => words[
-            $"{CellMarks.Struck("Slik")} er overstrøket tekst. {CellMarks.Merged} er en celle som er slått sammen med den til venstre.",
-            $"{CellMarks.Struck("Slik")} er overstroken tekst. {CellMarks.Merged} er ei celle som er slått saman med den til venstre.",
-            $"{CellMarks.Struck("This")} is text that is struck through. {CellMarks.Merged} is a cell merged with the one to its left."];
+            $"{CellMarks.MarkAsStruck("Slik")} er overstrøket tekst. {CellMarks.Merged} er en celle som er slått sammen med den til venstre.",
+            $"{CellMarks.MarkAsStruck("Slik")} er overstroken tekst. {CellMarks.Merged} er ei celle som er slått saman med den til venstre.",
+            $"{CellMarks.MarkAsStruck("This")} is text that is struck through. {CellMarks.Merged} is a cell merged with the one to its left."];
         public string NothingToSave => words[
             "Ingen rader er klare til å lagres. Svar på spørsmålene ved radene først.",
             "Ingen rader er klare til å lagrast. Svar på spørsmåla ved radene først.",
@@ -143,13 +143,13 @@ internal static class ImportWords
                 $"Lista har meir enn {ListedTable.MostRows} rader. Del ho i fleire.",
                 $"The list has more than {ListedTable.MostRows} rows. Split it up."],
             ListFileError.TooManyColumns => words[
-                $"Listen har tekst til høyre for kolonne nummer {SeenTable.MostColumns}. Ta den bort, eller lim inn bare tabellen her.",
-                $"Lista har tekst til høgre for kolonne nummer {SeenTable.MostColumns}. Ta han bort, eller lim inn berre tabellen her.",
-                $"The list has text to the right of column {SeenTable.MostColumns}. Remove it, or paste only the table here."],
+                $"Listen har tekst til høyre for kolonne nummer {VisibleTable.MostColumns}. Ta den bort, eller lim inn bare tabellen her.",
+                $"Lista har tekst til høgre for kolonne nummer {VisibleTable.MostColumns}. Ta han bort, eller lim inn berre tabellen her.",
+                $"The list has text to the right of column {VisibleTable.MostColumns}. Remove it, or paste only the table here."],
             ListFileError.TooMuchText => words[
-                $"Listen har mer enn {SeenTable.MostCharacters / 1000} 000 tegn. Del den i flere.",
-                $"Lista har meir enn {SeenTable.MostCharacters / 1000} 000 teikn. Del ho i fleire.",
-                $"The list has more than {SeenTable.MostCharacters / 1000},000 characters. Split it up."],
+                $"Listen har mer enn {VisibleTable.MostCharacters / 1000} 000 tegn. Del den i flere.",
+                $"Lista har meir enn {VisibleTable.MostCharacters / 1000} 000 teikn. Del ho i fleire.",
+                $"The list has more than {VisibleTable.MostCharacters / 1000},000 characters. Split it up."],
             ListFileError.OldOrLocked => words[
                 "Filen har et passord eller et gammelt format. Lagre den som .xlsx eller .docx uten passord, og prøv igjen.",
                 "Fila har eit passord eller eit gammalt format. Lagre ho som .xlsx eller .docx utan passord, og prøv igjen.",

@@ -17,13 +17,13 @@ internal static class ListNoteWords
     {
         public IEnumerable<string> NotesOn(ListedTable table, ListFile? file)
         {
-            var unseen = file?.Unseen ?? UnseenParts.None;
+            var unseen = file?.HiddenParts ?? HiddenTableParts.None;
             (string Start, IEnumerable<string> Named, string End)[] notes =
             [
                 (words[
-                    $"Vi leste «{file?.Name}». Ikke lest:",
-                    $"Vi las «{file?.Name}». Ikkje lese:",
-                    $"We read ‘{file?.Name}’. Not read:"], file?.Others ?? [],
+                    $"Vi leste «{file?.TableName}». Ikke lest:",
+                    $"Vi las «{file?.TableName}». Ikkje lese:",
+                    $"We read ‘{file?.TableName}’. Not read:"], file?.OtherTableNames ?? [],
                     words[
                         " Vil dere ha med mer, så lim det inn som en ny liste.",
                         " Vil de ha med meir, så lim det inn som ei ny liste.",
@@ -31,33 +31,33 @@ internal static class ListNoteWords
                 (words[
                     "Skjulte rader blir ikke tatt med:",
                     "Skjulte rader blir ikkje tekne med:",
-                    "Hidden rows are left out:"], unseen.Rows.Select(Number), ""),
+                    "Hidden rows are left out:"], unseen.RowNumbers.Select(Number), ""),
                 (words[
                     "Skjulte kolonner blir ikke tatt med:",
                     "Skjulte kolonnar blir ikkje tekne med:",
-                    "Hidden columns are left out:"], unseen.Columns.Select(Column), ""),
+                    "Hidden columns are left out:"], unseen.ColumnIndexes.Select(Column), ""),
                 (words[
                     "Skjult tekst blir ikke tatt med. Den står i rad",
                     "Skjult tekst blir ikkje teken med. Han står i rad",
                     "Hidden text is left out. It is in row"],
-                    unseen.RowsWithText.Select(Number), ""),
+                    unseen.RowsWithHiddenText.Select(Number), ""),
                 (words[
                     "Overstrøket tekst blir ikke tatt med. Den står i rad",
                     "Overstroken tekst blir ikkje teken med. Han står i rad",
                     "Text that is struck through is left out. It is in row"],
-                    table.StruckRows.Select(Number), ""),
+                    table.StruckRowNumbers.Select(Number), ""),
                 (words[
                     "Disse kolonnene blir ikke brukt:",
                     "Desse kolonnane blir ikkje brukte:",
-                    "These columns are not used:"], table.Unused.Select(Short), ""),
+                    "These columns are not used:"], table.UnknownHeadings.Select(Short), ""),
                 (words[
                     "Dette står utenfor tabellen, og blir ikke brukt:",
                     "Dette står utanfor tabellen, og blir ikkje brukt:",
                     "This is outside the table, and is not used:"],
-                    table.Outside.Union(file?.Around ?? []).Select(words.Quoted), ""),
+                    table.TextsOutsideList.Union(file?.SurroundingParagraphs ?? []).Select(words.Quoted), ""),
             ];
             var sentences = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.Several([.. it.Named])}.{it.End}");
-            return !unseen.HasRules ? sentences : sentences.Prepend(words[
+            return !unseen.HasStrikethroughRules ? sentences : sentences.Prepend(words[
                 "Arket har en regel som stryker over tekst (betinget formatering). Vi ser ikke hvor. Kryss av for «Ikke ta med» ved det som er overstrøket.",
                 "Arket har ein regel som stryk over tekst (vilkårsformatering). Vi ser ikkje kvar. Kryss av for «Ikkje ta med» ved det som er overstroke.",
                 "The sheet has a rule that strikes through text (conditional formatting). We cannot see where. Tick "

@@ -33,11 +33,11 @@ internal static class ListedTowns
                 KnownTown town = new([found!.Name, .. found.Others], Distance(found));
                 var distances = (await Task.WhenAll(found.Others.Select(Ask))).Prepend(found).Select(Distance);
                 towns[text] =
-                    found.Others.IsEmpty || town.Distance is null
+                    found.Others.IsEmpty || town.KilometresToCentre is null
                         ? town
                         : town with
                         {
-                            Nearest = town.Names.Zip(distances).MinBy(it => it.Second).First,
+                            NearestNamesake = town.Names.Zip(distances).MinBy(it => it.Second).First,
                         };
             }
         }

@@ -8,7 +8,7 @@ internal static class ByteOrder
     private static readonly UTF32Encoding utf32BigEndian = new(bigEndian: true, byteOrderMark: false);
 
     /// <summary>The encoding of a byte order mark, and the length of the mark in bytes.</summary>
-    public static (Encoding Encoding, int Length)? Marked(ReadOnlySpan<byte> bytes) =>
+    public static (Encoding Encoding, int Length)? DetectByMark(ReadOnlySpan<byte> bytes) =>
         bytes switch
         {
             [0xEF, 0xBB, 0xBF, ..] => (Encoding.UTF8, 3),
@@ -20,7 +20,7 @@ internal static class ByteOrder
         };
 
     /// <summary>The encoding in which the first character can begin a feed; null if it is neither UTF-16 nor UTF-32.</summary>
-    public static Encoding? Guessed(ReadOnlySpan<byte> bytes) =>
+    public static Encoding? GuessByFirstCharacter(ReadOnlySpan<byte> bytes) =>
         bytes switch
         {
             [(byte)'<' or (byte)'{' or (byte)'\n' or (byte)'\r' or (byte)' ', 0, 0, 0, ..] => Encoding.UTF32,

@@ -6,21 +6,21 @@ namespace NetworkBackend.Sources.Reading.Characters;
 internal static class EncodingNames
 {
     /// <summary>An encoding that throws on invalid bytes; null for an unknown name.</summary>
-    public static Encoding? Find(string name) =>
-        Usual(name.Trim().ToLowerInvariant()) switch
+    public static Encoding? FindStrictEncoding(string name) =>
+        NormaliseName(name.Trim().ToLowerInvariant()) switch
         {
             "utf-7" => null, // can hide markup from filters
             var usual => CodePagesEncodingProvider.Instance.GetEncoding(
                 usual,
                 EncoderFallback.ExceptionFallback,
                 DecoderFallback.ExceptionFallback
-            ) ?? BuiltIn(usual),
+            ) ?? FindBuiltIn(usual),
         };
 
     /// <summary>
     /// Normalises common names. Texts that are declared as Latin-1 or ASCII often contain the quotation marks and dashes of windows-1252, which includes both.
     /// </summary>
-    private static string Usual(string name) =>
+    private static string NormaliseName(string name) =>
         name switch
         {
             "utf8" or "unicode-1-1-utf-8" => "utf-8",
@@ -46,7 +46,7 @@ internal static class EncodingNames
             _ => name,
         };
 
-    private static Encoding? BuiltIn(string name)
+    private static Encoding? FindBuiltIn(string name)
     {
         try
         {

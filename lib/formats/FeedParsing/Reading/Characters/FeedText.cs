@@ -12,35 +12,35 @@ internal static partial class FeedText
     /// <summary>The number of bytes in which an XML declaration is searched. Some feeds have a line or two before it.</summary>
     private const int Beginning = 1024;
 
-    public static string Of(ReadOnlySpan<byte> bytes, string? contentType, FlawList flaws)
+    public static string Decode(ReadOnlySpan<byte> bytes, string? contentType, FlawList flaws)
     {
-        if (ByteOrder.Marked(bytes) is var (marked, length))
+        if (ByteOrder.DetectByMark(bytes) is var (marked, length))
         {
-            return Checked(marked.GetString(bytes[length..]), flaws);
+            return ReportLostCharacters(marked.GetString(bytes[length..]), flaws);
         }
 
-        if (ByteOrder.Guessed(bytes) is { } wide)
+        if (ByteOrder.GuessByFirstCharacter(bytes) is { } wide)
         {
             flaws.Add(FlawCodes.WrongEncoding, $"The feed is {wide.WebName} without saying so by a byte order mark.");
-            return Checked(wide.GetString(bytes), flaws);
+            return ReportLostCharacters(wide.GetString(bytes), flaws);
         }
 
-        foreach (var name in (string?[])[Charset(contentType), Declared(bytes)])
+        foreach (var name in (string?[])[CharsetOfContentType(contentType), DeclaredXmlEncoding(bytes)])
         {
-            if (name is not null && As(name, bytes, flaws) is { } text)
+            if (name is not null && TryDecodeAs(name, bytes, flaws) is { } text)
             {
                 return text;
             }
         }
 
-        return MixedText.Of(bytes, flaws);
+        return MixedText.Decode(bytes, flaws);
     }
 
-    private static string? As(string name, ReadOnlySpan<byte> bytes, FlawList flaws)
+    private static string? TryDecodeAs(string name, ReadOnlySpan<byte> bytes, FlawList flaws)
     {
-        if (EncodingNames.Find(name) is not { } encoding)
+        if (EncodingNames.FindStrictEncoding(name) is not { } encoding)
         {
-            flaws.Add(FlawCodes.UnknownEncoding, $"Nobody knows the encoding {Shown(name)}.");
+            flaws.Add(FlawCodes.UnknownEncoding, $"Nobody knows the encoding {TruncateName(name)}.");
             return null;
         }
 
@@ -51,7 +51,7 @@ internal static partial class FeedText
         {
             if (encoding.WebName != "utf-8" && !MixedText.IsAscii(bytes))
             {
-                flaws.Add(FlawCodes.WrongEncoding, $"The feed is declared as {Shown(name)} and is UTF-8.");
+                flaws.Add(FlawCodes.WrongEncoding, $"The feed is declared as {TruncateName(name)} and is UTF-8.");
             }
 
             return null; // UTF-8, or windows-1252 if it is invalid
@@ -63,23 +63,23 @@ internal static partial class FeedText
         }
         catch (DecoderFallbackException)
         {
-            flaws.Add(FlawCodes.WrongEncoding, $"The feed is declared as {Shown(name)} and is not.");
+            flaws.Add(FlawCodes.WrongEncoding, $"The feed is declared as {TruncateName(name)} and is not.");
             return null;
         }
     }
 
-    private static string? Charset(string? contentType) =>
-        contentType is not null && CharsetParameter().Match(contentType) is { Success: true } match
+    private static string? CharsetOfContentType(string? contentType) =>
+        contentType is not null && CharsetParameterPattern().Match(contentType) is { Success: true } match
             ? match.Groups[1].Value
             : null;
 
-    private static string? Declared(ReadOnlySpan<byte> bytes) =>
-        Declaration().Match(Encoding.Latin1.GetString(bytes[..Math.Min(bytes.Length, Beginning)]))
+    private static string? DeclaredXmlEncoding(ReadOnlySpan<byte> bytes) =>
+        XmlDeclarationPattern().Match(Encoding.Latin1.GetString(bytes[..Math.Min(bytes.Length, Beginning)]))
             is { Success: true } match
             ? match.Groups[1].Value
             : null;
 
-    private static string Checked(string text, FlawList flaws)
+    private static string ReportLostCharacters(string text, FlawList flaws)
     {
         if (text.Contains('\uFFFD', StringComparison.Ordinal))
         {
@@ -89,17 +89,17 @@ internal static partial class FeedText
         return text;
     }
 
-    private static string Shown(string name) => name.Length <= 40 ? name : $"{name[..40]}…";
+    private static string TruncateName(string name) => name.Length <= 40 ? name : $"{name[..40]}…";
 
     [GeneratedRegex(
         @"charset\s*=\s*[""']?\s*([A-Za-z0-9._:-]{1,60})",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex CharsetParameter();
+    private static partial Regex CharsetParameterPattern();
 
     [GeneratedRegex(
         @"<\?xml[^>]{0,200}?encoding\s*=\s*[""']\s*([A-Za-z0-9._:-]{1,60})",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex Declaration();
+    private static partial Regex XmlDeclarationPattern();
 }

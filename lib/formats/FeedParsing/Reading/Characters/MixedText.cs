@@ -10,13 +10,13 @@ namespace NetworkBackend.Sources.Reading.Characters;
 /// </summary>
 internal static class MixedText
 {
-    private static readonly Encoding windows = EncodingNames.Find("windows-1252")!;
+    private static readonly Encoding windows = EncodingNames.FindStrictEncoding("windows-1252")!;
 
     public static bool IsUtf8(ReadOnlySpan<byte> bytes) => Utf8.IsValid(bytes);
 
     public static bool IsAscii(ReadOnlySpan<byte> bytes) => Ascii.IsValid(bytes);
 
-    public static string Of(ReadOnlySpan<byte> bytes, FlawList flaws)
+    public static string Decode(ReadOnlySpan<byte> bytes, FlawList flaws)
     {
         if (IsUtf8(bytes))
         {

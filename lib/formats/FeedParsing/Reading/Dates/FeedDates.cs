@@ -20,7 +20,7 @@ internal static partial class FeedDates
     private const int LongestText = 200;
 
     /// <summary>The date; null if it is missing or implausible. The latter is recorded as a flaw.</summary>
-    public static FeedDate? Read(string? text, string? language, Reading reading)
+    public static FeedDate? ParsePlausibleDate(string? text, string? language, FeedParseContext reading)
     {
         if (string.IsNullOrWhiteSpace(text))
         {
@@ -29,7 +29,7 @@ internal static partial class FeedDates
 
         if (
             text.Length > LongestText
-            || Parse(text.Trim(), FeedLanguages.IsOfNorway(reading.Language) ? reading.Language : language)
+            || Parse(text.Trim(), FeedLanguages.IsLanguageOfNorway(reading.Language) ? reading.Language : language)
                 is not { } date
         )
         {
@@ -56,27 +56,27 @@ internal static partial class FeedDates
     public static FeedDate? Parse(string text, string? language)
     {
         text = WithoutComments(text);
-        return Seconds(text) ?? Iso(text, language) ?? Words(text, language);
+        return ParseUnixTime(text) ?? ParseIso8601(text, language) ?? ParseFreeForm(text, language);
     }
 
     /// <summary>Removes comments in brackets (RFC 822, 3.1.4). A zone in one is used if the date has no other.</summary>
     private static string WithoutComments(string text)
     {
         var zone = "";
-        for (var match = Comment().Match(text); match.Success; match = Comment().Match(text))
+        for (var match = CommentPattern().Match(text); match.Success; match = CommentPattern().Match(text))
         {
-            zone = Zones.Offset(match.Groups[1].Value) is null ? zone : match.Groups[1].Value;
+            zone = Zones.UtcOffsetOf(match.Groups[1].Value) is null ? zone : match.Groups[1].Value;
             text = $"{text[..match.Index]} {text[(match.Index + match.Length)..]}";
         }
 
         text = text.Trim();
-        return zone.Length > 0 && EndsWithTime().IsMatch(text) ? $"{text} {zone}" : text;
+        return zone.Length > 0 && TrailingTimePattern().IsMatch(text) ? $"{text} {zone}" : text;
     }
 
-    private static FeedDate? Seconds(string text)
+    private static FeedDate? ParseUnixTime(string text)
     {
         if (
-            !Digits().IsMatch(text)
+            !DigitsPattern().IsMatch(text)
             || !long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
         )
         {
@@ -91,66 +91,66 @@ internal static partial class FeedDates
         };
     }
 
-    private static FeedDate? Iso(string text, string? language)
+    private static FeedDate? ParseIso8601(string text, string? language)
     {
-        var match = IsoForm().Match(text);
+        var match = IsoDatePattern().Match(text);
         if (!match.Success)
         {
             return null;
         }
 
-        return Date(
-            Number(match, "year"),
-            Number(match, "month") ?? 1,
-            Number(match, "day") ?? 1,
-            Clock.Of(match),
+        return CreateDate(
+            ParseGroupNumber(match, "year"),
+            ParseGroupNumber(match, "month") ?? 1,
+            ParseGroupNumber(match, "day") ?? 1,
+            ParsedTime.Of(match),
             match.Groups["zone"].Value,
             language
         );
     }
 
     /// <summary>Parses day and month by name or number, a year, and an optional time, with either the day or the month first.</summary>
-    private static FeedDate? Words(string text, string? language)
+    private static FeedDate? ParseFreeForm(string text, string? language)
     {
-        var clock = ClockForm().Match(text);
-        var zone = clock.Success ? ZoneAt(text[(clock.Index + clock.Length)..]) : "";
+        var clock = TimePattern().Match(text);
+        var zone = clock.Success ? LeadingZone(text[(clock.Index + clock.Length)..]) : "";
         var rest = clock.Success ? $"{text[..clock.Index]} {text[(clock.Index + clock.Length + zone.Length)..]}" : text;
-        if (MonthByName(rest) is { } named)
+        if (ParseDateWithMonthName(rest) is { } named)
         {
-            return Date(
+            return CreateDate(
                 named.Year,
                 named.Month,
                 named.Day,
-                clock.Success ? Clock.Of(clock) : null,
-                zone.Length > 0 ? zone : ZoneAt(named.After),
+                clock.Success ? ParsedTime.Of(clock) : null,
+                zone.Length > 0 ? zone : LeadingZone(named.After),
                 language
             );
         }
 
-        var numbers = NumericForm().Match(rest);
+        var numbers = NumericDatePattern().Match(rest);
         if (!numbers.Success)
         {
             return null;
         }
 
-        return Date(
-            Year(numbers.Groups["year"].Value),
-            Number(numbers, "month"),
-            Number(numbers, "day"),
-            clock.Success ? Clock.Of(clock) : null,
+        return CreateDate(
+            ParseYear(numbers.Groups["year"].Value),
+            ParseGroupNumber(numbers, "month"),
+            ParseGroupNumber(numbers, "day"),
+            clock.Success ? ParsedTime.Of(clock) : null,
             zone,
             language
         );
     }
 
-    private static (int Year, int Month, int Day, string After)? MonthByName(string text)
+    private static (int Year, int Month, int Day, string After)? ParseDateWithMonthName(string text)
     {
-        foreach (Match match in NamedForm().Matches(text))
+        foreach (Match match in MonthNameDatePattern().Matches(text))
         {
             if (
-                MonthNames.Number(match.Groups["month"].Value) is { } month
+                MonthNames.MonthNumberOf(match.Groups["month"].Value) is { } month
                 && int.TryParse(match.Groups["day"].Value, CultureInfo.InvariantCulture, out var day)
-                && Year(match.Groups["year"].Value) is { } year
+                && ParseYear(match.Groups["year"].Value) is { } year
             )
             {
                 return (year, month, day, text[(match.Index + match.Length)..]);
@@ -161,10 +161,10 @@ internal static partial class FeedDates
     }
 
     /// <summary>The zone at the beginning of a text, with preceding blanks; empty if another word begins there, such as a month.</summary>
-    private static string ZoneAt(string text) =>
-        ZoneForm().Match(text) is { Success: true, Value: var zone } && Zones.IsOne(zone) ? zone : "";
+    private static string LeadingZone(string text) =>
+        ZonePattern().Match(text) is { Success: true, Value: var zone } && Zones.IsKnown(zone) ? zone : "";
 
-    private static FeedDate? Date(int? year, int? month, int? day, Clock? clock, string zone, string? language)
+    private static FeedDate? CreateDate(int? year, int? month, int? day, ParsedTime? clock, string zone, string? language)
     {
         if (
             year is not (>= 1000 and <= 9998)
@@ -177,32 +177,32 @@ internal static partial class FeedDates
         }
 
         DateTime local = new(year.Value, month.Value, day.Value, 0, 0, 0, DateTimeKind.Unspecified);
-        if (clock is { IsOne: false })
+        if (clock is { IsValid: false })
         {
             return null;
         }
 
-        local += clock?.Time ?? TimeSpan.Zero;
-        if (Zones.Offset(zone, local) is { } offset)
+        local += clock?.SinceMidnight ?? TimeSpan.Zero;
+        if (Zones.UtcOffsetOf(zone, local) is { } offset)
         {
             return new(new DateTimeOffset(local - offset, TimeSpan.Zero), clock is null);
         }
 
-        if (FeedLanguages.IsOfNorway(language))
+        if (FeedLanguages.IsLanguageOfNorway(language))
         {
-            return new(Oslo.InstantAt(local), clock is null);
+            return new(Oslo.InstantOfLocalTime(local), clock is null);
         }
 
         return new(new DateTimeOffset(local, TimeSpan.Zero), clock is null);
     }
 
-    private static int? Number(Match match, string group) =>
+    private static int? ParseGroupNumber(Match match, string group) =>
         match.Groups[group] is { Success: true, Value: var digits }
             ? int.Parse(digits, CultureInfo.InvariantCulture)
             : null;
 
     /// <summary>Two digits up to 49 belong to this century; three digits are counted from 1900 (RFC 2822, 4.3).</summary>
-    private static int? Year(string digits)
+    private static int? ParseYear(string digits)
     {
         if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var year))
         {
@@ -219,19 +219,19 @@ internal static partial class FeedDates
     }
 
     /// <summary>A time of day. The second may be 60, for leap seconds.</summary>
-    private sealed record Clock(int Hour, int Minute, int Second, TimeSpan Fraction)
+    private sealed record ParsedTime(int Hour, int Minute, int Second, TimeSpan FractionOfSecond)
     {
-        public bool IsOne =>
+        public bool IsValid =>
             Hour is >= 0 and <= 24
             && Minute is >= 0 and < 60
             && Second is >= 0 and <= 60
             && (Hour < 24 || (Minute == 0 && Second == 0));
 
-        public TimeSpan Time => new TimeSpan(Hour, Minute, Math.Min(Second, 59)) + Fraction;
+        public TimeSpan SinceMidnight => new TimeSpan(Hour, Minute, Math.Min(Second, 59)) + FractionOfSecond;
 
-        public static Clock? Of(Match match)
+        public static ParsedTime? Of(Match match)
         {
-            if (Number(match, "hour") is not { } hour)
+            if (ParseGroupNumber(match, "hour") is not { } hour)
             {
                 return null;
             }
@@ -245,8 +245,8 @@ internal static partial class FeedDates
                     "am" when hour == 12 => 0,
                     _ => hour,
                 },
-                Number(match, "minute") ?? 0,
-                Number(match, "second") ?? 0,
+                ParseGroupNumber(match, "minute") ?? 0,
+                ParseGroupNumber(match, "second") ?? 0,
                 fraction.Length == 0
                     ? TimeSpan.Zero
                     : TimeSpan.FromMicroseconds(
@@ -257,41 +257,41 @@ internal static partial class FeedDates
     }
 
     [GeneratedRegex(@"^\d{9,13}$")]
-    private static partial Regex Digits();
+    private static partial Regex DigitsPattern();
 
     [GeneratedRegex(
         @"^(?<year>\d{4})(?:-?(?<month>\d\d)(?:-?(?<day>\d\d))?)?(?:[T\s]+(?<hour>\d\d)(?::?(?<minute>\d\d)(?::?(?<second>\d\d)(?:[.,](?<fraction>\d{1,12}))?)?)?\s*(?<zone>(?:UTC|GMT)?[+-]\d{1,2}(?::?\d\d)?|[A-Za-z]{1,5}|[A-Za-z]+/[A-Za-z_/]+)?(?:\[[^\]]{1,40}\]|\s+[A-Z]{2,5})?)?$",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex IsoForm();
+    private static partial Regex IsoDatePattern();
 
     [GeneratedRegex(
         @"(?:\bkl(?:okka|okken)?\.?\s*|\bat\s+)?\b(?<hour>\d{1,2})(?::|(?<=\bkl\.?\s*\d{1,2})\.)(?<minute>\d\d)(?:[:.](?<second>\d\d)(?:[.,](?<fraction>\d{1,12}))?)?(?:\s*(?<half>[AaPp]\.?[Mm]\b\.?))?",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex ClockForm();
+    private static partial Regex TimePattern();
 
     [GeneratedRegex(
         @"(?<!\d)(?<day>\d{1,2})(?:st|nd|rd|th)?[.\s-]+(?<month>\p{L}{3,})\.?,?[\s-]+(?<year>\d{4}|\d{2,3})(?!\d)|(?<month>\p{L}{3,})\.?\s+(?<day>\d{1,2})(?:st|nd|rd|th)?,?\s+(?<year>\d{4})(?!\d)",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
     )]
-    private static partial Regex NamedForm();
+    private static partial Regex MonthNameDatePattern();
 
     [GeneratedRegex(
         @"(?<!\d)(?<day>\d{1,2})[./](?<month>\d{1,2})[./](?<year>\d{4}|\d{2})(?!\d)",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex NumericForm();
+    private static partial Regex NumericDatePattern();
 
     [GeneratedRegex(
         @"^\s*(?:(?:UTC|GMT|UT|Z)?\s?[+-]\d{1,2}(?::?\d\d)?(?!\d)|[A-Za-z]+/[A-Za-z_/]+|[A-Za-z]{1,5}\b)",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex ZoneForm();
+    private static partial Regex ZonePattern();
 
     [GeneratedRegex(@"\(((?:[^()\\]|\\.)*)\)")]
-    private static partial Regex Comment();
+    private static partial Regex CommentPattern();
 
     [GeneratedRegex(@"\d:\d\d$")]
-    private static partial Regex EndsWithTime();
+    private static partial Regex TrailingTimePattern();
 }

@@ -24,7 +24,7 @@ internal static class MonthNames
     ).ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The number of a month from 1; null for other words. Sámi case endings are ignored.</summary>
-    public static int? Number(string name)
+    public static int? MonthNumberOf(string name)
     {
         if (numbers.TryGetValue(name, out var number))
         {

@@ -17,16 +17,16 @@ internal static class Zones
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>True for the name of a known zone.</summary>
-    public static bool IsOne(string zone) => Offset(zone) is not null || Place(zone) is not null;
+    public static bool IsKnown(string zone) => UtcOffsetOf(zone) is not null || FindByIanaName(zone) is not null;
 
     /// <summary>The offset from UTC, also for places such as Europe/Oslo, where it changes with the season.</summary>
     /// <param name="local">The local time.</param>
-    public static TimeSpan? Offset(string zone, DateTime local) => Offset(zone) ?? Place(zone)?.GetUtcOffset(local);
+    public static TimeSpan? UtcOffsetOf(string zone, DateTime local) => UtcOffsetOf(zone) ?? FindByIanaName(zone)?.GetUtcOffset(local);
 
     /// <summary>
     /// The offset from UTC; null for a missing or unknown zone. Military letters count as UTC, because their specification had the wrong sign.
     /// </summary>
-    public static TimeSpan? Offset(string zone)
+    public static TimeSpan? UtcOffsetOf(string zone)
     {
         var name = zone.Trim();
         if (
@@ -40,7 +40,7 @@ internal static class Zones
         if (name is ['+' or '-', ..])
         {
             var digits = name[1..].Replace(":", "", StringComparison.Ordinal);
-            var size = HoursAndMinutes(digits);
+            var size = ParseOffsetDigits(digits);
             return name[0] == '-' ? -size : size;
         }
 
@@ -52,14 +52,14 @@ internal static class Zones
         return name is [var letter] && char.IsAsciiLetterUpper(letter) ? TimeSpan.Zero : null;
     }
 
-    private static TimeZoneInfo? Place(string zone) =>
+    private static TimeZoneInfo? FindByIanaName(string zone) =>
         zone.Contains('/', StringComparison.Ordinal)
         && TimeZoneInfo.TryFindSystemTimeZoneById(zone.Trim(), out var place)
             ? place
             : null;
 
     /// <summary>Reads "2", "02" or "0230"; null for anything else, and above 14 hours.</summary>
-    private static TimeSpan? HoursAndMinutes(string digits)
+    private static TimeSpan? ParseOffsetDigits(string digits)
     {
         if (digits.Length > 4 || !int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {

@@ -8,14 +8,14 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Parses Atom 1.0 (RFC 4287) and 0.3, which has other names for some elements.</summary>
 internal static class AtomParser
 {
-    public static ParsedFeed Read(Element feed, Reading reading)
+    public static ParsedFeed Read(Element feed, FeedParseContext reading)
     {
-        var space = feed.Space; // some feeds declare no namespace
-        var language = FeedLanguages.Of(feed["xml:lang"]);
-        var at = Addresses.Base(feed["xml:base"], reading.Address);
-        var links = feed.All(space, "link").ToArray();
-        var home = Linked(links, "alternate", at, reading).FirstOrDefault();
-        Element[] entries = [.. feed.All(space, "entry")];
+        var space = feed.Namespace; // some feeds declare no namespace
+        var language = FeedLanguages.PrimarySubtag(feed["xml:lang"]);
+        var at = Addresses.ResolveBase(feed["xml:base"], reading.FeedUrl);
+        var links = feed.ChildrenNamed(space, "link").ToArray();
+        var home = LinkUrlsWithRelation(links, "alternate", at, reading).FirstOrDefault();
+        Element[] entries = [.. feed.ChildrenNamed(space, "entry")];
         if (entries.Length > FeedReader.MostItems)
         {
             reading.Flaws.Add(
@@ -28,55 +28,55 @@ internal static class AtomParser
         {
             Format = SourceFormat.Atom,
             Version = feed["version"] ?? "1.0",
-            Title = Title(feed.First(space, "title")),
+            Title = ReadTitle(feed.FirstChildNamed(space, "title")),
             Language = language,
-            Home = home,
-            Generator = FeedHeading.OfHtml(feed.TextOf(space, "generator")),
-            Self = Linked(links, "self", at, reading).FirstOrDefault(),
-            Hubs = Linked(links, "hub", at, reading),
-            Rhythm = Rhythms.Of(feed),
-            Written = FeedDates
-                .Read(feed.TextOf(space, "updated") ?? feed.TextOf(space, "modified"), language, reading)
+            HomePageUrl = home,
+            Generator = FeedHeading.FromHtml(feed.ChildText(space, "generator")),
+            SelfUrl = LinkUrlsWithRelation(links, "self", at, reading).FirstOrDefault(),
+            WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
+            PollingRhythm = FeedRhythmParser.ReadFromChannel(feed),
+            GeneratedAt = FeedDates
+                .ParsePlausibleDate(feed.ChildText(space, "updated") ?? feed.ChildText(space, "modified"), language, reading)
                 ?.Instant,
-            Items = [.. entries.Take(FeedReader.MostItems).Select(it => Entry(it, space, language, at, home, reading))],
+            Items = [.. entries.Take(FeedReader.MostItems).Select(it => ReadEntry(it, space, language, at, home, reading))],
         };
     }
 
-    private static FeedItem Entry(
+    private static FeedItem ReadEntry(
         Element entry,
         string space,
         string? feedsLanguage,
         Uri feedsBase,
         string? home,
-        Reading reading
+        FeedParseContext reading
     )
     {
-        var language = FeedLanguages.Of(entry["xml:lang"] ?? entry.First(space, "content")?["xml:lang"])
+        var language = FeedLanguages.PrimarySubtag(entry["xml:lang"] ?? entry.FirstChildNamed(space, "content")?["xml:lang"])
             ?? feedsLanguage;
-        var at = Addresses.Base(entry["xml:base"], feedsBase);
-        var content = entry.First(space, "content");
-        var address = Linked([.. entry.All(space, "link")], "alternate", at, reading).FirstOrDefault()
-            ?? Addresses.Whole(content?["src"], at, reading.Flaws);
-        var within = Addresses.OfText(address, home, at, reading.Address);
+        var at = Addresses.ResolveBase(entry["xml:base"], feedsBase);
+        var content = entry.FirstChildNamed(space, "content");
+        var address = LinkUrlsWithRelation([.. entry.ChildrenNamed(space, "link")], "alternate", at, reading).FirstOrDefault()
+            ?? Addresses.ToAbsolute(content?["src"], at, reading.Flaws);
+        var within = Addresses.BaseForItemText(address, home, at, reading.FeedUrl);
         return new()
         {
-            Id = entry.TextOf(space, "id"),
-            Title = Title(entry.First(space, "title")) ?? FeedHeading.OfHtml(entry.TextOf("media", "title")),
-            Address = address,
-            Content = Html(content),
-            Summary = Html(entry.First(space, "summary")),
-            Base = Addresses.Base(content?["xml:base"], within).AbsoluteUri,
-            Authors = AuthorNames.Of(People(entry, space)),
-            Published = FeedDates.Read(
-                entry.TextOf(space, "published")
-                    ?? entry.TextOf(space, "issued")
-                    ?? entry.TextOf(space, "created")
-                    ?? entry.TextOf("dcterms", "issued"),
+            Id = entry.ChildText(space, "id"),
+            Title = ReadTitle(entry.FirstChildNamed(space, "title")) ?? FeedHeading.FromHtml(entry.ChildText("media", "title")),
+            Url = address,
+            ContentHtml = ContentAsHtml(content),
+            SummaryHtml = ContentAsHtml(entry.FirstChildNamed(space, "summary")),
+            BaseUrl = Addresses.ResolveBase(content?["xml:base"], within).AbsoluteUri,
+            AuthorNames = AuthorNames.Extract(ReadAuthors(entry, space)),
+            Published = FeedDates.ParsePlausibleDate(
+                entry.ChildText(space, "published")
+                    ?? entry.ChildText(space, "issued")
+                    ?? entry.ChildText(space, "created")
+                    ?? entry.ChildText("dcterms", "issued"),
                 language,
                 reading
             ),
-            Updated = FeedDates.Read(
-                entry.TextOf(space, "updated") ?? entry.TextOf(space, "modified"),
+            Updated = FeedDates.ParsePlausibleDate(
+                entry.ChildText(space, "updated") ?? entry.ChildText(space, "modified"),
                 language,
                 reading
             ),
@@ -84,28 +84,28 @@ internal static class AtomParser
             Categories =
             [
                 .. entry
-                    .All(space, "category")
-                    .Select(it => FeedHeading.OneLine(it["label"] ?? it["term"]))
+                    .ChildrenNamed(space, "category")
+                    .Select(it => FeedHeading.CollapseWhiteSpace(it["label"] ?? it["term"]))
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
-            Media = MediaParser.Of(entry, within, reading),
-            Origin = entry.First(space, "source") is { } source
+            Media = MediaParser.ReadItemMedia(entry, within, reading),
+            OriginFeed = entry.FirstChildNamed(space, "source") is { } source
                 ? new(
-                    source.TextOf(space, "id"),
-                    Title(source.First(space, "title")),
-                    Linked([.. source.All(space, "link")], "self", at, reading).FirstOrDefault()
+                    source.ChildText(space, "id"),
+                    ReadTitle(source.FirstChildNamed(space, "title")),
+                    LinkUrlsWithRelation([.. source.ChildrenNamed(space, "link")], "self", at, reading).FirstOrDefault()
                 )
                 : null,
         };
     }
 
     /// <summary>The authors of the entry, otherwise of the feed that it was copied from, otherwise of this feed (4.2.1).</summary>
-    private static string?[] People(Element entry, string space)
+    private static string?[] ReadAuthors(Element entry, string space)
     {
-        foreach (var element in (Element?[])[entry, entry.First(space, "source"), entry.Parent])
+        foreach (var element in (Element?[])[entry, entry.FirstChildNamed(space, "source"), entry.Parent])
         {
-            string?[] names = [.. (element?.All(space, "author") ?? []).Select(it => it.TextOf(space, "name"))];
+            string?[] names = [.. (element?.ChildrenNamed(space, "author") ?? []).Select(it => it.ChildText(space, "name"))];
             if (names.Length > 0)
             {
                 return names;
@@ -116,18 +116,18 @@ internal static class AtomParser
     }
 
     /// <summary>A title without a type is plain text (RFC 4287, 3.1), but many feeds have HTML in it.</summary>
-    private static string? Title(Element? title)
+    private static string? ReadTitle(Element? title)
     {
         if (title is null)
         {
             return null;
         }
 
-        return title.HasElements ? FeedHeading.OneLine(title.Text) : FeedHeading.OfHtml(Unpacked(title));
+        return title.HasChildElements ? FeedHeading.CollapseWhiteSpace(title.Text) : FeedHeading.FromHtml(DecodeIfBase64(title));
     }
 
     /// <summary>The content as HTML (RFC 4287, 4.1.3); null if it is not text.</summary>
-    private static string? Html(Element? content)
+    private static string? ContentAsHtml(Element? content)
     {
         if (content is null)
         {
@@ -135,13 +135,13 @@ internal static class AtomParser
         }
 
         var type = content["type"]?.Trim().ToLowerInvariant() ?? "text";
-        if (IsPacked(content) && !type.StartsWith("text", StringComparison.Ordinal))
+        if (IsBase64(content) && !type.StartsWith("text", StringComparison.Ordinal))
         {
             return null;
         }
 
-        var isMarkup = type is "xhtml" or "application/xhtml+xml" || content.HasElements;
-        var html = isMarkup ? content.Html : TextAsHtml(Unpacked(content), type);
+        var isMarkup = type is "xhtml" or "application/xhtml+xml" || content.HasChildElements;
+        var html = isMarkup ? content.ContentAsHtml : TextAsHtml(DecodeIfBase64(content), type);
         return string.IsNullOrWhiteSpace(html) ? null : html;
     }
 
@@ -157,20 +157,20 @@ internal static class AtomParser
             return text;
         }
 
-        return type is "text" or "text/plain" ? FeedHeading.AsHtml(text) : null;
+        return type is "text" or "text/plain" ? FeedHeading.PlainTextToHtml(text) : null;
     }
 
     /// <summary>Decodes Base64, which Atom 0.3 allows for text (3.1.2); null if it is invalid.</summary>
-    private static string? Unpacked(Element text)
+    private static string? DecodeIfBase64(Element text)
     {
-        if (!IsPacked(text))
+        if (!IsBase64(text))
         {
             return text.Text;
         }
 
         try
         {
-            return CharacterReferences.Allowed(FeedText.Of(Convert.FromBase64String(text.Text), null, new()), new());
+            return CharacterReferences.RemoveForbiddenCharacters(FeedText.Decode(Convert.FromBase64String(text.Text), null, new()), new());
         }
         catch (FormatException)
         {
@@ -178,15 +178,15 @@ internal static class AtomParser
         }
     }
 
-    private static bool IsPacked(Element? text) =>
+    private static bool IsBase64(Element? text) =>
         text?["mode"]?.Trim().Equals("base64", StringComparison.OrdinalIgnoreCase) == true;
 
-    private static ImmutableArray<string> Linked(Element[] links, string relation, Uri at, Reading reading) =>
+    private static ImmutableArray<string> LinkUrlsWithRelation(Element[] links, string relation, Uri at, FeedParseContext reading) =>
         [
             .. links
                 .Where(it => (it["rel"] ?? "alternate") == relation)
                 .OrderBy(it => it["type"] is null or "text/html" ? 0 : 1)
-                .Select(it => Addresses.Whole(it["href"], Addresses.Base(it["xml:base"], at), reading.Flaws))
+                .Select(it => Addresses.ToAbsolute(it["href"], Addresses.ResolveBase(it["xml:base"], at), reading.Flaws))
                 .OfType<string>(),
         ];
 }

@@ -16,9 +16,9 @@ internal static class JsonFeedParser
         MaxDepth = 64,
     };
 
-    public static ParsedFeed Read(string text, Reading reading)
+    public static ParsedFeed Read(string text, FeedParseContext reading)
     {
-        if (Parsed(text, reading) is not { } document)
+        if (ParseOrRepair(text, reading) is not { } document)
         {
             return new();
         }
@@ -28,14 +28,14 @@ internal static class JsonFeedParser
             var feed = document.RootElement;
             if (
                 feed.ValueKind != JsonValueKind.Object
-                || feed.Property("items") is not { ValueKind: JsonValueKind.Array } items
+                || feed.FindProperty("items") is not { ValueKind: JsonValueKind.Array } items
             )
             {
                 reading.Flaws.Add(FlawCodes.NotAFeed, "The document is JSON, but not a JSON Feed.");
                 return new();
             }
 
-            var language = FeedLanguages.Of(feed.Text("language"));
+            var language = FeedLanguages.PrimarySubtag(feed.TextProperty("language"));
             if (items.GetArrayLength() > FeedReader.MostItems)
             {
                 reading.Flaws.Add(
@@ -47,16 +47,16 @@ internal static class JsonFeedParser
             return new()
             {
                 Format = SourceFormat.JsonFeed,
-                Version = feed.Text("version")?.TrimEnd('/').Split('/')[^1],
-                Title = FeedHeading.OneLine(feed.Text("title")),
+                Version = feed.TextProperty("version")?.TrimEnd('/').Split('/')[^1],
+                Title = FeedHeading.CollapseWhiteSpace(feed.TextProperty("title")),
                 Language = language,
-                Home = Addresses.Whole(feed.Text("home_page_url"), reading.Address, reading.Flaws),
-                Self = Addresses.Whole(feed.Text("feed_url"), reading.Address, reading.Flaws),
-                Hubs =
+                HomePageUrl = Addresses.ToAbsolute(feed.TextProperty("home_page_url"), reading.FeedUrl, reading.Flaws),
+                SelfUrl = Addresses.ToAbsolute(feed.TextProperty("feed_url"), reading.FeedUrl, reading.Flaws),
+                WebSubHubUrls =
                 [
-                    .. feed.Listed("hubs")
-                        .Where(it => it.Text("type")?.ToLowerInvariant() == "websub")
-                        .Select(it => Addresses.Whole(it.Text("url"), reading.Address, reading.Flaws))
+                    .. feed.ObjectsInArray("hubs")
+                        .Where(it => it.TextProperty("type")?.ToLowerInvariant() == "websub")
+                        .Select(it => Addresses.ToAbsolute(it.TextProperty("url"), reading.FeedUrl, reading.Flaws))
                         .OfType<string>(),
                 ],
                 Items =
@@ -65,13 +65,13 @@ internal static class JsonFeedParser
                         .EnumerateArray()
                         .Where(it => it.ValueKind == JsonValueKind.Object)
                         .Take(FeedReader.MostItems)
-                        .Select(it => Item(it, feed, language, reading)),
+                        .Select(it => ReadItem(it, feed, language, reading)),
                 ],
             };
         }
     }
 
-    private static JsonDocument? Parsed(string text, Reading reading)
+    private static JsonDocument? ParseOrRepair(string text, FeedParseContext reading)
     {
         try
         {
@@ -96,74 +96,74 @@ internal static class JsonFeedParser
         }
     }
 
-    private static FeedItem Item(JsonElement item, JsonElement feed, string? feedsLanguage, Reading reading)
+    private static FeedItem ReadItem(JsonElement item, JsonElement feed, string? feedsLanguage, FeedParseContext reading)
     {
-        var language = FeedLanguages.Of(item.Text("language")) ?? feedsLanguage;
-        var address = Addresses.Whole(item.Text("url") ?? item.Text("external_url"), reading.Address, reading.Flaws);
+        var language = FeedLanguages.PrimarySubtag(item.TextProperty("language")) ?? feedsLanguage;
+        var address = Addresses.ToAbsolute(item.TextProperty("url") ?? item.TextProperty("external_url"), reading.FeedUrl, reading.Flaws);
         return new()
         {
-            Id = item.Text("id"),
-            Title = FeedHeading.OneLine(item.Text("title")),
-            Address = address,
-            Content = item.Text("content_html")
-                ?? (item.Text("content_text") is { } plain ? FeedHeading.AsHtml(plain) : null),
-            Summary = item.Text("summary") is { } summary ? FeedHeading.AsHtml(summary) : null,
-            Base = address ?? reading.Address.AbsoluteUri,
-            Authors = AuthorNames.Of(People(item) is { IsEmpty: false } own ? own : People(feed)),
-            Published = FeedDates.Read(item.Text("date_published"), language, reading),
-            Updated = FeedDates.Read(item.Text("date_modified"), language, reading),
+            Id = item.TextProperty("id"),
+            Title = FeedHeading.CollapseWhiteSpace(item.TextProperty("title")),
+            Url = address,
+            ContentHtml = item.TextProperty("content_html")
+                ?? (item.TextProperty("content_text") is { } plain ? FeedHeading.PlainTextToHtml(plain) : null),
+            SummaryHtml = item.TextProperty("summary") is { } summary ? FeedHeading.PlainTextToHtml(summary) : null,
+            BaseUrl = address ?? reading.FeedUrl.AbsoluteUri,
+            AuthorNames = AuthorNames.Extract(ReadAuthors(item) is { IsEmpty: false } own ? own : ReadAuthors(feed)),
+            Published = FeedDates.ParsePlausibleDate(item.TextProperty("date_published"), language, reading),
+            Updated = FeedDates.ParsePlausibleDate(item.TextProperty("date_modified"), language, reading),
             Language = language,
             Categories =
             [
-                .. item.Strings("tags")
-                    .Select(FeedHeading.OneLine)
+                .. item.StringsInArray("tags")
+                    .Select(FeedHeading.CollapseWhiteSpace)
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
-            Media = Media(item, reading),
+            Media = ReadMedia(item, reading),
         };
     }
 
-    private static ImmutableArray<string?> People(JsonElement element) =>
+    private static ImmutableArray<string?> ReadAuthors(JsonElement element) =>
         [
-            .. element.Listed("authors").Select(it => it.Text("name")),
-            .. element.Property("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.Text("name") } : [],
+            .. element.ObjectsInArray("authors").Select(it => it.TextProperty("name")),
+            .. element.FindProperty("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.TextProperty("name") } : [],
         ];
 
-    private static ImmutableArray<FeedMedia> Media(JsonElement item, Reading reading)
+    private static ImmutableArray<FeedMedia> ReadMedia(JsonElement item, FeedParseContext reading)
     {
-        var pictures = new[] { item.Text("image"), item.Text("banner_image") }
-            .Select(it => Addresses.Whole(it, reading.Address, reading.Flaws))
+        var pictures = new[] { item.TextProperty("image"), item.TextProperty("banner_image") }
+            .Select(it => Addresses.ToAbsolute(it, reading.FeedUrl, reading.Flaws))
             .OfType<string>()
-            .Select(it => new FeedMedia(it, Type: null, Length: null, IsImage: true, Title: null));
-        var files = item.Listed("attachments").Select(it => Attachment(it, reading));
-        return [.. pictures.Concat(files.OfType<FeedMedia>()).DistinctBy(it => it.Address).Take(100)];
+            .Select(it => new FeedMedia(it, MediaType: null, Length: null, IsImage: true, Title: null));
+        var files = item.ObjectsInArray("attachments").Select(it => ReadAttachment(it, reading));
+        return [.. pictures.Concat(files.OfType<FeedMedia>()).DistinctBy(it => it.Url).Take(100)];
     }
 
-    private static FeedMedia? Attachment(JsonElement json, Reading reading)
+    private static FeedMedia? ReadAttachment(JsonElement json, FeedParseContext reading)
     {
-        if (Addresses.Whole(json.Text("url"), reading.Address, reading.Flaws) is not { } address)
+        if (Addresses.ToAbsolute(json.TextProperty("url"), reading.FeedUrl, reading.Flaws) is not { } address)
         {
             return null;
         }
 
-        var type = json.Text("mime_type");
+        var type = json.TextProperty("mime_type");
         long? length =
-            json.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
+            json.FindProperty("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
             && size.TryGetInt64(out var bytes)
                 ? bytes
                 : null;
         var isImage = type?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true;
         int? duration =
-            json.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
+            json.FindProperty("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
             && time.TryGetInt32(out var seconds)
             && seconds > 0
                 ? seconds
                 : null;
-        return new(address, type, length, isImage, FeedHeading.OneLine(json.Text("title")), duration);
+        return new(address, type, length, isImage, FeedHeading.CollapseWhiteSpace(json.TextProperty("title")), duration);
     }
 
-    private static JsonElement? Property(this JsonElement element, string name) =>
+    private static JsonElement? FindProperty(this JsonElement element, string name) =>
         element.ValueKind == JsonValueKind.Object
         && element.TryGetProperty(name, out var value)
         && value.ValueKind != JsonValueKind.Null
@@ -171,32 +171,32 @@ internal static class JsonFeedParser
             : null;
 
     /// <summary>A text, or a number as text, because some feeds have numeric ids.</summary>
-    private static string? Text(this JsonElement element, string name) =>
-        element.Property(name) switch
+    private static string? TextProperty(this JsonElement element, string name) =>
+        element.FindProperty(name) switch
         {
-            { ValueKind: JsonValueKind.String } json => Decoded(json) is { } text && !string.IsNullOrWhiteSpace(text)
+            { ValueKind: JsonValueKind.String } json => DecodeString(json) is { } text && !string.IsNullOrWhiteSpace(text)
                 ? text
                 : null,
             { ValueKind: JsonValueKind.Number } json => json.GetRawText(),
             _ => null,
         };
 
-    private static IEnumerable<JsonElement> Listed(this JsonElement element, string name) =>
-        element.Property(name) is { ValueKind: JsonValueKind.Array } list
+    private static IEnumerable<JsonElement> ObjectsInArray(this JsonElement element, string name) =>
+        element.FindProperty(name) is { ValueKind: JsonValueKind.Array } list
             ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object)
             : [];
 
-    private static IEnumerable<string?> Strings(this JsonElement element, string name) =>
-        element.Property(name) is { ValueKind: JsonValueKind.Array } list
-            ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.String).Select(Decoded)
+    private static IEnumerable<string?> StringsInArray(this JsonElement element, string name) =>
+        element.FindProperty(name) is { ValueKind: JsonValueKind.Array } list
+            ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.String).Select(DecodeString)
             : [];
 
     /// <summary>The decoded text; null if it contains half of a surrogate pair.</summary>
-    private static string? Decoded(JsonElement text)
+    private static string? DecodeString(JsonElement text)
     {
         try
         {
-            return text.GetString() is { } decoded ? ControlCharacters.AsMeant(decoded) : null;
+            return text.GetString() is { } decoded ? ControlCharacters.Repair(decoded) : null;
         }
         catch (InvalidOperationException)
         {

@@ -5,24 +5,24 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Finds the feeds that an HTML page links to.</summary>
 internal static class LinkedFeeds
 {
-    public static ParsedFeed Read(Element root, Reading reading)
+    public static ParsedFeed ReadFeedLinks(Element root, FeedParseContext reading)
     {
         reading.Flaws.Add(
             FlawCodes.IsAPage,
             "The document is a web page, not a feed. Use the URL of a feed; those that the page links to are listed."
         );
-        var all = Within(root).ToList();
-        var at = Addresses.Base(all.FirstOrDefault(it => it.Name == "base")?["href"], reading.Address);
+        var all = Descendants(root).ToList();
+        var at = Addresses.ResolveBase(all.FirstOrDefault(it => it.Name == "base")?["href"], reading.FeedUrl);
         return new()
         {
             Format = SourceFormat.Page,
-            Title = FeedHeading.OfHtml(all.FirstOrDefault(it => it.Name == "title")?.Text),
-            Feeds =
+            Title = FeedHeading.FromHtml(all.FirstOrDefault(it => it.Name == "title")?.Text),
+            DiscoveredFeeds =
             [
-                .. all.Where(it => it.Name == "link" && IsFeed(it))
+                .. all.Where(it => it.Name == "link" && IsFeedLink(it))
                     .Select(element =>
-                        Addresses.Whole(element["href"], at, reading.Flaws) is { } address
-                            ? new LinkedFeed(address, FeedHeading.OfHtml(element["title"]), element["type"]!)
+                        Addresses.ToAbsolute(element["href"], at, reading.Flaws) is { } address
+                            ? new LinkedFeed(address, FeedHeading.FromHtml(element["title"]), element["type"]!)
                             : null
                     )
                     .OfType<LinkedFeed>()
@@ -32,7 +32,7 @@ internal static class LinkedFeeds
         };
     }
 
-    private static bool IsFeed(Element link) =>
+    private static bool IsFeedLink(Element link) =>
         link["rel"]?.Split(' ').Contains("alternate", StringComparer.OrdinalIgnoreCase) == true
         && link["type"]?.Trim().ToLowerInvariant()
             is "application/rss+xml"
@@ -40,6 +40,6 @@ internal static class LinkedFeeds
                 or "application/feed+json"
                 or "application/rdf+xml";
 
-    private static IEnumerable<Element> Within(Element element) =>
-        element.Children.SelectMany(it => Within(it).Prepend(it));
+    private static IEnumerable<Element> Descendants(Element element) =>
+        element.Children.SelectMany(it => Descendants(it).Prepend(it));
 }

@@ -12,45 +12,45 @@ internal static class MediaParser
     /// <summary>The longest sound or film in seconds: a week. Other numbers are no length.</summary>
     private const int LongestPart = 7 * 24 * 60 * 60;
 
-    public static ImmutableArray<FeedMedia> Of(Element item, Uri at, Reading reading) =>
+    public static ImmutableArray<FeedMedia> ReadItemMedia(Element item, Uri at, FeedParseContext reading) =>
         [
-            .. item.All("", "enclosure")
-                .Select(it => Media(item, it, it["url"], it["length"], at, reading))
+            .. item.ChildrenNamed("", "enclosure")
+                .Select(it => ReadMediaElement(item, it, it["url"], it["length"], at, reading))
                 .Concat(
-                    item.All("atom", "link")
+                    item.ChildrenNamed("atom", "link")
                         .Where(it => it["rel"] == "enclosure")
-                        .Select(it => Media(item, it, it["href"], it["length"], at, reading))
+                        .Select(it => ReadMediaElement(item, it, it["href"], it["length"], at, reading))
                 )
                 .Concat(
-                    item.All("media", "content")
-                        .Concat(item.All("media", "group").SelectMany(it => it.All("media", "content")))
-                        .Select(it => Media(item, it, it["url"], it["filesize"], at, reading))
+                    item.ChildrenNamed("media", "content")
+                        .Concat(item.ChildrenNamed("media", "group").SelectMany(it => it.ChildrenNamed("media", "content")))
+                        .Select(it => ReadMediaElement(item, it, it["url"], it["filesize"], at, reading))
                 )
                 .Concat(
-                    Previews(item).Select(it => Media(item, it, it["url"] ?? it["href"], length: null, at, reading))
+                    PreviewImageElements(item).Select(it => ReadMediaElement(item, it, it["url"] ?? it["href"], length: null, at, reading))
                 )
                 .OfType<FeedMedia>()
-                .DistinctBy(it => it.Address)
+                .DistinctBy(it => it.Url)
                 .Take(MostMedia),
         ];
 
     /// <summary>The pictures that stand for a film or an episode.</summary>
-    private static IEnumerable<Element> Previews(Element item) =>
-        item.All("media", "group")
+    private static IEnumerable<Element> PreviewImageElements(Element item) =>
+        item.ChildrenNamed("media", "group")
             .Prepend(item)
-            .SelectMany(it => it.All("media", "thumbnail"))
-            .Concat(item.All("itunes", "image"));
+            .SelectMany(it => it.ChildrenNamed("media", "thumbnail"))
+            .Concat(item.ChildrenNamed("itunes", "image"));
 
-    private static FeedMedia? Media(
+    private static FeedMedia? ReadMediaElement(
         Element item,
         Element element,
         string? address,
         string? length,
         Uri at,
-        Reading reading
+        FeedParseContext reading
     )
     {
-        if (Addresses.Whole(address, at, reading.Flaws) is not { } whole)
+        if (Addresses.ToAbsolute(address, at, reading.Flaws) is not { } whole)
         {
             return null;
         }
@@ -64,13 +64,13 @@ internal static class MediaParser
             element["type"],
             long.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) ? bytes : null,
             isImage,
-            FeedHeading.OfHtml(element.TextOf("media", "title") ?? element["title"]),
-            Duration(element["duration"]) ?? Duration(item.TextOf("itunes", "duration"))
+            FeedHeading.FromHtml(element.ChildText("media", "title") ?? element["title"]),
+            ParseDurationSeconds(element["duration"]) ?? ParseDurationSeconds(item.ChildText("itunes", "duration"))
         );
     }
 
     /// <summary>Seconds, or hours, minutes and seconds with colons between them.</summary>
-    private static int? Duration(string? text)
+    private static int? ParseDurationSeconds(string? text)
     {
         var parts = (text ?? "").Trim().Split(':');
         var seconds = 0L;
@@ -97,15 +97,15 @@ internal static class AuthorNames
 {
     private const int MostNames = 20;
 
-    public static ImmutableArray<string> Of(IEnumerable<string?> names) =>
-        [.. names.Select(Of).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Take(MostNames)];
+    public static ImmutableArray<string> Extract(IEnumerable<string?> names) =>
+        [.. names.Select(Extract).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Take(MostNames)];
 
     /// <summary>Handles <c>address (name)</c>, as in RSS, and <c>name &lt;address&gt;</c>.</summary>
-    private static string? Of(string? name)
+    private static string? Extract(string? name)
     {
-        var plain = FeedHeading.OneLine(
+        var plain = FeedHeading.CollapseWhiteSpace(
             FeedHeading.LooksLikeHtml(name ?? "") && !(name ?? "").Contains('@', StringComparison.Ordinal)
-                ? FeedHeading.OfHtml(name)
+                ? FeedHeading.FromHtml(name)
                 : name
         );
         if (plain is null || !plain.Contains('@', StringComparison.Ordinal))
@@ -119,6 +119,6 @@ internal static class AuthorNames
             open >= 0 && close > open
                 ? plain[(open + 1)..close]
                 : string.Join(' ', plain.Split(' ').Where(it => !it.Contains('@', StringComparison.Ordinal)));
-        return rest.Contains('@', StringComparison.Ordinal) ? null : FeedHeading.OneLine(rest.Trim('"', ' '));
+        return rest.Contains('@', StringComparison.Ordinal) ? null : FeedHeading.CollapseWhiteSpace(rest.Trim('"', ' '));
     }
 }

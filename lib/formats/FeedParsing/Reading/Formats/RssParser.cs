@@ -10,24 +10,24 @@ internal static class RssParser
 {
     private const string Rss = "";
 
-    public static ParsedFeed Read(Element root, SourceFormat format, Reading reading)
+    public static ParsedFeed Read(Element root, SourceFormat format, FeedParseContext reading)
     {
         var channel = root.Children.FirstOrDefault(it => it.Name == "channel") ?? root;
-        var language = FeedLanguages.Of(
-            channel.TextOf(Rss, "language") ?? channel.TextOf("dc", "language") ?? root["xml:lang"]
+        var language = FeedLanguages.PrimarySubtag(
+            channel.ChildText(Rss, "language") ?? channel.ChildText("dc", "language") ?? root["xml:lang"]
         );
-        var at = Addresses.Base(channel.Inherited("xml:base"), reading.Address);
-        var written = FeedDates.Read(
-            channel.TextOf(Rss, "lastbuilddate") ?? channel.TextOf(Rss, "pubdate") ?? channel.TextOf("dc", "date"),
+        var at = Addresses.ResolveBase(channel.InheritedAttribute("xml:base"), reading.FeedUrl);
+        var written = FeedDates.ParsePlausibleDate(
+            channel.ChildText(Rss, "lastbuilddate") ?? channel.ChildText(Rss, "pubdate") ?? channel.ChildText("dc", "date"),
             language,
             reading
         );
         Element[] items =
         [
             .. channel
-                .All(Rss, "item")
-                .Concat(ReferenceEquals(root, channel) ? [] : root.All(Rss, "item"))
-                .Concat(channel.All(Rss, "items").SelectMany(it => it.All(Rss, "item"))),
+                .ChildrenNamed(Rss, "item")
+                .Concat(ReferenceEquals(root, channel) ? [] : root.ChildrenNamed(Rss, "item"))
+                .Concat(channel.ChildrenNamed(Rss, "items").SelectMany(it => it.ChildrenNamed(Rss, "item"))),
         ];
         if (items.Length > FeedReader.MostItems)
         {
@@ -37,37 +37,37 @@ internal static class RssParser
             );
         }
 
-        var links = channel.All("atom", "link").ToArray();
-        var home = Addresses.Whole(channel.TextOf(Rss, "link"), at, reading.Flaws);
+        var links = channel.ChildrenNamed("atom", "link").ToArray();
+        var home = Addresses.ToAbsolute(channel.ChildText(Rss, "link"), at, reading.Flaws);
         return new()
         {
             Format = format,
             Version = root["version"],
-            Title = FeedHeading.OfHtml(channel.TextOf(Rss, "title")),
+            Title = FeedHeading.FromHtml(channel.ChildText(Rss, "title")),
             Language = language,
-            Home = home,
-            Generator = FeedHeading.OfHtml(channel.TextOf(Rss, "generator")),
-            Self = Linked(links, "self", at, reading).FirstOrDefault(),
-            Hubs = Linked(links, "hub", at, reading),
-            Rhythm = Rhythms.Of(channel),
-            Written = written?.Instant,
-            Items = [.. items.Take(FeedReader.MostItems).Select(it => Item(it, language, at, home, reading))],
+            HomePageUrl = home,
+            Generator = FeedHeading.FromHtml(channel.ChildText(Rss, "generator")),
+            SelfUrl = LinkUrlsWithRelation(links, "self", at, reading).FirstOrDefault(),
+            WebSubHubUrls = LinkUrlsWithRelation(links, "hub", at, reading),
+            PollingRhythm = FeedRhythmParser.ReadFromChannel(channel),
+            GeneratedAt = written?.Instant,
+            Items = [.. items.Take(FeedReader.MostItems).Select(it => ReadItem(it, language, at, home, reading))],
         };
     }
 
-    private static FeedItem Item(Element item, string? feedsLanguage, Uri feedsBase, string? home, Reading reading)
+    private static FeedItem ReadItem(Element item, string? feedsLanguage, Uri feedsBase, string? home, FeedParseContext reading)
     {
-        var language = FeedLanguages.Of(item.TextOf("dc", "language") ?? item["xml:lang"]) ?? feedsLanguage;
-        var at = Addresses.Base(item["xml:base"], feedsBase);
-        var guid = item.First(Rss, "guid");
+        var language = FeedLanguages.PrimarySubtag(item.ChildText("dc", "language") ?? item["xml:lang"]) ?? feedsLanguage;
+        var at = Addresses.ResolveBase(item["xml:base"], feedsBase);
+        var guid = item.FirstChildNamed(Rss, "guid");
         var id = guid?.Text.Trim() is { Length: > 0 } given ? given : item["rdf:about"];
         var isAddress =
             guid is not null
             && guid["ispermalink"] != "false"
             && id?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
-        var address = Addresses.Whole(
-            item.TextOf(Rss, "link")
-                ?? item.All("atom", "link")
+        var address = Addresses.ToAbsolute(
+            item.ChildText(Rss, "link")
+                ?? item.ChildrenNamed("atom", "link")
                     .Where(it => it["rel"] is null or "alternate")
                     .Select(it => it["href"])
                     .FirstOrDefault()
@@ -75,81 +75,81 @@ internal static class RssParser
             at,
             reading.Flaws
         );
-        var within = Addresses.OfText(address, home, at, reading.Address);
+        var within = Addresses.BaseForItemText(address, home, at, reading.FeedUrl);
         return new()
         {
             Id = id,
-            Title = FeedHeading.OfHtml(
-                item.TextOf(Rss, "title") ?? item.TextOf("dc", "title") ?? item.TextOf("media", "title")
+            Title = FeedHeading.FromHtml(
+                item.ChildText(Rss, "title") ?? item.ChildText("dc", "title") ?? item.ChildText("media", "title")
             ),
-            Address = address,
-            Content = Html(
-                item.First("content", "encoded") ?? item.First("xhtml", "body") ?? item.First("atom", "content")
+            Url = address,
+            ContentHtml = NonBlankHtml(
+                item.FirstChildNamed("content", "encoded") ?? item.FirstChildNamed("xhtml", "body") ?? item.FirstChildNamed("atom", "content")
             ),
-            Summary = Html(
-                item.First(Rss, "description")
-                    ?? item.First("media", "description")
-                    ?? item.First("atom", "summary")
-                    ?? item.First("dc", "description")
+            SummaryHtml = NonBlankHtml(
+                item.FirstChildNamed(Rss, "description")
+                    ?? item.FirstChildNamed("media", "description")
+                    ?? item.FirstChildNamed("atom", "summary")
+                    ?? item.FirstChildNamed("dc", "description")
             ),
-            Base = within.AbsoluteUri,
-            Authors = AuthorNames.Of([
-                .. item.All("dc", "creator")
-                    .Concat(item.All(Rss, "author"))
-                    .Concat(item.All("itunes", "author"))
+            BaseUrl = within.AbsoluteUri,
+            AuthorNames = AuthorNames.Extract([
+                .. item.ChildrenNamed("dc", "creator")
+                    .Concat(item.ChildrenNamed(Rss, "author"))
+                    .Concat(item.ChildrenNamed("itunes", "author"))
                     .Select(it => it.Text),
             ]),
-            Published = FeedDates.Read(
-                item.TextOf(Rss, "pubdate")
-                    ?? item.TextOf("dc", "date")
-                    ?? item.TextOf("atom", "published")
-                    ?? item.TextOf("dcterms", "issued")
-                    ?? item.TextOf("dcterms", "available")
-                    ?? item.TextOf("dcterms", "created")
-                    ?? item.TextOf("dcterms", "date"),
+            Published = FeedDates.ParsePlausibleDate(
+                item.ChildText(Rss, "pubdate")
+                    ?? item.ChildText("dc", "date")
+                    ?? item.ChildText("atom", "published")
+                    ?? item.ChildText("dcterms", "issued")
+                    ?? item.ChildText("dcterms", "available")
+                    ?? item.ChildText("dcterms", "created")
+                    ?? item.ChildText("dcterms", "date"),
                 language,
                 reading
             ),
-            Updated = FeedDates.Read(
-                item.TextOf("atom", "updated") ?? item.TextOf("dcterms", "modified"),
+            Updated = FeedDates.ParsePlausibleDate(
+                item.ChildText("atom", "updated") ?? item.ChildText("dcterms", "modified"),
                 language,
                 reading
             ),
             Language = language,
             Categories =
             [
-                .. item.All(Rss, "category")
-                    .Concat(item.All("dc", "subject"))
-                    .Select(it => FeedHeading.OfHtml(it.Text))
+                .. item.ChildrenNamed(Rss, "category")
+                    .Concat(item.ChildrenNamed("dc", "subject"))
+                    .Select(it => FeedHeading.FromHtml(it.Text))
                     .OfType<string>()
                     .Distinct(StringComparer.OrdinalIgnoreCase),
             ],
-            Media = MediaParser.Of(item, within, reading),
-            Origin = item.First(Rss, "source") is { } source
-                ? new(null, FeedHeading.OfHtml(source.Text), Addresses.Whole(source["url"], at, reading.Flaws))
+            Media = MediaParser.ReadItemMedia(item, within, reading),
+            OriginFeed = item.FirstChildNamed(Rss, "source") is { } source
+                ? new(null, FeedHeading.FromHtml(source.Text), Addresses.ToAbsolute(source["url"], at, reading.Flaws))
                 : null,
         };
     }
 
-    private static string? Html(Element? element) =>
-        element?.Html is { } html && !string.IsNullOrWhiteSpace(html) ? html : null;
+    private static string? NonBlankHtml(Element? element) =>
+        element?.ContentAsHtml is { } html && !string.IsNullOrWhiteSpace(html) ? html : null;
 
-    private static ImmutableArray<string> Linked(Element[] links, string relation, Uri at, Reading reading) =>
+    private static ImmutableArray<string> LinkUrlsWithRelation(Element[] links, string relation, Uri at, FeedParseContext reading) =>
         [
             .. links
                 .Where(it => it["rel"] == relation)
-                .Select(it => Addresses.Whole(it["href"], at, reading.Flaws))
+                .Select(it => Addresses.ToAbsolute(it["href"], at, reading.Flaws))
                 .OfType<string>(),
         ];
 }
 
 /// <summary>Finds how often an RSS feed may be polled.</summary>
-internal static class Rhythms
+internal static class FeedRhythmParser
 {
-    public static FeedRhythm Of(Element channel)
+    public static FeedRhythm ReadFromChannel(Element channel)
     {
-        var minutes = Number(channel.TextOf("", "ttl"));
-        var period = channel.TextOf("sy", "updateperiod")?.ToLowerInvariant() switch
+        var minutes = ParseNumber(channel.ChildText("", "ttl"));
+        var period = channel.ChildText("sy", "updateperiod")?.ToLowerInvariant() switch
         {
             "hourly" => TimeSpan.FromHours(1),
             "daily" => TimeSpan.FromDays(1),
@@ -158,24 +158,24 @@ internal static class Rhythms
             "yearly" => TimeSpan.FromDays(365),
             _ => (TimeSpan?)null,
         };
-        var frequency = Math.Max(1, Number(channel.TextOf("sy", "updatefrequency")) ?? 1);
+        var frequency = Math.Max(1, ParseNumber(channel.ChildText("sy", "updatefrequency")) ?? 1);
         var interval = minutes is > 0 ? TimeSpan.FromMinutes(minutes.Value) : period / frequency;
-        var skippedHours = Listed(channel, "skiphours", "hour")
-            .Select(Number)
+        var skippedHours = ListEntryTexts(channel, "skiphours", "hour")
+            .Select(ParseNumber)
             .OfType<int>()
             .Where(it => it <= 24)
             .Select(it => it % 24);
-        var skippedDays = Listed(channel, "skipdays", "day").Select(Weekday).OfType<DayOfWeek>();
+        var skippedDays = ListEntryTexts(channel, "skipdays", "day").Select(ParseWeekday).OfType<DayOfWeek>();
         return new(interval, [.. skippedHours.Distinct()], [.. skippedDays.Distinct()]);
     }
 
-    private static DayOfWeek? Weekday(string name) =>
+    private static DayOfWeek? ParseWeekday(string name) =>
         Enum.TryParse<DayOfWeek>(name, ignoreCase: true, out var day) && Enum.IsDefined(day) ? day : null;
 
-    private static IEnumerable<string> Listed(Element channel, string list, string name) =>
-        channel.All("", list).SelectMany(it => it.All("", name)).Select(it => it.Text.Trim());
+    private static IEnumerable<string> ListEntryTexts(Element channel, string list, string name) =>
+        channel.ChildrenNamed("", list).SelectMany(it => it.ChildrenNamed("", name)).Select(it => it.Text.Trim());
 
-    private static int? Number(string? text) =>
+    private static int? ParseNumber(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? Math.Min(number, 1_000_000)
             : null;

@@ -16,7 +16,7 @@ internal static class CharacterReferences
     {
         if (!raw.Contains('&', StringComparison.Ordinal))
         {
-            return Allowed(raw, flaws);
+            return RemoveForbiddenCharacters(raw, flaws);
         }
 
         StringBuilder text = new(raw.Length);
@@ -30,17 +30,17 @@ internal static class CharacterReferences
             }
 
             text.Append(raw, at, next - at);
-            at = next + Reference(raw, next, text, flaws);
+            at = next + AppendReference(raw, next, text, flaws);
         }
 
-        return Allowed(text.ToString(), flaws);
+        return RemoveForbiddenCharacters(text.ToString(), flaws);
     }
 
     /// <summary>Replaces control characters by what was meant, and removes characters that are not allowed in documents.</summary>
-    public static string Allowed(string text, FlawList flaws)
+    public static string RemoveForbiddenCharacters(string text, FlawList flaws)
     {
-        text = ControlCharacters.AsMeant(text);
-        var first = FirstForbidden(text);
+        text = ControlCharacters.Repair(text);
+        var first = IndexOfFirstForbidden(text);
         if (first < 0)
         {
             return text;
@@ -57,7 +57,7 @@ internal static class CharacterReferences
             {
                 allowed.Append(text[i]).Append(text[++i]);
             }
-            else if (!IsForbidden(text[i]))
+            else if (!IsForbiddenCharacter(text[i]))
             {
                 allowed.Append(text[i]);
             }
@@ -66,17 +66,17 @@ internal static class CharacterReferences
         return allowed.ToString();
     }
 
-    private static int Reference(string raw, int at, StringBuilder text, FlawList flaws)
+    private static int AppendReference(string raw, int at, StringBuilder text, FlawList flaws)
     {
         var end = raw.IndexOf(';', at, Math.Min(LongestName, raw.Length - at));
         var name = end < 0 ? "" : raw[(at + 1)..end];
-        if (name.StartsWith('#') && Number(name.AsSpan(1)) is { } number)
+        if (name.StartsWith('#') && ParseCodePoint(name.AsSpan(1)) is { } number)
         {
-            text.Append(Character(number));
+            text.Append(CharacterOfCodePoint(number));
             return name.Length + 2;
         }
 
-        if (name.Length > 0 && Named(name, flaws) is { } known)
+        if (name.Length > 0 && ResolveNamedEntity(name, flaws) is { } known)
         {
             text.Append(known);
             return name.Length + 2;
@@ -90,7 +90,7 @@ internal static class CharacterReferences
         return 1;
     }
 
-    private static string? Named(string name, FlawList flaws)
+    private static string? ResolveNamedEntity(string name, FlawList flaws)
     {
         var predefined = name switch
         {
@@ -115,7 +115,7 @@ internal static class CharacterReferences
         return null;
     }
 
-    private static int? Number(ReadOnlySpan<char> digits)
+    private static int? ParseCodePoint(ReadOnlySpan<char> digits)
     {
         var isHex = digits is ['x' or 'X', ..];
         var style = isHex ? NumberStyles.AllowHexSpecifier : NumberStyles.None;
@@ -125,15 +125,15 @@ internal static class CharacterReferences
     }
 
     /// <summary>The character of a number. HTML reads 128 to 159 as bytes of windows-1252.</summary>
-    private static string Character(int number) =>
+    private static string CharacterOfCodePoint(int number) =>
         number switch
         {
-            >= 0x80 and <= 0x9F => ControlCharacters.OfWindows(number).ToString(),
+            >= 0x80 and <= 0x9F => ControlCharacters.FromWindows1252(number).ToString(),
             _ when Rune.IsValid(number) => new Rune(number).ToString(),
             _ => "\uFFFD",
         };
 
-    private static int FirstForbidden(string text)
+    private static int IndexOfFirstForbidden(string text)
     {
         for (var i = 0; i < text.Length; i++)
         {
@@ -141,7 +141,7 @@ internal static class CharacterReferences
             {
                 i++;
             }
-            else if (IsForbidden(text[i]))
+            else if (IsForbiddenCharacter(text[i]))
             {
                 return i;
             }
@@ -150,7 +150,7 @@ internal static class CharacterReferences
         return -1;
     }
 
-    private static bool IsForbidden(char c) =>
+    private static bool IsForbiddenCharacter(char c) =>
         c is < ' ' and not ('\t' or '\n' or '\r') or (>= '\u007F' and <= '\u009F') or '\uFFFE' or '\uFFFF'
         || char.IsSurrogate(c);
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Sources.Reading.Markup;
 internal static class Doctype
 {
     /// <summary>The index after the declaration; null if it has no end.</summary>
-    public static int? End(string text, int start)
+    public static int? FindEnd(string text, int start)
     {
         var inside = false;
         for (var at = start; at < text.Length; at++)

@@ -18,11 +18,11 @@ internal sealed class Element(
     private readonly List<object> _content = [];
 
     public Element? Parent => parent;
-    public string Space { get; set; } = space;
+    public string Namespace { get; set; } = space;
     public string Name => name;
 
     /// <summary>The namespace prefixes that it declares.</summary>
-    public IReadOnlyDictionary<string, string>? Prefixes { get; init; }
+    public IReadOnlyDictionary<string, string>? NamespacePrefixes { get; init; }
 
     public IEnumerable<Element> Children => _content.OfType<Element>();
 
@@ -46,15 +46,15 @@ internal sealed class Element(
 
     public void Add(Element child) => _content.Add(child);
 
-    public bool Is(string space, string name) => Space == space && Name == name;
+    public bool HasName(string space, string name) => Namespace == space && Name == name;
 
-    public IEnumerable<Element> All(string space, string name) => Children.Where(it => it.Is(space, name));
+    public IEnumerable<Element> ChildrenNamed(string space, string name) => Children.Where(it => it.HasName(space, name));
 
-    public Element? First(string space, string name) => Children.FirstOrDefault(it => it.Is(space, name));
+    public Element? FirstChildNamed(string space, string name) => Children.FirstOrDefault(it => it.HasName(space, name));
 
     /// <summary>The trimmed text of the first child with this name that is not empty.</summary>
-    public string? TextOf(string space, string name) =>
-        All(space, name).Select(it => it.Text.Trim()).FirstOrDefault(it => it.Length > 0);
+    public string? ChildText(string space, string name) =>
+        ChildrenNamed(space, name).Select(it => it.Text.Trim()).FirstOrDefault(it => it.Length > 0);
 
     /// <summary>All text in it.</summary>
     public string Text
@@ -67,31 +67,31 @@ internal sealed class Element(
             }
 
             StringBuilder text = new();
-            Write(text, asMarkup: false);
+            WriteContent(text, asMarkup: false);
             return text.ToString();
         }
     }
 
-    public bool HasElements => _content.Exists(it => it is Element);
+    public bool HasChildElements => _content.Exists(it => it is Element);
 
     /// <summary>The content as HTML. Text is already HTML, and child elements are written as markup.</summary>
-    public string Html
+    public string ContentAsHtml
     {
         get
         {
-            if (!HasElements)
+            if (!HasChildElements)
             {
                 return Text;
             }
 
             StringBuilder html = new();
-            Write(html, asMarkup: true);
+            WriteContent(html, asMarkup: true);
             return html.ToString();
         }
     }
 
     /// <summary>The value of an inherited attribute, from this element or the nearest outer one.</summary>
-    public string? Inherited(string attribute)
+    public string? InheritedAttribute(string attribute)
     {
         for (var element = this; element is not null; element = element.Parent)
         {
@@ -104,7 +104,7 @@ internal sealed class Element(
         return null;
     }
 
-    private void Write(StringBuilder to, bool asMarkup)
+    private void WriteContent(StringBuilder to, bool asMarkup)
     {
         foreach (var part in _content)
         {
@@ -114,16 +114,16 @@ internal sealed class Element(
                     to.Append(asMarkup ? WebUtility.HtmlEncode(text) : text);
                     break;
                 case Element child when asMarkup:
-                    child.WriteWhole(to);
+                    child.WriteWithTags(to);
                     break;
                 case Element child:
-                    child.Write(to, asMarkup);
+                    child.WriteContent(to, asMarkup);
                     break;
             }
         }
     }
 
-    private void WriteWhole(StringBuilder to)
+    private void WriteWithTags(StringBuilder to)
     {
         to.Append('<').Append(Name);
         foreach (
@@ -134,9 +134,9 @@ internal sealed class Element(
         }
 
         to.Append('>');
-        if (!VoidElements.Are(Name))
+        if (!VoidElements.Contains(Name))
         {
-            Write(to, asMarkup: true);
+            WriteContent(to, asMarkup: true);
             to.Append("</").Append(Name).Append('>');
         }
     }
@@ -145,5 +145,5 @@ internal sealed class Element(
 /// <summary>Elements of HTML without content, as far as feeds contain them.</summary>
 internal static class VoidElements
 {
-    public static bool Are(string name) => name is "br" or "img" or "hr" or "wbr" or "input";
+    public static bool Contains(string name) => name is "br" or "img" or "hr" or "wbr" or "input";
 }

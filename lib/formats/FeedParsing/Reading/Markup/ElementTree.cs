@@ -19,16 +19,16 @@ internal sealed class ElementTree(FlawList flaws)
 
     private int _count;
 
-    private Element Innermost => _open[^1].Element;
+    private Element InnermostOpenElement => _open[^1].Element;
 
     /// <summary>An element without a name that contains all top-level elements.</summary>
-    public static Element Of(string text, FlawList flaws)
+    public static Element Parse(string text, FlawList flaws)
     {
         ElementTree tree = new(flaws);
         MarkupReader reader = new(text, flaws, asHtml: false);
-        while (reader.Next() is { } token)
+        while (reader.ReadToken() is { } token)
         {
-            if (!tree.Take(token))
+            if (!tree.TryAddToken(token))
             {
                 flaws.Add(
                     FlawCodes.TooManyElements,
@@ -38,26 +38,26 @@ internal sealed class ElementTree(FlawList flaws)
             }
         }
 
-        return tree.Finished();
+        return tree.FinishTree();
     }
 
-    private bool Take(MarkupToken token)
+    private bool TryAddToken(MarkupToken token)
     {
         switch (token.Kind)
         {
             case MarkupKind.Text:
-                Innermost.Add(token.Value);
+                InnermostOpenElement.Add(token.Value);
                 return true;
             case MarkupKind.End:
-                Close(token.Value);
+                CloseElement(token.Value);
                 return true;
             default:
-                Open(token);
+                OpenElement(token);
                 return _count++ < MostElements;
         }
     }
 
-    private Element Finished()
+    private Element FinishTree()
     {
         if (_open.Count > 1)
         {
@@ -67,16 +67,16 @@ internal sealed class ElementTree(FlawList flaws)
         return _open[0].Element;
     }
 
-    private void Open(MarkupToken token)
+    private void OpenElement(MarkupToken token)
     {
-        CloseWhatCannotGoOn(token.Value);
+        CloseElementsThatCannotContain(token.Value);
         if (_open.Count > Deepest)
         {
             flaws.Add(
                 FlawCodes.TooDeep,
                 $"The feed is nested deeper than {Deepest} elements; what is deeper was read as text."
             );
-            if (!token.IsEmpty)
+            if (!token.IsSelfClosing)
             {
                 _tooDeep[token.Value] = _tooDeep.GetValueOrDefault(token.Value) + 1;
             }
@@ -84,16 +84,16 @@ internal sealed class ElementTree(FlawList flaws)
             return;
         }
 
-        var element = Vocabularies.Place(Innermost, token, flaws);
-        Innermost.Add(element);
-        if (!token.IsEmpty && !VoidElements.Are(element.Name))
+        var element = FeedNamespaces.CreateElement(InnermostOpenElement, token, flaws);
+        InnermostOpenElement.Add(element);
+        if (!token.IsSelfClosing && !VoidElements.Contains(element.Name))
         {
             _open.Add((element, token.Value));
             _openTags[token.Value] = _openTags.GetValueOrDefault(token.Value) + 1;
         }
     }
 
-    private void Close(string tag)
+    private void CloseElement(string tag)
     {
         if (_tooDeep.TryGetValue(tag, out var deep) && deep > 0)
         {
@@ -103,7 +103,7 @@ internal sealed class ElementTree(FlawList flaws)
 
         if (_openTags.GetValueOrDefault(tag) == 0)
         {
-            if (!VoidElements.Are(tag))
+            if (!VoidElements.Contains(tag))
             {
                 flaws.Add(FlawCodes.Unclosed, "The feed closes an element that is not open.");
             }
@@ -117,20 +117,20 @@ internal sealed class ElementTree(FlawList flaws)
             flaws.Add(FlawCodes.Unclosed, "An element of the feed is not closed; it was closed with what it is in.");
         }
 
-        while (Pop() != tag) { }
+        while (PopOpenTag() != tag) { }
     }
 
     /// <summary>Closes elements that cannot contain the next one: items are never nested, and neither are the text elements of an item.</summary>
-    private void CloseWhatCannotGoOn(string tag)
+    private void CloseElementsThatCannotContain(string tag)
     {
         if (tag is "item" or "entry" && _openTags.GetValueOrDefault(tag) > 0)
         {
-            Close(tag);
+            CloseElement(tag);
         }
-        else if (IsPart(tag) && HoldsOnlyText(_open[^1].Tag) && !_open[^1].Element.HasElements)
+        else if (IsItemField(tag) && HoldsOnlyText(_open[^1].Tag) && !_open[^1].Element.HasChildElements)
         {
             flaws.Add(FlawCodes.Unclosed, "An element of the feed is not closed; it was closed where the next begins.");
-            Pop();
+            PopOpenTag();
         }
     }
 
@@ -147,7 +147,7 @@ internal sealed class ElementTree(FlawList flaws)
                 or "description"
                 or "summary";
 
-    private string Pop()
+    private string PopOpenTag()
     {
         var tag = _open[^1].Tag;
         _open.RemoveAt(_open.Count - 1);
@@ -155,7 +155,7 @@ internal sealed class ElementTree(FlawList flaws)
         return tag;
     }
 
-    private static bool IsPart(string tag) =>
+    private static bool IsItemField(string tag) =>
         tag
             is "title"
                 or "link"

@@ -17,11 +17,11 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         _noSingleQuote,
         _noDoctypeEnd;
 
-    public MarkupToken? Next()
+    public MarkupToken? ReadToken()
     {
         while (_at < text.Length)
         {
-            var next = text[_at] == '<' ? Tag() : Characters();
+            var next = text[_at] == '<' ? ReadTag() : ReadText();
             if (next is { } token)
             {
                 return token;
@@ -31,67 +31,67 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         return null;
     }
 
-    private MarkupToken? Characters()
+    private MarkupToken? ReadText()
     {
-        var end = IndexOf("<", _at);
+        var end = IndexOrEnd("<", _at);
         var raw = text[_at..end];
         _at = end;
-        return MarkupToken.Text(CharacterReferences.Resolve(raw, flaws));
+        return MarkupToken.ForText(CharacterReferences.Resolve(raw, flaws));
     }
 
-    private MarkupToken? Tag()
+    private MarkupToken? ReadTag()
     {
         var rest = text.AsSpan(_at);
         if (rest.StartsWith("<![CDATA[", StringComparison.OrdinalIgnoreCase))
         {
-            return CharacterData();
+            return ReadCharacterData();
         }
 
         switch (rest)
         {
             case ['<', '!', '-', '-', ..]:
-                Pass("-->", 4);
+                SkipPast("-->", 4);
                 return null;
             case ['<', '!', ..]:
-                Declaration();
+                SkipDeclaration();
                 return null;
             case ['<', '?', ..]:
-                Pass(">", 2);
+                SkipPast(">", 2);
                 return null;
             case ['<', '/', var first, ..] when IsNameStart(first):
-                return EndTag();
+                return ReadEndTag();
             case ['<', var first, ..] when IsNameStart(first):
-                return StartTag();
+                return ReadStartTag();
             default:
                 flaws.Add(
                     FlawCodes.StrayBracket,
                     "The feed has a less-than sign that begins no tag; it was read as it stands."
                 );
                 _at++;
-                return MarkupToken.Text("<");
+                return MarkupToken.ForText("<");
         }
     }
 
-    private MarkupToken CharacterData()
+    private MarkupToken ReadCharacterData()
     {
         var start = _at + "<![CDATA[".Length;
         var end = text.IndexOf("]]>", start, StringComparison.Ordinal);
         if (end < 0)
         {
-            CutOff();
-            return MarkupToken.Text(CharacterReferences.Allowed(text[start..], flaws));
+            EndAsTruncated();
+            return MarkupToken.ForText(CharacterReferences.RemoveForbiddenCharacters(text[start..], flaws));
         }
 
         _at = end + 3;
-        return MarkupToken.Text(CharacterReferences.Allowed(text[start..end], flaws));
+        return MarkupToken.ForText(CharacterReferences.RemoveForbiddenCharacters(text[start..end], flaws));
     }
 
-    private void Pass(string end, int beginning)
+    private void SkipPast(string end, int beginning)
     {
         var found = text.IndexOf(end, Math.Min(text.Length, _at + beginning), StringComparison.Ordinal);
         if (found < 0)
         {
-            CutOff();
+            EndAsTruncated();
         }
         else
         {
@@ -99,14 +99,14 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         }
     }
 
-    private void Declaration()
+    private void SkipDeclaration()
     {
         if (text.AsSpan(_at).StartsWith("<!DOCTYPE", StringComparison.OrdinalIgnoreCase))
         {
             flaws.Add(FlawCodes.Doctype, "The feed has a document type declaration; nothing in it was obeyed.");
             if (!_noDoctypeEnd)
             {
-                if (Doctype.End(text, _at) is { } end)
+                if (Doctype.FindEnd(text, _at) is { } end)
                 {
                     _at = end;
                     return;
@@ -116,13 +116,13 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
             }
         }
 
-        Pass(">", 2);
+        SkipPast(">", 2);
     }
 
-    private MarkupToken EndTag()
+    private MarkupToken ReadEndTag()
     {
         _at += 2;
-        var name = Name();
+        var name = ReadName();
         var end = text.IndexOfAny(['>', '<'], _at);
         _at = end switch
         {
@@ -130,25 +130,25 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
             _ when text[end] == '>' => end + 1,
             _ => end,
         };
-        return MarkupToken.End(name);
+        return MarkupToken.ForEndTag(name);
     }
 
-    private MarkupToken StartTag()
+    private MarkupToken ReadStartTag()
     {
         _at++;
-        var name = Name();
+        var name = ReadName();
         List<KeyValuePair<string, string>> attributes = [];
-        var isEmpty = Attributes(attributes);
-        if (asHtml && !isEmpty && RawElements.Are(name))
+        var isEmpty = ReadAttributes(attributes);
+        if (asHtml && !isEmpty && RawElements.Contains(name))
         {
-            PassRaw(name);
+            SkipRawContent(name);
         }
 
         return new(MarkupKind.Start, name, attributes, isEmpty);
     }
 
     /// <summary>Reads the rest of a tag. Returns true if the element has no content.</summary>
-    private bool Attributes(List<KeyValuePair<string, string>> attributes)
+    private bool ReadAttributes(List<KeyValuePair<string, string>> attributes)
     {
         while (_at < text.Length)
         {
@@ -168,25 +168,25 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
                     _at++;
                     break;
                 default:
-                    Attribute(attributes);
+                    ReadAttribute(attributes);
                     break;
             }
         }
 
-        CutOff();
+        EndAsTruncated();
         return false;
     }
 
-    private void Attribute(List<KeyValuePair<string, string>> attributes)
+    private void ReadAttribute(List<KeyValuePair<string, string>> attributes)
     {
-        var name = Name();
-        PassWhiteSpace();
+        var name = ReadName();
+        SkipWhiteSpace();
         var value = "";
         if (_at < text.Length && text[_at] == '=')
         {
             _at++;
-            PassWhiteSpace();
-            value = Value();
+            SkipWhiteSpace();
+            value = ReadAttributeValue();
         }
 
         if (attributes.Count < MostAttributes)
@@ -199,9 +199,9 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         }
     }
 
-    private string Value()
+    private string ReadAttributeValue()
     {
-        if (_at < text.Length && text[_at] is '"' or '\'' && Closing(text[_at]) is { } closing)
+        if (_at < text.Length && text[_at] is '"' or '\'' && FindClosingQuote(text[_at]) is { } closing)
         {
             var quoted = text[(_at + 1)..closing];
             _at = closing + 1;
@@ -217,7 +217,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         return CharacterReferences.Resolve(text[start.._at].Trim('"', '\''), flaws);
     }
 
-    private int? Closing(char quote)
+    private int? FindClosingQuote(char quote)
     {
         if (quote == '"' ? _noDoubleQuote : _noSingleQuote)
         {
@@ -235,13 +235,13 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         return null;
     }
 
-    private void PassRaw(string name)
+    private void SkipRawContent(string name)
     {
         var end = text.IndexOf($"</{name}", _at, StringComparison.OrdinalIgnoreCase);
         _at = end < 0 ? text.Length : end;
     }
 
-    private string Name()
+    private string ReadName()
     {
         var start = _at;
         while (
@@ -253,10 +253,10 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
             _at++;
         }
 
-        return CharacterReferences.Allowed(text[start.._at], flaws).ToLowerInvariant();
+        return CharacterReferences.RemoveForbiddenCharacters(text[start.._at], flaws).ToLowerInvariant();
     }
 
-    private void PassWhiteSpace()
+    private void SkipWhiteSpace()
     {
         while (_at < text.Length && char.IsWhiteSpace(text[_at]))
         {
@@ -264,13 +264,13 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         }
     }
 
-    private void CutOff()
+    private void EndAsTruncated()
     {
         flaws.Add(FlawCodes.CutOff, "The feed ends before its end; what there is was read.");
         _at = text.Length;
     }
 
-    private int IndexOf(string sought, int from) =>
+    private int IndexOrEnd(string sought, int from) =>
         text.IndexOf(sought, from, StringComparison.Ordinal) is >= 0 and var found ? found : text.Length;
 
     private static bool IsNameStart(char c) => char.IsLetter(c) || c is '_' or ':';

@@ -3,7 +3,7 @@ namespace NetworkBackend.Sources.Reading.Markup;
 /// <summary>Elements of HTML whose content is neither markup nor readable text.</summary>
 internal static class RawElements
 {
-    public static bool Are(string name) =>
+    public static bool Contains(string name) =>
         name
             is "script"
                 or "style"

@@ -12,7 +12,7 @@ public class LimitedGatewayWithoutMail : RunningGateway
     internal override GatewayOptions Options => new() { SignUpsPerMinute = 1 };
 
     protected override void Add(IServiceCollection services) =>
-        services.AddSingleton<IMailSender>(new RecordingPost { IsOpen = false });
+        services.AddSingleton<IMailSender>(new RecordingPost { IsConfigured = false });
 }
 
 [Trait("Size", "rest")]

@@ -40,8 +40,8 @@ internal static class PrivatePages
     public static async Task<MailMessage> Mail(this RunningGateway gateway, string address, int number = 1)
     {
         await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.LookNow(CancellationToken.None);
-        await Waiting.Until(() => gateway.Post.Sent.Count(it => it.Address == address) >= number);
-        return gateway.Post.Sent.Where(it => it.Address == address).ElementAt(number - 1);
+        await Waiting.Until(() => gateway.Post.Sent.Count(it => it.RecipientAddress == address) >= number);
+        return gateway.Post.Sent.Where(it => it.RecipientAddress == address).ElementAt(number - 1);
     }
 
     /// <summary>The private link in that e-mail.</summary>

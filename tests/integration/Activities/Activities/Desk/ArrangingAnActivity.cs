@@ -104,7 +104,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         Assert.Equal(["Eva"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
         await Waiting.Until(() =>
             gateway.Post.Sent.Any(message =>
-                message.Address == "eva@senteret.example"
+                message.RecipientAddress == "eva@senteret.example"
                 && message.Text.Contains($"/pamelding/{activity}/", StringComparison.Ordinal)
             )
         );

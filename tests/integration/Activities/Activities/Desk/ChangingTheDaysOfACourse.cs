@@ -223,8 +223,8 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         var agenda = await gateway.Public.Get($"/v1/agenda?centre={centre}&from=2099-01-01&to=2099-12-01");
         var days =
             from day in agenda.IsStatus(200).Items
-            let starts = Oslo.Local(day.GetProperty("starts").GetDateTimeOffset())
-            select $"{starts:d.M H}-{Oslo.Local(day.GetProperty("ends").GetDateTimeOffset()).Hour}";
+            let starts = Oslo.ToLocalTime(day.GetProperty("starts").GetDateTimeOffset())
+            select $"{starts:d.M H}-{Oslo.ToLocalTime(day.GetProperty("ends").GetDateTimeOffset()).Hour}";
         return string.Join(", ", days);
     }
 

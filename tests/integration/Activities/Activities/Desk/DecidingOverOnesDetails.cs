@@ -148,7 +148,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        var offer = gateway.Post.Sent.Last(it => it.Address == address);
+        var offer = gateway.Post.Sent.Last(it => it.RecipientAddress == address);
         Assert.Equal("Ledig plass: avtale 19.1.2099 kl. 18.00", offer.Subject);
         Assert.Contains("Si ja eller nei her", offer.Text, StringComparison.Ordinal);
 

@@ -298,7 +298,7 @@ public class SigningUp(RunningGateway gateway)
         organiser.Shows("Beskjeden er på vei");
         await Waiting.Until(() =>
             gateway.Post.Sent.Any(it =>
-                it.Address == address && it.Text.Contains("Ta med varme klær", StringComparison.Ordinal)
+                it.RecipientAddress == address && it.Text.Contains("Ta med varme klær", StringComparison.Ordinal)
             )
         );
     }

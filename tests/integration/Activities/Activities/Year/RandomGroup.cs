@@ -126,7 +126,7 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
             $"/calendars/agenda.ics?centre={centre}"
         );
 
-        var noon = Oslo.InstantAt(today.ToDateTime(new(12, 0)));
+        var noon = Oslo.InstantOfLocalTime(today.ToDateTime(new(12, 0)));
         var inviting = agenda.Where(it => it is { State: "on", Join: "walk-in" } && it.Ends > noon).ToArray();
         var page = await gateway.Public.Get($"/tilbud/{id}", ("Accept", "text/html"));
         Assert.Equal(inviting.Length > 0, page.Body.AsSpan().IndexOf("Bare kom"u8) >= 0);

@@ -51,7 +51,7 @@ public class TellingTheTruthForAYear
         for (var step = 0; step < steps; step++)
         {
             var today = Oslo.DayOf(clock.Now).AddDays(stride);
-            clock.Now = Oslo.InstantAt(today.ToDateTime(new(12, 0))).ToUniversalTime();
+            clock.Now = Oslo.InstantOfLocalTime(today.ToDateTime(new(12, 0))).ToUniversalTime();
             if (course is null || course.Plan.Days.Max < today)
             {
                 course = new(gateway, random);
@@ -81,7 +81,7 @@ public class TellingTheTruthForAYear
             await announcement.Check(today);
             foreach (var guest in course.Guests.Where(it => !isSame && it.Email is not null))
             {
-                var mail = gateway.Post.Sent.Skip(sent).First(it => it.Address == guest.Email);
+                var mail = gateway.Post.Sent.Skip(sent).First(it => it.RecipientAddress == guest.Email);
                 CheckSubject(mail.Subject, before, course.Plan, today);
                 var lead = course.Plan.Coming(today).Take(1).Select(it => $"Neste gang: {it:d.M.yyyy}");
                 Assert.All(lead, it => Assert.Contains(it, mail.Text.Split('\n')[0], StringComparison.Ordinal));
@@ -172,12 +172,12 @@ public class TellingTheTruthForAYear
         var hours = agenda
             .Where(it => it.State != "cancelled")
             .Select(listed =>
-                $@"(Tid|Deretter): {Oslo.Local(listed.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
-                + $"{Oslo.Local(listed.Ends):H.mm}"
+                $@"(Tid|Deretter): {Oslo.ToLocalTime(listed.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
+                + $"{Oslo.ToLocalTime(listed.Ends):H.mm}"
             );
         foreach (var guest in course.Guests.Where(it => it.Email is not null))
         {
-            var mail = gateway.Post.Sent.Last(it => it.Address == guest.Email);
+            var mail = gateway.Post.Sent.Last(it => it.RecipientAddress == guest.Email);
             Assert.All(hours, it => Assert.Matches(it, mail.Text));
         }
     }
@@ -227,7 +227,7 @@ public class TellingTheTruthForAYear
             }
             else
             {
-                CheckMail(gateway.Post.Sent.Last(it => it.Address == guest.Email).Text, plan, list[guest.Id], today);
+                CheckMail(gateway.Post.Sent.Last(it => it.RecipientAddress == guest.Email).Text, plan, list[guest.Id], today);
             }
         }
     }

@@ -200,7 +200,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        var sent = gateway.Post.Sent.Where(it => it.Address == $"{partyId}@senteret.example").Select(it => it.Text);
+        var sent = gateway.Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example").Select(it => it.Text);
         return [.. sent.Where(it => it.Contains("Ny lov", StringComparison.Ordinal))];
     }
 }

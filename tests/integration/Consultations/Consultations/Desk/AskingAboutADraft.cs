@@ -398,7 +398,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
         await mailer.Start(CancellationToken.None);
         await mailer.Start(CancellationToken.None);
-        return [.. gateway.Post.Sent.Where(it => it.Address == $"{partyId}@senteret.example").Select(it => it.Text)];
+        return [.. gateway.Post.Sent.Where(it => it.RecipientAddress == $"{partyId}@senteret.example").Select(it => it.Text)];
     }
 
     private async Task Ask(string kind = "ny", string draft = Draft)

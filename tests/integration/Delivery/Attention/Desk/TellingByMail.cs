@@ -37,7 +37,7 @@ public class TellingByMail(RunningGateway gateway)
         await Round();
         await Round();
 
-        var mail = Assert.Single(gateway.Post.Sent, it => it.Address == address);
+        var mail = Assert.Single(gateway.Post.Sent, it => it.RecipientAddress == address);
         Assert.Equal($"Står dere bak dette? – fra {other}", mail.Subject);
         Assert.Contains(
             $"https://network.example/desk/{centre}/saker/{asked.Text("id")}",
@@ -72,7 +72,7 @@ public class TellingByMail(RunningGateway gateway)
         await Round();
         await Round();
 
-        Assert.Single(gateway.Post.Sent, it => it.Address == address);
+        Assert.Single(gateway.Post.Sent, it => it.RecipientAddress == address);
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public class TellingByMail(RunningGateway gateway)
         var (centre, other, address) = await Somebody("Never");
         await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
         await Round();
-        Assert.DoesNotContain(gateway.Post.Sent, it => it.Address == address);
+        Assert.DoesNotContain(gateway.Post.Sent, it => it.RecipientAddress == address);
     }
 
     [Fact]
@@ -120,7 +120,7 @@ public class TellingByMail(RunningGateway gateway)
         await Round();
         await Round();
 
-        var mail = Assert.Single(gateway.Post.Sent, it => it.Address == address);
+        var mail = Assert.Single(gateway.Post.Sent, it => it.RecipientAddress == address);
         Assert.DoesNotContain("Bålkveld", mail.Subject + mail.Text, StringComparison.Ordinal);
         Assert.Contains($"/desk/{centre}/saker/{lead.CurrentId}", mail.Text, StringComparison.Ordinal);
         lead.ShowsNo("Send som SMS");
@@ -141,7 +141,7 @@ public class TellingByMail(RunningGateway gateway)
         using var lead = await Ask(centre);
         await Round();
 
-        Assert.Equal(publicMails, gateway.Post.Sent.Count(it => it.Address == address));
+        Assert.Equal(publicMails, gateway.Post.Sent.Count(it => it.RecipientAddress == address));
         lead.ShowsNo("Send som SMS");
     }
 

@@ -43,7 +43,7 @@ public class RestartingWithSignInAddresses
         Assert.False(await revoked.Opens(unused, server.Gateway));
         var links = await new Inbox(server.Gateway, kept.Inbox.Address).RequestLinks();
         Assert.True(await kept.Opens(links.Single(), server.Gateway));
-        var stored = await server.Service<StoredPeople>().Addresses(new(kept.Person), onlyOrganisation: null, default);
+        var stored = await server.Service<StoredPeople>().AddressesOf(new(kept.Person), onlyOrganisation: null, default);
         Assert.Equal(kept.Inbox.Address, stored.Single(it => it.IsForSignIn).Address);
     }
 

@@ -77,7 +77,7 @@ public class SigningInByMail(AgeingSessions gateway)
     {
         using var kari = await StaffMember.WithAddress(gateway);
         SignInMailRequest request = new(kari.Inbox.Address, Page: null);
-        var end = MailDates.Time(gateway.Clock.Now.AddMinutes(15), new("nb"));
+        var end = MailDates.FormatTime(gateway.Clock.Now.AddMinutes(15), new("nb"));
         await Grains.SignInMail.Send(Caller.Public, request, default);
         var first = await kari.Inbox.Next();
         gateway.Clock.Now += TimeSpan.FromMinutes(13.5);
@@ -304,7 +304,7 @@ public class SigningInByMail(AgeingSessions gateway)
         };
         (await gateway.Operator.Put($"/v1/members/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
 
-        var published = await gateway.Services.GetRequiredService<MailSignInPolicy>().PublishedBy(new(id), default);
+        var published = await gateway.Services.GetRequiredService<MailSignInPolicy>().AddressesPublishedBy(new(id), default);
 
         Assert.Equal(["post@lag.example", "vakt@lag.example"], published.ToArray());
     }
@@ -344,7 +344,7 @@ public class SigningInByMail(AgeingSessions gateway)
         Assert.True(await IsStored(kari.Inbox.Address));
 
         gateway.Clock.Now += TimeSpan.FromMinutes(16);
-        await gateway.Services.GetRequiredService<SignInMailer>().Queue(default);
+        await gateway.Services.GetRequiredService<SignInMailer>().QueueMails(default);
 
         Assert.False(await IsStored(kari.Inbox.Address));
     }

@@ -23,7 +23,7 @@ public sealed class FetchingASource : IAsyncDisposable
                 LastModified = "Wed, 29 Nov 2023 12:44:00 GMT",
             }
         );
-        Assert.Equal(TimeSpan.FromMinutes(10), Assert.IsType<FetchResult.NotModified>(result).MayRest);
+        Assert.Equal(TimeSpan.FromMinutes(10), Assert.IsType<FetchResult.NotModified>(result).FreshFor);
         var asked = Assert.Single(_server.Requests);
         Assert.Contains("If-None-Match: \"a\"", asked, StringComparison.Ordinal);
         Assert.Contains("If-Modified-Since: Wed, 29 Nov 2023 12:44:00 GMT", asked, StringComparison.Ordinal);
@@ -46,7 +46,7 @@ public sealed class FetchingASource : IAsyncDisposable
         );
         Assert.Equal(
             [("hub", "https://hub.example.org/"), ("self", _server.At("/f").AbsoluteUri)],
-            content.Links.AsEnumerable()
+            content.LinkHeaderTargets.AsEnumerable()
         );
     }
 
@@ -70,7 +70,7 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task counts_the_time_that_an_answer_has_spent_in_caches(string headers, int? seconds)
     {
         _server.Answers("/f", $"200 OK\n{headers}", "x"u8.ToArray());
-        Assert.Equal(seconds is { } rest ? TimeSpan.FromSeconds(rest) : null, (await Fetch("/f")).MayRest);
+        Assert.Equal(seconds is { } rest ? TimeSpan.FromSeconds(rest) : null, (await Fetch("/f")).FreshFor);
     }
 
     [Theory]
@@ -100,7 +100,7 @@ public sealed class FetchingASource : IAsyncDisposable
             .Answers("/c", "302 Found\nLocation: /d")
             .Answers("/d", "200 OK", "x"u8.ToArray());
         var content = Assert.IsType<FetchResult.Content>(await Fetch("/a"));
-        Assert.Equal((_server.At("/c"), _server.At("/d")), (content.MovedTo, content.At));
+        Assert.Equal((_server.At("/c"), _server.At("/d")), (content.MovedTo, content.FinalAddress));
     }
 
     [Fact]
@@ -220,7 +220,7 @@ public sealed class FetchingASource : IAsyncDisposable
         InlineData("http://[2002:c0a8:1::]/")
     ]
     public async Task asks_nobody_inside(string address) =>
-        Assert.Equal(FetchFailure.NotPublic, await Failure(new Uri(address), new OutboundOptions()));
+        Assert.Equal(FetchFailure.AddressNotPublic, await Failure(new Uri(address), new OutboundOptions()));
 
     [Fact]
     public async Task asks_nobody_at_all_offline()
@@ -234,7 +234,7 @@ public sealed class FetchingASource : IAsyncDisposable
         Assert.Single(_server.Requests);
 
         // A sandbox tries its webhooks on this machine, and looks up no name.
-        OutboundOptions sandbox = new() { IsOffline = true, CallsItself = true };
+        OutboundOptions sandbox = new() { IsOffline = true, AllowsLoopbackOffline = true };
         Assert.NotEqual(FetchFailure.Offline, await Failure(_server.At("/missing"), sandbox));
         Assert.Equal(FetchFailure.Offline, await Failure(new("http://other.example/"), sandbox));
         Assert.True(_server.Requests.Count > 1);
@@ -247,8 +247,8 @@ public sealed class FetchingASource : IAsyncDisposable
         OutboundOptions options = new();
         CheckedConnections connections = new(options)
         {
-            Open = OnThisMachine.Open,
-            Resolve = (_, _) =>
+            ConnectSocket = OnThisMachine.Open,
+            ResolveHost = (_, _) =>
                 Task.FromResult<IPAddress[]>(
                     Interlocked.Increment(ref asked) == 1
                         ? [IPAddress.Parse("127.0.0.1"), IPAddress.Parse("10.0.0.1")]
@@ -260,7 +260,7 @@ public sealed class FetchingASource : IAsyncDisposable
             new(new($"http://rebinding.example:{_server.Port}/f"), null, null, "*/*"),
             CancellationToken.None
         );
-        Assert.Equal(FetchFailure.NotPublic, Assert.IsType<FetchResult.Failed>(result).Failure);
+        Assert.Equal(FetchFailure.AddressNotPublic, Assert.IsType<FetchResult.Failed>(result).Failure);
         Assert.Equal(1, asked);
         Assert.Empty(_server.Requests);
     }
@@ -277,7 +277,7 @@ public sealed class FetchingASource : IAsyncDisposable
         OutboundOptions options = new() { AllowLoopback = true };
         using SourceFetcher fetcher = new(
             options,
-            new(options) { Open = OnThisMachine.Open },
+            new(options) { ConnectSocket = OnThisMachine.Open },
             gate,
             TestClock.Provider
         );
@@ -319,7 +319,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     private static SourceFetcher Fetcher(OutboundOptions options) =>
-        new(options, new(options) { Open = OnThisMachine.Open }, new(TestClock.Provider), TestClock.Provider);
+        new(options, new(options) { ConnectSocket = OnThisMachine.Open }, new(TestClock.Provider), TestClock.Provider);
 
     private Task<FetchResult> Fetch(string path, Func<FetchRequest, FetchRequest>? with = null) =>
         Fetch(_server, path, with);

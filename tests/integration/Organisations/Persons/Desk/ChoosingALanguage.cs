@@ -80,8 +80,8 @@ public class ChoosingALanguage(RunningGateway gateway)
         await Tests.Waiting.Until(async () =>
         {
             await gateway.Services.GetRequiredService<IGrainFactory>().Mailer.Start(CancellationToken.None);
-            return gateway.Post.Sent.Any(it => it.Address == address);
+            return gateway.Post.Sent.Any(it => it.RecipientAddress == address);
         });
-        return gateway.Post.Sent.First(it => it.Address == address);
+        return gateway.Post.Sent.First(it => it.RecipientAddress == address);
     }
 }

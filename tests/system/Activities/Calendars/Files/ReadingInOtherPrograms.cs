@@ -104,7 +104,7 @@ public class ReadingInOtherPrograms
             CalendarFile.Of(
                 Example.Head,
                 OfferingCalendarEndpoints.Entries(
-                    CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay),
+                    CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay),
                     SiteWords.Bokmal
                 )
             ),

@@ -22,7 +22,7 @@ public class WritingACertificate
         RegistrationState.Attended,
         SeatCause.Free
     );
-    private static readonly Certificate alone = new(
+    private static readonly AttendanceCertificate alone = new(
         facts,
         registration,
         "Kari Nordmann",
@@ -54,7 +54,7 @@ public class WritingACertificate
                 alone with
                 {
                     Registration = registration with { Party = 3 },
-                    Organisers = ["Sagatun Brukerstyrt Senter", "KBT", "VÅRRES"],
+                    OrganiserNames = ["Sagatun Brukerstyrt Senter", "KBT", "VÅRRES"],
                 }
             )
         );
@@ -143,15 +143,15 @@ public class WritingACertificate
     {
         var certificate = alone with
         {
-            Person = name,
-            Organisers = [name, name],
+            ParticipantName = name,
+            OrganiserNames = [name, name],
             Facts = facts with { Profile = Profile with { Title = name, Place = name } },
         };
-        var page = PageRules.Check(Encoding.UTF8.GetString(ExportFile.Of(certificate.Document, ExportFormat.Html)));
+        var page = PageRules.Check(Encoding.UTF8.GetString(ExportFile.Render(certificate.Document, ExportFormat.Html)));
         Assert.Single(page.QuerySelectorAll("h1"));
         Assert.Empty(page.QuerySelectorAll("script, a, em, nav"));
         Assert.Single(Text(certificate).Split('\n'), it => it.StartsWith('#'));
-        using ZipArchive document = new(new MemoryStream(ExportFile.Of(certificate.Document, ExportFormat.Docx)));
+        using ZipArchive document = new(new MemoryStream(ExportFile.Render(certificate.Document, ExportFormat.Docx)));
         Assert.NotNull(document.GetEntry("word/document.xml"));
     }
 
@@ -159,16 +159,16 @@ public class WritingACertificate
     public void is_the_same_bytes_as_long_as_it_says_the_same(string name)
     {
         var format = Enum.Parse<ExportFormat>(name);
-        Assert.Equal(ExportFile.Of(alone.Document, format), ExportFile.Of((alone with { }).Document, format));
+        Assert.Equal(ExportFile.Render(alone.Document, format), ExportFile.Render((alone with { }).Document, format));
         Assert.NotEqual(
-            ExportFile.Of(alone.Document, format),
-            ExportFile.Of((alone with { Person = "Ola" }).Document, format)
+            ExportFile.Render(alone.Document, format),
+            ExportFile.Render((alone with { ParticipantName = "Ola" }).Document, format)
         );
     }
 
     private static ShownSession Session(int from, int to) =>
         new(Starts.AddHours(from), Starts.AddHours(to), "Økt", null, null, []);
 
-    private static string Text(Certificate certificate) =>
-        Encoding.UTF8.GetString(ExportFile.Of(certificate.Document, ExportFormat.Markdown));
+    private static string Text(AttendanceCertificate certificate) =>
+        Encoding.UTF8.GetString(ExportFile.Render(certificate.Document, ExportFormat.Markdown));
 }

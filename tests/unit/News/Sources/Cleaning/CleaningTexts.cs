@@ -89,7 +89,7 @@ public class CleaningTexts
         "Innlegget til Kari dukket først opp på Facebook."
     )]
     public void makes_markdown_of_html(string html, string markdown) =>
-        Assert.Equal(markdown.Replace("\\n", "\n", StringComparison.Ordinal), GivenFeeds.Cleaned(html).Body);
+        Assert.Equal(markdown.Replace("\\n", "\n", StringComparison.Ordinal), GivenFeeds.Cleaned(html).MarkdownBody);
 
     [Theory]
     [
@@ -117,7 +117,7 @@ public class CleaningTexts
         InlineData("Åpent <a href=\"https://example.org/1\">Continue reading Åpent →</a>")
     ]
     public void leaves_out_what_programs_say_at_the_end(string html) =>
-        Assert.Equal("Åpent", GivenFeeds.Cleaned(html).Body);
+        Assert.Equal("Åpent", GivenFeeds.Cleaned(html).MarkdownBody);
 
     [Theory]
     [
@@ -126,7 +126,7 @@ public class CleaningTexts
         InlineData("Vi tok <a href=\"https://fetchrss.com\">FetchRSS</a> i bruk.")
     ]
     public void keeps_what_people_write_about_programs(string html) =>
-        Assert.Equal(System.Text.RegularExpressions.Regex.Replace(html, "<[^>]+>", ""), GivenFeeds.Cleaned(html).Plain);
+        Assert.Equal(System.Text.RegularExpressions.Regex.Replace(html, "<[^>]+>", ""), GivenFeeds.Cleaned(html).PlainBody);
 
     [Fact]
     public void lists_pictures_with_what_they_say_and_shows_none_and_counts_no_reader()
@@ -134,7 +134,7 @@ public class CleaningTexts
         var item = GivenFeeds.Cleaned(
             """Se<img src="/a.jpg" alt="En hund"><img src="https://pixel.example/x.gif" width=1 height="1px"><img src="data:image/gif;base64,x"><img src="javascript:x">"""
         );
-        Assert.Equal(("Se\n\nEn hund", "https://example.org/a.jpg"), (item.Body, item.Pictures.Single()));
+        Assert.Equal(("Se\n\nEn hund", "https://example.org/a.jpg"), (item.MarkdownBody, item.PictureUrls.Single()));
     }
 
     [Theory]
@@ -151,7 +151,7 @@ public class CleaningTexts
     ) =>
         Assert.Equal(
             body,
-            GivenFeeds.Cleaned($"<a href=\"/a.jpg\"><img src=\"/a.jpg\" alt=\"{alternative}\"></a>", "Sommerfest").Body
+            GivenFeeds.Cleaned($"<a href=\"/a.jpg\"><img src=\"/a.jpg\" alt=\"{alternative}\"></a>", "Sommerfest").MarkdownBody
         );
 
     [Fact]
@@ -209,12 +209,12 @@ public class CleaningTexts
         for (var i = 0; i < Trials.Size(400, 2_000, 2_000); i++)
         {
             var html = $"<p>Først {Html(3)} sist</p>";
-            var body = GivenFeeds.Cleaned(html).Body;
+            var body = GivenFeeds.Cleaned(html).MarkdownBody;
 
             // Where marks of all kinds meet within a word, those of what is struck out may stay to be seen: without them it would stand as if it held.
             Assert.True(
-                Read(html) == Read(HtmlSanitizer.OfMarkdown(body)).Replace("~~", "", StringComparison.Ordinal),
-                $"{html}\n{body}\n{HtmlSanitizer.OfMarkdown(body)}"
+                Read(html) == Read(HtmlSanitizer.RenderMarkdown(body)).Replace("~~", "", StringComparison.Ordinal),
+                $"{html}\n{body}\n{HtmlSanitizer.RenderMarkdown(body)}"
             );
         }
     }
@@ -243,7 +243,7 @@ public class CleaningTexts
             )
         );
         Assert.Empty(feed.Items);
-        Assert.Equal([DropCodes.Empty, DropCodes.Placeholder], feed.Dropped.Select(it => it.Code));
+        Assert.Equal([DropCodes.Empty, DropCodes.Placeholder], feed.DroppedItems.Select(it => it.Code));
     }
 
     [Fact]
@@ -252,7 +252,7 @@ public class CleaningTexts
             ("Årsmøte 12. mars", ""),
             GivenFeeds
                 .Clean(GivenFeeds.Rss("<item><title>Årsmøte 12. mars</title></item>"))
-                .Items.Select(it => (it.Title, it.Body))
+                .Items.Select(it => (it.Title, it.MarkdownBody))
                 .Single()
         );
 
@@ -266,7 +266,7 @@ public class CleaningTexts
             )
         );
         var two = GivenFeeds.Clean(GivenFeeds.Rss(GivenFeeds.Item("A", "En", date) + GivenFeeds.Item("B", "To", date)));
-        Assert.True(three.DatesShared);
+        Assert.True(three.HasSharedDates);
         Assert.All(three.Items, it => Assert.Null(it.Published));
         Assert.All(two.Items, it => Assert.NotNull(it.Published));
     }
@@ -279,7 +279,7 @@ public class CleaningTexts
         );
         Assert.Equal(
             "<p>5 &lt; 6 &amp; <strong>7</strong> * 8 _ 9 ~~10~~ &amp;amp; <a href=\"https://example.org/a(b)_c\" rel=\"nofollow noopener\">lenka [1]</a></p>\n<p>+ pluss</p>",
-            HtmlSanitizer.OfMarkdown(item.Body).Trim()
+            HtmlSanitizer.RenderMarkdown(item.MarkdownBody).Trim()
         );
     }
 }

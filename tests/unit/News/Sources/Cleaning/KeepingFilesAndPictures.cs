@@ -12,7 +12,7 @@ public class KeepingFilesAndPictures
     [InlineData("<img src='/tur.jpg' data-src='javascript:x'>")]
     [InlineData("<picture><source srcset='/tur.jpg'><img></picture>")]
     public void finds_a_picture_that_loads_late(string html) =>
-        Assert.Equal("https://example.org/tur.jpg", Assert.Single(GivenFeeds.Cleaned($"<p>Tekst</p>{html}").Pictures));
+        Assert.Equal("https://example.org/tur.jpg", Assert.Single(GivenFeeds.Cleaned($"<p>Tekst</p>{html}").PictureUrls));
 
     [Theory]
     [InlineData("<enclosure url='/tur.jpg'/>")]
@@ -21,7 +21,7 @@ public class KeepingFilesAndPictures
     public void finds_a_picture_beside_the_text(string element)
     {
         var item = Cleaned("Tekst", element);
-        Assert.Equal(("Tekst", "https://example.org/tur.jpg"), (item.Body, Assert.Single(item.Pictures)));
+        Assert.Equal(("Tekst", "https://example.org/tur.jpg"), (item.MarkdownBody, Assert.Single(item.PictureUrls)));
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public class KeepingFilesAndPictures
         ""
     )]
     public void links_to_each_other_file_once(string html, string element, string link) =>
-        Assert.Equal($"Tekst\n\n{link}".TrimEnd(), Cleaned($"<p>Tekst</p>{html}", element).Body);
+        Assert.Equal($"Tekst\n\n{link}".TrimEnd(), Cleaned($"<p>Tekst</p>{html}", element).MarkdownBody);
 
     private static CleanItem Cleaned(string html, string element) =>
         Assert.Single(

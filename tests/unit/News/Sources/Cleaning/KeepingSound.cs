@@ -26,7 +26,7 @@ public class KeepingSound
 
         Assert.Equal(
             new MediaLink(MediaKind.Sound, "https://lyd.example/1.mp3", seconds, null, "audio/mpeg", 12_000_000),
-            Assert.Single(item.Media)
+            Assert.Single(item.MediaLinks)
         );
     }
 }

@@ -32,7 +32,7 @@ public class MakingTitles
         InlineData("Untitled")
     ]
     public void rebuilds_what_says_nothing_from_the_text(string? given) =>
-        Assert.Equal("Suppa er varm fra klokka tolv, og døra er åpen for alle.", Titles.Of(given, Text, isMade: true));
+        Assert.Equal("Suppa er varm fra klokka tolv, og døra er åpen for alle.", Titles.ChooseTitle(given, Text, isMade: true));
 
     [Theory]
     [
@@ -42,7 +42,7 @@ public class MakingTitles
         InlineData("Vi var live på radio da Video kom til byen")
     ]
     public void keeps_what_says_something(string given) =>
-        Assert.Equal(given, Titles.Of(given, "Vi feirer.", isMade: true));
+        Assert.Equal(given, Titles.ChooseTitle(given, "Vi feirer.", isMade: true));
 
     [Theory]
     [
@@ -59,13 +59,13 @@ public class MakingTitles
         InlineData("Vi var live")
     ]
     public void keeps_what_a_person_wrote_whatever_programs_write(string given) =>
-        Assert.Equal(given, Titles.Of(given, Text, isMade: false));
+        Assert.Equal(given, Titles.ChooseTitle(given, Text, isMade: false));
 
     [Fact]
     public void finishes_what_was_cut_within_a_word() =>
         Assert.Equal(
             "Suppa er varm fra klokka tolv, og døra er åpen for alle.",
-            Titles.Of("Suppa er varm fra klokka tolv, og dø…", Text, isMade: false)
+            Titles.ChooseTitle("Suppa er varm fra klokka tolv, og dø…", Text, isMade: false)
         );
 
     [Theory]
@@ -74,13 +74,13 @@ public class MakingTitles
     [InlineData("🙂\nHei alle", "Hei alle")]
     [InlineData("En linje uten punktum\nEn til.", "En linje uten punktum")]
     public void ends_where_a_sentence_does(string text, string title) =>
-        Assert.Equal(title, Titles.Of(null, text, isMade: false));
+        Assert.Equal(title, Titles.ChooseTitle(null, text, isMade: false));
 
     [Fact]
     public void cuts_between_words_and_never_inside_a_character()
     {
-        var words = Titles.Of(null, string.Concat(Enumerable.Repeat("brukermedvirkning ", 20)), isMade: false)!;
-        var people = Titles.Of(null, "A" + string.Concat(Enumerable.Repeat("👩‍⚕️", 60)), isMade: false)!;
+        var words = Titles.ChooseTitle(null, string.Concat(Enumerable.Repeat("brukermedvirkning ", 20)), isMade: false)!;
+        var people = Titles.ChooseTitle(null, "A" + string.Concat(Enumerable.Repeat("👩‍⚕️", 60)), isMade: false)!;
         Assert.Equal(string.Concat(Enumerable.Repeat("brukermedvirkning ", 6)).TrimEnd() + "…", words);
         Assert.True(people.Length <= Titles.Longest);
         Assert.Equal(0, (people.Length - 2) % "👩‍⚕️".Length);
@@ -94,5 +94,5 @@ public class MakingTitles
         InlineData("en", "Pictures from Bikuben, 29 November 2023")
     ]
     public void says_whose_pictures_they_are(string language, string title) =>
-        Assert.Equal(title, Titles.OfPictures("Bikuben", new(2023, 11, 29, 12, 0, 0, TimeSpan.Zero), language));
+        Assert.Equal(title, Titles.TitleForPictures("Bikuben", new(2023, 11, 29, 12, 0, 0, TimeSpan.Zero), language));
 }

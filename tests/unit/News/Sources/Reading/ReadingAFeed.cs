@@ -26,7 +26,7 @@ public class ReadingAFeed
         );
         Assert.Equal(
             (SourceFormat.Rss, version, "nb", "https://example.org/a"),
-            (feed.Format, feed.Version, feed.Language, feed.Items.Single().Address)
+            (feed.Format, feed.Version, feed.Language, feed.Items.Single().Url)
         );
     }
 
@@ -43,7 +43,7 @@ public class ReadingAFeed
         var item = Assert.Single(feed.Items);
         Assert.Equal(
             (SourceFormat.Rdf, "https://example.org/1", "Kari"),
-            (feed.Format, item.Id, item.Authors.Single())
+            (feed.Format, item.Id, item.AuthorNames.Single())
         );
         Assert.Equal(new DateTimeOffset(2026, 1, 2, 2, 4, 5, TimeSpan.Zero), item.Published!.Instant);
     }
@@ -55,18 +55,18 @@ public class ReadingAFeed
         var entry = Assert.Single(feed.Items);
         Assert.Equal(
             (SourceFormat.Atom, "Nytt & nyttig", "nn", "https://example.org/rot/heim.html"),
-            (feed.Format, feed.Title, feed.Language, feed.Home)
+            (feed.Format, feed.Title, feed.Language, feed.HomePageUrl)
         );
         Assert.Equal(
             ("https://example.org/rot/feed.atom", "https://hub.example.org/"),
-            (feed.Self, feed.Hubs.Single())
+            (feed.SelfUrl, feed.WebSubHubUrls.Single())
         );
         Assert.Equal(
             ("tag:example.org,2026:1", "Ope hus", "https://example.org/rot/a/1.html", "Styret"),
-            (entry.Id, entry.Title, entry.Address, entry.Authors.Single())
+            (entry.Id, entry.Title, entry.Url, entry.AuthorNames.Single())
         );
-        Assert.Equal("<div><p>Kom <em>innom</em>.</p></div>", entry.Content!.Trim());
-        Assert.True(entry.Media.Single() is { IsImage: true, Length: 12, Address: "https://example.org/rot/b.jpg" });
+        Assert.Equal("<div><p>Kom <em>innom</em>.</p></div>", entry.ContentHtml!.Trim());
+        Assert.True(entry.Media.Single() is { IsImage: true, Length: 12, Url: "https://example.org/rot/b.jpg" });
         Assert.Empty(feed.Flaws);
     }
 
@@ -81,7 +81,7 @@ public class ReadingAFeed
             """
         );
         var entry = Assert.Single(feed.Items);
-        Assert.Equal(("<b>Fet</b>", 2004), (entry.Content, entry.Published!.Instant.Year));
+        Assert.Equal(("<b>Fet</b>", 2004), (entry.ContentHtml, entry.Published!.Instant.Year));
     }
 
     [Theory]
@@ -104,8 +104,8 @@ public class ReadingAFeed
         ];
         Assert.All(feeds.Select(it => GivenFeeds.Read(it).Items.Single()), feedItem =>
         {
-            Assert.Equal(expected, feedItem.Media.Single().Address);
-            Assert.Equal(expected, new Uri(new Uri(feedItem.Base!), "/bilde.jpg").AbsoluteUri);
+            Assert.Equal(expected, feedItem.Media.Single().Url);
+            Assert.Equal(expected, new Uri(new Uri(feedItem.BaseUrl!), "/bilde.jpg").AbsoluteUri);
         });
     }
 
@@ -116,7 +116,7 @@ public class ReadingAFeed
             GivenFeeds
                 .Read(GivenFeeds.Rss("<item><title>A</title><link>https://other.example/1</link></item>"))
                 .Items.Single()
-                .Base
+                .BaseUrl
         );
 
     [Fact]
@@ -132,7 +132,7 @@ public class ReadingAFeed
                 )
                 .Items
         );
-        Assert.Equal(("Example Atom", "<p>Åpent</p>"), (entry.Title, entry.Content));
+        Assert.Equal(("Example Atom", "<p>Åpent</p>"), (entry.Title, entry.ContentHtml));
     }
 
     [Theory]
@@ -163,7 +163,7 @@ public class ReadingAFeed
                 $$"""{"version":"https://jsonfeed.org/version/1.1","items":[{"id":"1","content_html":{{System.Text.Json.JsonSerializer.Serialize(given)}}}]}"""
             )
             .Items.Single();
-        Assert.Equal((expected, expected), (rss.Plain, json.Plain));
+        Assert.Equal((expected, expected), (rss.PlainBody, json.PlainBody));
     }
 
     [Fact]
@@ -179,11 +179,11 @@ public class ReadingAFeed
         var item = Assert.Single(feed.Items);
         Assert.Equal(
             (SourceFormat.JsonFeed, "1.1", "nb", "https://hub.example.org/"),
-            (feed.Format, feed.Version, feed.Language, feed.Hubs.Single())
+            (feed.Format, feed.Version, feed.Language, feed.WebSubHubUrls.Single())
         );
         Assert.Equal(
             ("7", "https://example.org/7", "A &amp; B<br>C", "Ola"),
-            (item.Id, item.Address, item.Content, item.Authors.Single())
+            (item.Id, item.Url, item.ContentHtml, item.AuthorNames.Single())
         );
         Assert.Empty(feed.Flaws);
     }
@@ -205,7 +205,7 @@ public class ReadingAFeed
             "<!doctype html><html><head><title>Hei</title><link rel=alternate type=application/rss+xml title=Nytt href=/rss><link rel=stylesheet href=x.css></head><body><p>Hei</body></html>",
             "text/html"
         );
-        Assert.Equal((SourceFormat.Page, "https://example.org/rss"), (page.Format, page.Feeds.Single().Address));
+        Assert.Equal((SourceFormat.Page, "https://example.org/rss"), (page.Format, page.DiscoveredFeeds.Single().Address));
         Assert.Contains(page.Flaws, it => it.Code == FlawCodes.IsAPage);
     }
 
@@ -262,7 +262,7 @@ public class ReadingAFeed
     {
         var whole = GivenFeeds.Rss(GivenFeeds.Item("En", "To") + GivenFeeds.Item("Tre", "Fire"));
         var feed = GivenFeeds.Read(whole[..(whole.IndexOf("Fire", StringComparison.Ordinal) + 2)]);
-        Assert.Equal([("En", "To"), ("Tre", "Fi")], feed.Items.Select(it => (it.Title!, it.Summary!)));
+        Assert.Equal([("En", "To"), ("Tre", "Fi")], feed.Items.Select(it => (it.Title!, it.SummaryHtml!)));
         Assert.Contains(feed.Flaws, it => it.Code == FlawCodes.CutOff);
     }
 
@@ -313,7 +313,7 @@ public class ReadingAFeed
             .Read(Encoding.GetEncoding(real).GetBytes(text), header is null ? null : $"text/xml; charset={header}")
             .Items.Single();
         Assert.Equal("Blåbærsyltetøy", item.Title);
-        Assert.StartsWith("Ærlig talt", item.Summary, StringComparison.Ordinal);
+        Assert.StartsWith("Ærlig talt", item.SummaryHtml, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -338,7 +338,7 @@ public class ReadingAFeed
                 "<item><title>A</title><author>kari@example.org (Kari Nordmann)</author></item><item><title>B</title><author>ola@example.org</author></item>"
             )
         );
-        Assert.Equal(["Kari Nordmann"], feed.Items.SelectMany(it => it.Authors));
+        Assert.Equal(["Kari Nordmann"], feed.Items.SelectMany(it => it.AuthorNames));
     }
 
     [Theory]
@@ -352,7 +352,7 @@ public class ReadingAFeed
     public void leaves_addresses_out_that_lead_nowhere_on_the_web(string address)
     {
         var feed = GivenFeeds.Read(GivenFeeds.Rss($"<item><title>A</title><link>{address}</link></item>"));
-        Assert.Null(feed.Items.Single().Address);
+        Assert.Null(feed.Items.Single().Url);
         Assert.Contains(feed.Flaws, it => it.Code == FlawCodes.AddressRefused);
     }
 
@@ -366,7 +366,7 @@ public class ReadingAFeed
                     "<title>T</title><ttl>90</ttl><skipHours><hour>1</hour><hour>24</hour></skipHours><skipDays><day>Sunday</day></skipDays>"
                 )
             )
-            .Rhythm;
+            .PollingRhythm;
         Assert.Equal(
             (TimeSpan.FromMinutes(90), 1, 0, DayOfWeek.Sunday),
             (rhythm.AtMostEvery, rhythm.SkipHours[0], rhythm.SkipHours[1], rhythm.SkipDays.Single())

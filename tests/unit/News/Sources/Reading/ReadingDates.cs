@@ -63,7 +63,7 @@ public class ReadingDates
     public void knows_a_day_from_an_instant(string text, string begins)
     {
         var date = FeedDates.Parse(text, "nn");
-        Assert.Equal((true, DateTimeOffset.Parse(begins, CultureInfo.InvariantCulture)), (date!.IsDay, date.Instant));
+        Assert.Equal((true, DateTimeOffset.Parse(begins, CultureInfo.InvariantCulture)), (date!.IsDateOnly, date.Instant));
     }
 
     [Theory]

@@ -55,7 +55,7 @@ public class RecognisingItems
                 Item("https://example.org/2", "tag:1", "Det andre")
             )
         );
-        var both = ItemKeys.Of(
+        var both = ItemKeys.Compute(
             [Item("https://example.org/1", "1", "Det ene"), Item("https://example.org/2", "1", "Det andre")],
             "src-a"
         );
@@ -67,7 +67,7 @@ public class RecognisingItems
     [InlineData(null, null)]
     public void does_not_take_all_that_stands_on_one_page_for_one_item(string? one, string? other)
     {
-        var both = ItemKeys.Of(
+        var both = ItemKeys.Compute(
             [
                 Item("https://example.org/nytt#1", one, "Det ene"),
                 Item("https://example.org/nytt#2", other, "Det andre"),
@@ -81,12 +81,12 @@ public class RecognisingItems
     public void does_not_take_the_id_of_one_feed_for_that_of_another() =>
         Assert.Empty(
             ItemKeys
-                .Of([Item(null, "1", "Det ene")], "src-a")[0]
-                .Intersect(ItemKeys.Of([Item(null, "1", "Det andre")], "src-b")[0])
+                .Compute([Item(null, "1", "Det ene")], "src-a")[0]
+                .Intersect(ItemKeys.Compute([Item(null, "1", "Det andre")], "src-b")[0])
         );
 
     [Fact]
-    public void has_a_key_for_whatever_there_is() => Assert.NotEmpty(ItemKeys.Of([Item(null, null, "")], "src-a")[0]);
+    public void has_a_key_for_whatever_there_is() => Assert.NotEmpty(ItemKeys.Compute([Item(null, null, "")], "src-a")[0]);
 
     [Theory]
     [InlineData(Text, Text + " 🙂", true)]
@@ -99,8 +99,8 @@ public class RecognisingItems
     [InlineData("", "", false)]
     public void tells_one_text_from_two(string one, string other, bool same)
     {
-        Assert.Equal(same, TextSimilarity.Of(one, other) >= TextSimilarity.Same);
-        Assert.Equal(TextSimilarity.Of(one, other), TextSimilarity.Of(other, one));
+        Assert.Equal(same, TextSimilarity.TrigramSimilarity(one, other) >= TextSimilarity.Same);
+        Assert.Equal(TextSimilarity.TrigramSimilarity(one, other), TextSimilarity.TrigramSimilarity(other, one));
     }
 
     [Theory]
@@ -110,11 +110,11 @@ public class RecognisingItems
     )]
     [InlineData("Kafé på lørdag", "Årsmøte på Bikuben")]
     public void asks_nobody_about_words_that_are_everywhere(string one, string other) =>
-        Assert.Equal(0, TextSimilarity.OfEvents(one, other));
+        Assert.Equal(0, TextSimilarity.RareWordOverlap(one, other));
 
     private static CleanItem Item(string? link, string? id = null, string text = Text) =>
-        new(id, "Tittel", text, text, Links.Clean(link), null, "nb", [], []);
+        new(id, "Tittel", text, text, Links.RemoveTracking(link), null, "nb", [], []);
 
     private static IEnumerable<ItemKey> Common(CleanItem one, CleanItem other) =>
-        ItemKeys.Of([one], "src-a")[0].Intersect(ItemKeys.Of([other], "src-a")[0]);
+        ItemKeys.Compute([one], "src-a")[0].Intersect(ItemKeys.Compute([other], "src-a")[0]);
 }

@@ -78,8 +78,8 @@ public class TellingNewsApart
     )
     {
         Assert.NotEmpty(what);
-        Assert.Equal(isSame, DuplicateRules.SayTheSame(new(title, text), new(otherTitle, otherText)));
-        Assert.Equal(isSame, DuplicateRules.SayTheSame(new(otherTitle, otherText), new(title, text)));
+        Assert.Equal(isSame, DuplicateRules.AreSameNews(new(title, text), new(otherTitle, otherText)));
+        Assert.Equal(isSame, DuplicateRules.AreSameNews(new(otherTitle, otherText), new(title, text)));
     }
 
     [Theory]
@@ -105,7 +105,7 @@ public class TellingNewsApart
         Assert.NotEmpty(what);
         Assert.Equal(
             canBeSame,
-            DuplicateRules.AreNear(new("Åpent hus", text), noon.AddHours(hours), noon, isOfOneSource)
+            DuplicateRules.AreCloseInTime(new("Åpent hus", text), noon.AddHours(hours), noon, isOfOneSource)
         );
     }
 
@@ -142,7 +142,7 @@ public class TellingNewsApart
         Assert.NotEmpty(what);
         Assert.Equal(
             areTwo,
-            DuplicateRules.AreTwo(
+            DuplicateRules.AreDistinctByKeys(
                 site,
                 [.. item.Split(' ')],
                 from switch

@@ -19,7 +19,7 @@ public class PlanningTheNextPoll
         AssertMinutes(
             ordinary with
             {
-                Usual = usualMinutes is { } minutes ? TimeSpan.FromMinutes(minutes) : null,
+                UsualItemInterval = usualMinutes is { } minutes ? TimeSpan.FromMinutes(minutes) : null,
             },
             from,
             to
@@ -36,14 +36,14 @@ public class PlanningTheNextPoll
             216,
             240
         );
-        AssertMinutes(ordinary with { MayRest = TimeSpan.FromHours(2) }, 108, 120);
-        AssertMinutes(ordinary with { Failures = 1, RetryAfter = TimeSpan.FromHours(3) }, 180, 180);
+        AssertMinutes(ordinary with { FreshFor = TimeSpan.FromHours(2) }, 108, 120);
+        AssertMinutes(ordinary with { ConsecutiveFailures = 1, RetryAfter = TimeSpan.FromHours(3) }, 180, 180);
     }
 
     [Fact]
     public void waits_for_an_hour_in_which_the_feed_changes()
     {
-        var next = PollSchedule.Next(ordinary with { Rhythm = FeedRhythm.None with { SkipHours = [12, 13, 14] } }, now);
+        var next = PollSchedule.NextPollTime(ordinary with { Rhythm = FeedRhythm.None with { SkipHours = [12, 13, 14] } }, now);
         Assert.Equal(15, next.Hour);
         AssertMinutes(
             ordinary with
@@ -60,7 +60,7 @@ public class PlanningTheNextPoll
     {
         TimeSpan[] waits =
         [
-            .. Enumerable.Range(1, 20).Select(it => PollSchedule.Next(ordinary with { Failures = it }, now) - now),
+            .. Enumerable.Range(1, 20).Select(it => PollSchedule.NextPollTime(ordinary with { ConsecutiveFailures = it }, now) - now),
         ];
         Assert.InRange(waits[0], TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(5));
         Assert.All(waits.Zip(waits.Skip(1)), it => Assert.True(it.First <= it.Second));
@@ -86,7 +86,7 @@ public class PlanningTheNextPoll
                 [.. Enumerable.Range(0, 24).Where(_ => random.Next(3) == 0)],
                 [.. Enum.GetValues<DayOfWeek>().Where(_ => random.Next(4) == 0)]
             );
-            var next = PollSchedule.Next(
+            var next = PollSchedule.NextPollTime(
                 new($"src-{i}", random.Next(3) == 0 ? random.Next(0, int.MaxValue) : 0, Any(), Any(), rhythm, Any()),
                 now
             );
@@ -99,12 +99,12 @@ public class PlanningTheNextPoll
     {
         var first = Enumerable
             .Range(0, 10_000)
-            .GroupBy(it => (int)(PollSchedule.First($"src-{it}", now) - now).TotalSeconds)
+            .GroupBy(it => (int)(PollSchedule.FirstPollTime($"src-{it}", now) - now).TotalSeconds)
             .Select(it => it.Count())
             .ToList();
         var next = Enumerable
             .Range(0, 10_000)
-            .GroupBy(it => (int)(PollSchedule.Next(ordinary with { Source = $"src-{it}" }, now) - now).TotalMinutes)
+            .GroupBy(it => (int)(PollSchedule.NextPollTime(ordinary with { JitterSeed = $"src-{it}" }, now) - now).TotalMinutes)
             .Select(it => it.Count())
             .ToList();
         Assert.True(
@@ -115,7 +115,7 @@ public class PlanningTheNextPoll
     }
 
     private static void AssertMinutes(PollContext facts, double from, double to) =>
-        Assert.InRange((PollSchedule.Next(facts, now) - now).TotalMinutes, from, to);
+        Assert.InRange((PollSchedule.NextPollTime(facts, now) - now).TotalMinutes, from, to);
 }
 
 public class NoticingSilence
@@ -135,9 +135,9 @@ public class NoticingSilence
             now.AddDays(-6),
             now.AddDays(-200),
         ];
-        Assert.Equal(TimeSpan.FromDays(2), UsualInterval.Of(times));
-        Assert.Null(UsualInterval.Of(times.Take(2)));
-        Assert.Null(UsualInterval.Of([now, now, now]));
+        Assert.Equal(TimeSpan.FromDays(2), UsualInterval.MedianOf(times));
+        Assert.Null(UsualInterval.MedianOf(times.Take(2)));
+        Assert.Null(UsualInterval.MedianOf([now, now, now]));
     }
 
     [Theory]
@@ -149,28 +149,28 @@ public class NoticingSilence
         InlineData(400, 366, false)
     ]
     public void misses_news_after_three_times_the_usual_and_a_week(int days, int usual, bool silent) =>
-        Assert.Equal(silent, UsualInterval.IsSilent(now.AddDays(-days), TimeSpan.FromDays(usual), now));
+        Assert.Equal(silent, UsualInterval.IsUnusuallySilent(now.AddDays(-days), TimeSpan.FromDays(usual), now));
 
     [Fact]
     public void misses_nobody_in_july_and_at_christmas()
     {
         var usual = TimeSpan.FromDays(2);
         Assert.False(
-            UsualInterval.IsSilent(
+            UsualInterval.IsUnusuallySilent(
                 new(2026, 6, 28, 12, 0, 0, TimeSpan.Zero),
                 usual,
                 new(2026, 8, 2, 12, 0, 0, TimeSpan.Zero)
             )
         );
         Assert.False(
-            UsualInterval.IsSilent(
+            UsualInterval.IsUnusuallySilent(
                 new(2026, 12, 20, 12, 0, 0, TimeSpan.Zero),
                 usual,
                 new(2027, 1, 4, 12, 0, 0, TimeSpan.Zero)
             )
         );
         Assert.True(
-            UsualInterval.IsSilent(
+            UsualInterval.IsUnusuallySilent(
                 new(2026, 6, 28, 12, 0, 0, TimeSpan.Zero),
                 usual,
                 new(2026, 8, 15, 12, 0, 0, TimeSpan.Zero)
@@ -180,5 +180,5 @@ public class NoticingSilence
 
     [Fact]
     public void misses_nothing_of_which_nothing_is_usual() =>
-        Assert.False(UsualInterval.IsSilent(now.AddYears(-3), null, now));
+        Assert.False(UsualInterval.IsUnusuallySilent(now.AddYears(-3), null, now));
 }

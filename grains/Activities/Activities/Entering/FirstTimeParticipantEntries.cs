@@ -1,0 +1,183 @@
+using NetworkBackend.Activities.Participants;
+using NetworkBackend.Activities.Seating;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
+
+namespace NetworkBackend.Activities.Entering;
+
+/// <summary>
+/// Participants whom an organisation sends for the first time. They can be registered already: on the site, or by a
+/// partner.
+/// </summary>
+internal sealed class FirstTimeParticipantEntries(
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    Registrar registrar,
+    ParticipantLinks links
+)
+{
+    /// <summary>
+    /// Somebody who has a seat already keeps that one. A caller who may not know of it makes a registration like any
+    /// other. One who may, and has an external id of its own, makes a repeat, which takes no seat.
+    /// </summary>
+    public Task<Outcome<RegistrationView>> RegisterOrKeepExistingSeat(
+        Command command,
+        PersonId person,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
+    {
+        if (sent.Details is { Email: null, Phone: null })
+        {
+            return EnterOnce();
+        }
+
+        // Somebody else can register the same person at this moment, or they sign up on the site.
+        return registrar.RunOneAtATime(registrants.DeriveContactId(sent.Details!), EnterOnce);
+
+        async Task<Outcome<RegistrationView>> EnterOnce()
+        {
+            var same = sent.IsNamesake ? [] : await FindSamePerson(command.By, sent, cancellation);
+            var visibleIds = await lookup.FilterByKeyScopes(command.By, same.Select(it => it.Registration), cancellation);
+            Registrant[] visible = [.. same.Where(it => visibleIds.Contains(it.Registration))];
+            var known = FindSentUnderOtherId(command.By, sent, visible)
+                ?? await FindKnownToOrganiser(command, person, sent, visible, cancellation);
+            if (known is not null)
+            {
+                return known;
+            }
+
+            var first = await lookup.FindFirstRegistration(same.Select(it => it.Registration), command.By, cancellation);
+            var getsMail = sent.Details!.Email is not null && first is not { IsKnownToCaller: true };
+            return await registrar.Add(command, new(person, sent, IsRegisteredByOther: true, first, getsMail), cancellation);
+        }
+    }
+
+    /// <summary>The answer if the caller's organisation has sent the person under another id; else null.</summary>
+    private Outcome<RegistrationView>? FindSentUnderOtherId(Caller by, NewRegistration sent, Registrant[] same)
+    {
+        var durable = activity.DurableVersionedState;
+        var seats = durable.State.Seats;
+        Registrant[] own = [.. same.Where(it => registrants.IsSentByCaller(by, it))];
+        if (sent.Details!.ExternalId is null)
+        {
+            var active = own.FirstOrDefault(it => IsNotCancelled(seats, it));
+            return active is null ? null : durable.AlreadyRegistered(seats.FindRegistration(active.Registration)!, active);
+        }
+
+        var found = FindRegistrationToKeep(seats, own, sent);
+        return found is null ? null : durable.RefusedEntry(ActivityRefusals.OtherId, seats.FindRegistration(found.Registration)!, found);
+    }
+
+    /// <summary>The same person's registration that an organiser sees; null if there is none.</summary>
+    private async Task<Outcome<RegistrationView>?> FindKnownToOrganiser(
+        Command command,
+        PersonId person,
+        NewRegistration sent,
+        Registrant[] same,
+        CancellationToken cancellation
+    )
+    {
+        if (same.Length == 0 || !activity.ParticipantAccessFor(command.By).IsOrganiser)
+        {
+            return null;
+        }
+
+        // To a key that only writes, its repeats are registrations like any other.
+        var seats = activity.State.Seats;
+        var hidden = await lookup.RegistrationsBeforeJoining(command.By, cancellation);
+        var seesRepeats = activity.ParticipantAccessFor(command.By).CanReadParticipants;
+        Registrant[] seen =
+        [
+            .. from who in same
+            let registration = seats.FindRegistration(who.Registration)
+            where registration is not null && !hidden.Contains(registration.Id)
+            where !seesRepeats || registration.RepeatOf is null
+            select who,
+        ];
+        if (sent.Details!.ExternalId is not null)
+        {
+            var withoutId = seen.FirstOrDefault(it => it.Details!.ExternalId is null && IsNotCancelled(seats, it));
+            return withoutId is null ? null : await AssignExternalId(command, withoutId, person, sent, cancellation);
+        }
+
+        var found = FindRegistrationToKeep(seats, seen, sent);
+        return found is null ? null : activity.DurableVersionedState.AlreadyRegistered(seats.FindRegistration(found.Registration)!, found);
+    }
+
+    /// <summary>The registration that stays instead of a new one. A list brings back nobody who cancelled.</summary>
+    private static Registrant? FindRegistrationToKeep(Seats seats, Registrant[] same, NewRegistration sent)
+    {
+        var cancelled = sent is { IsListed: true, Again: false } ? same.LastOrDefault() : null;
+        return same.FirstOrDefault(it => IsNotCancelled(seats, it)) ?? cancelled;
+    }
+
+    private static bool IsNotCancelled(Seats seats, Registrant who) =>
+        seats.FindRegistration(who.Registration) is { State: not RegistrationState.Cancelled };
+
+    /// <summary>Gives an external id to somebody who has none. What they wrote stays.</summary>
+    private async Task<Outcome<RegistrationView>> AssignExternalId(
+        Command command,
+        Registrant who,
+        PersonId person,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
+    {
+        var registration = activity.State.Seats.FindRegistration(who.Registration)!;
+        if (sent.IdsMoved)
+        {
+            // The id can be somebody else's.
+            return activity.DurableVersionedState.AlreadyRegistered(registration, who);
+        }
+
+        var stored = who.Details!;
+        var added = sent.Details!;
+        var details = stored with
+        {
+            Phone = stored.Phone ?? added.Phone,
+            Note = stored.Note ?? added.Note,
+            Answers = stored.Answers ?? added.Answers,
+            ExternalId = added.ExternalId,
+        };
+        var corrected = who with { Details = details, Organisation = who.Organisation ?? sent.Organisation };
+        var remember = Registrants.UpdateLastSent(who.Registration, corrected.Organisation, registrants.DigestSentFields(sent));
+        var identify = registrants.AssignExternalId(who, person, added.ExternalId!, isMerged: registration.EnteredWith is null);
+        var outcome = await links.StoreCorrection(command, new(who, corrected, [remember, .. identify]), cancellation);
+        return outcome.Select(it => it with { WasThere = true });
+    }
+
+    /// <summary>
+    /// The registrations of the same name, and with the same e-mail address, telephone number or id. If ids in the
+    /// list have moved, the name is enough among the caller's own, unless the address or number is another.
+    /// </summary>
+    private async Task<Registrant[]> FindSamePerson(Caller by, NewRegistration sent, CancellationToken cancellation)
+    {
+        var details = sent.Details!;
+        var matchesAnybody = details.ExternalId is null && activity.ParticipantAccessFor(by).IsOrganiser;
+        var namesakes = await registrants.FindByName(activity.Id, details.Name!, cancellation);
+        return [.. namesakes.Where(IsSame)];
+
+        bool IsSame(Registrant who)
+        {
+            var email = AreEqualIfBothGiven(who.Details!.Email, details.Email, ContactComparison.NormaliseEmail);
+            var phone = AreEqualIfBothGiven(who.Details.Phone, details.Phone, ContactComparison.NormalisePhone);
+            if (email == true || phone == true || IsSameId(who.Details.ExternalId, details.ExternalId))
+            {
+                return true;
+            }
+
+            return sent.IdsMoved && email is null && phone is null && (matchesAnybody || registrants.IsSentByCaller(by, who));
+        }
+    }
+
+    /// <summary>Spreadsheets take 017 for the number 17.</summary>
+    private static bool IsSameId(string? one, string? other) =>
+        one is not null && other is not null && one.TrimStart('0') == other.TrimStart('0');
+
+    /// <summary>Null if one of the two is missing.</summary>
+    private static bool? AreEqualIfBothGiven(string? one, string? other, Func<string, string> normalise) =>
+        string.IsNullOrWhiteSpace(one) || string.IsNullOrWhiteSpace(other) ? null : normalise(one) == normalise(other);
+}

@@ -1,0 +1,104 @@
+using System.Collections.Immutable;
+using NetworkBackend.Agendas;
+using NetworkBackend.Callers;
+using NetworkBackend.Centres;
+using NetworkBackend.Members;
+using NetworkBackend.Networks;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities;
+
+/// <summary>What applies to every command of an organiser, judged by its events. Pure.</summary>
+/// <param name="By">The caller.</param>
+/// <param name="ClosedCentreIds">The closed centres among the organisers, and among those that the command names.</param>
+/// <param name="NetworksCallerMayName">The networks that the caller may name for the activity.</param>
+/// <param name="Venues">The houses and offerings.</param>
+internal sealed record OrganiserCommandChecks(
+    Caller By,
+    ImmutableArray<OrganisationId> ClosedCentreIds,
+    ImmutableArray<NetworkId> NetworksCallerMayName,
+    VenueLookup Venues
+)
+{
+    /// <summary>True if staff have said that the place only has a new spelling.</summary>
+    public bool IsPlaceCorrection { get; init; }
+
+    /// <summary>Refuses what closed centres and networks rule out, and adds whom the decision notifies.</summary>
+    public Decision<ActivityEvent> EnforceAndAddNotifications(Activity activity, Decision<ActivityEvent> decision, DateTimeOffset now)
+    {
+        if (decision.Events.Any(it => it is ActivityConfirmed or RegistrationOpened))
+        {
+            decision = activity.WithdrawClosedOrganisers(decision, ClosedCentreIds);
+        }
+
+        decision = decision.RefuseIfCentreClosed(ClosedCentreIds, activity.OrganisationsJoining);
+        decision = activity.EnforceNetworkRules(decision, By, NetworksCallerMayName);
+        decision = decision.Then(events => NotifyMentioned(activity, activity.With(events)));
+        decision = decision.Then(events => NotifyHost(activity, activity.With(events), now));
+        decision = WithThankYouMail(activity, decision, now);
+        decision = activity.WithChangeNotifications(decision, By, Venues, now, IsPlaceCorrection);
+        return decision.Then(events => NotifyOrganisers(activity, events));
+    }
+
+    /// <summary>Notifies organisers of a new title and of a partner that declined, unless a changed schedule notifies them anyway.</summary>
+    private Decision<ActivityEvent> NotifyOrganisers(Activity before, ImmutableArray<ActivityEvent> events)
+    {
+        if (before.Facts is null || events.Any(it => it is ScheduleChanged or ActivityReshaped { Told: not null }))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var title = before.Facts.Profile.Title;
+        var hasNewTitle = events.OfType<ActivityChanged>().Any(it => it.Facts.Profile.Title != title);
+        ImmutableArray<OrganisationId> others = [.. before.PubliclyShownOrganisers.Where(it => it != By.Organisation)];
+        if (hasNewTitle && !others.IsEmpty)
+        {
+            return new OrganisersTold(others, HasNewTitle: true);
+        }
+
+        var hasNo = events.Any(it => it is MentionAnswered { Agrees: false });
+        return hasNo ? new OrganisersTold([before.Owner], HasNewTitle: false) : Decision.AlreadySo;
+    }
+
+    /// <summary>A host that is invited or co-organises is notified of changes in that role.</summary>
+    private static Decision<ActivityEvent> NotifyHost(Activity before, Activity after, DateTimeOffset now)
+    {
+        if (!before.IsPublic || before.VenueCentre is not { } host || after.OrganisersAndInvitees.Contains(host))
+        {
+            return Decision.AlreadySo;
+        }
+
+        var hasLeft = after.VenueCentre != host;
+        var isGivenUp = before.Halt == ActivityHaltState.Postponed && (hasLeft || after.Halt == ActivityHaltState.Cancelled);
+        var change = before.Mentions.HostChangeToNotify(host, DaysOf(before), DaysOf(after), hasLeft, isGivenUp);
+        return change is null ? Decision.AlreadySo : new OrganisationsNamed([host]) { Change = change };
+
+        ImmutableArray<HostedDay> DaysOf(Activity activity) =>
+            HostedDays.OfActivity(activity.Facts!, activity.Doubts, host, activity.Halt != ActivityHaltState.None, now);
+    }
+
+    private static Decision<ActivityEvent> NotifyMentioned(Activity before, Activity after)
+    {
+        var named = after.Mentions.OrganisationsToNotify(before.MentionedOrganisations, after.MentionedOrganisations);
+        return named.IsEmpty ? Decision.AlreadySo : new OrganisationsNamed(named);
+    }
+
+    /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>
+    private static Decision<ActivityEvent> WithThankYouMail(
+        Activity activity,
+        Decision<ActivityEvent> decision,
+        DateTimeOffset now
+    )
+    {
+        if (activity.Phase >= ActivityPhase.Held || !decision.Events.Any(it => it is ActivityHeld))
+        {
+            return decision;
+        }
+
+        var attended = activity.Seats.All.Values.Where(it =>
+            it is { IsSeatedOrWaiting: true, State: RegistrationState.Attended }
+        );
+        var thanks = ParticipantMail.QueueForParticipants(attended.Select(it => it.Id), ParticipantMail.Thanks, now);
+        return decision with { ExtraStatements = [.. decision.ExtraStatements ?? [], .. thanks] };
+    }
+}

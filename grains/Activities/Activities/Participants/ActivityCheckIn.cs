@@ -1,0 +1,136 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using NetworkBackend.Callers;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Persons;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities.Participants;
+
+/// <summary>The link for volunteers at the door. Its code is checked each time, and opens nothing else.</summary>
+internal sealed class ActivityCheckIn(
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantViews views,
+    IGrainFactory grains
+)
+{
+    private const int PageSize = 1000;
+
+    public async Task<Outcome<DoorLink>> CreateDoorLink(Command command, CancellationToken cancellation)
+    {
+        var id = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16);
+        var by = command.By;
+        var generation = await grains.GenerationForNewCredential(by, by.Person, by.Organisation, cancellation);
+        var outcome = await activity.RecordDecision(
+            command,
+            it => it.MakeDoorLink(by with { Generation = generation }, id, activity.Now),
+            AppendExtras.None,
+            cancellation
+        );
+        return outcome.Select(it => ToDoorLink(it.State.Door!));
+    }
+
+    public async Task<Refusal?> WithdrawDoorLink(Command command, CancellationToken cancellation)
+    {
+        var outcome = await activity.RecordDecision(
+            command,
+            it => it.WithdrawDoorLink(command.By),
+            AppendExtras.None,
+            cancellation
+        );
+        return outcome.Refusal;
+    }
+
+    public async Task<DoorLink?> FindCurrentLink(Caller by, CancellationToken cancellation)
+    {
+        if (activity.ParticipantAccessFor(by) is not { IsOrganiser: true, NamesRefusal: null } || activity.State.Door is not { } door)
+        {
+            return null;
+        }
+
+        return await IsLinkValid(door, cancellation) ? ToDoorLink(door) : null;
+    }
+
+    public async Task<Outcome<DoorView>> OpenCheckInList(string code, CancellationToken cancellation)
+    {
+        if (await FindKeyByCode(code, cancellation) is not { } door)
+        {
+            return ActivityRefusals.NoDoorLink;
+        }
+
+        var view = ActivityViews.Of(activity.Id, activity.State, reason: null, Caller.Public);
+        var isOpen = activity.State.IsCheckInOpen(activity.Now);
+        return new DoorView(view, isOpen, isOpen ? await LoadCheckInList(door.MakerAsCaller, cancellation) : []);
+    }
+
+    public async Task<Refusal?> SetAttendanceByDoorLink(
+        Command command,
+        string code,
+        RegistrationId id,
+        bool isHere,
+        CancellationToken cancellation
+    )
+    {
+        if (await FindKeyByCode(code, cancellation) is not { } door)
+        {
+            return ActivityRefusals.NoDoorLink;
+        }
+
+        var anonymous = command with { By = Caller.Public };
+        var outcome = await activity.RecordDecision(
+            anonymous,
+            it => it.SetAttendanceByDoorLink(door, id, isHere, activity.Now),
+            AppendExtras.None,
+            cancellation
+        );
+        return outcome.Refusal;
+    }
+
+    private DoorLink ToDoorLink(DoorLinkKey door) => new(registrants.DoorLinkCode(activity.Id, door), activity.State.DoorLinkExpiresAt);
+
+    /// <summary>The link with this code; null if it does not work.</summary>
+    private async Task<DoorLinkKey?> FindKeyByCode(string code, CancellationToken cancellation)
+    {
+        if (activity.State.Door is not { } door)
+        {
+            return null;
+        }
+
+        var expected = Encoding.UTF8.GetBytes(registrants.DoorLinkCode(activity.Id, door));
+        var matches = CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(code), expected);
+        return matches && await IsLinkValid(door, cancellation) ? door : null;
+    }
+
+    /// <summary>False after the day that follows the activity, and when its maker is no longer an organiser or was signed out everywhere.</summary>
+    private async Task<bool> IsLinkValid(DoorLinkKey door, CancellationToken cancellation)
+    {
+        if (activity.State.DoorLinkExpiresAt <= activity.Now || !activity.ParticipantAccessFor(door.MakerAsCaller).IsOrganiser)
+        {
+            return false;
+        }
+
+        return await grains.KeyQueries.RoleNow(door.MakerAsCaller, cancellation) >= Role.Editor;
+    }
+
+    private async Task<ImmutableArray<DoorPerson>> LoadCheckInList(Caller organiser, CancellationToken cancellation)
+    {
+        List<RegistrationView> all = [];
+        ImmutableArray<RegistrationView> page;
+        do
+        {
+            var next = await views.List(organiser, state: null, all.LastOrDefault()?.Id, PageSize, cancellation);
+            page = next.Succeeded ? next.Value : [];
+            all.AddRange(page);
+        } while (page.Length == PageSize);
+
+        var isOnline = activity.State.Format == ActivityFormat.Digital;
+        return
+        [
+            .. from who in all
+            where who.State != RegistrationState.Cancelled && (isOnline || who.Mode == AttendanceMode.Physical)
+            select new DoorPerson(who.Id, who.Details?.Name, who.Party, who.State),
+        ];
+    }
+}

@@ -1,0 +1,50 @@
+using NetworkBackend.Activities.Certificates;
+using NetworkBackend.Activities.Entering;
+using NetworkBackend.Shared.Journals;
+
+namespace NetworkBackend.Activities.Participants;
+
+/// <summary>The classes for an activity's participants. One set per activation, because two keep state.</summary>
+internal sealed class ParticipantComponents
+{
+    public ParticipantComponents(
+        ActivityRecorder activity,
+        Registrants registrants,
+        FollowUpRows followUps,
+        IEventStore store,
+        IGrainFactory grains
+    )
+    {
+        ParticipantLookup lookup = new(activity, registrants, grains);
+        Views = new(activity, registrants, lookup);
+        Waitlist = new(activity, store);
+        Registrar = new(activity, registrants, lookup, grains);
+        Links = new(activity, registrants, lookup, store);
+        Corrections = new(activity, registrants, lookup, Links, store);
+        CheckIn = new(activity, registrants, Views, grains);
+        Certificates = new(activity, registrants, lookup, grains);
+        FollowUps = new(activity, lookup, followUps);
+
+        FirstTimeParticipantEntries first = new(activity, registrants, lookup, Registrar, Links);
+        ResentParticipantEntries resent = new(activity, registrants, lookup, Links, store);
+        EntriesByName = new(activity, registrants, Registrar, first, resent, Views);
+    }
+
+    public ParticipantViews Views { get; }
+
+    public WaitlistHistory Waitlist { get; }
+
+    public Registrar Registrar { get; }
+
+    public ParticipantEntries EntriesByName { get; }
+
+    public ParticipantLinks Links { get; }
+
+    public ParticipantCorrections Corrections { get; }
+
+    public ActivityCheckIn CheckIn { get; }
+
+    public CertificateIssuer Certificates { get; }
+
+    public ParticipantFollowUps FollowUps { get; }
+}

@@ -1,0 +1,254 @@
+using System.Collections.Immutable;
+
+namespace NetworkBackend.Activities.Seating;
+
+/// <summary>
+/// The seats of one mode, and its waiting list. Members of a share use its seats first, then the common ones; everybody else uses only the common ones. The
+/// number of free seats therefore differs between shares, and the waiting list consists of one queue for each share and party size. The cost of each operation
+/// depends on the number of queues, not of people.
+/// </summary>
+internal sealed record SeatPool
+{
+    /// <summary>The key for registrations without a share.</summary>
+    private const string Everybody = "";
+
+    private SeatPool(PoolPlan plan)
+    {
+        Plan = plan;
+        ReservedByShare = plan.Shares.ToImmutableSortedDictionary(it => it.Centre.Value, it => it.Seats, StringComparer.Ordinal);
+    }
+
+    public PoolPlan Plan { get; }
+
+    /// <summary>The number of seats with a confirmed registration.</summary>
+    public int Taken { get; private init; }
+
+    /// <summary>The number of people who attended, also those who left a course afterwards.</summary>
+    public int Attended { get; private init; }
+
+    /// <summary>The number of seats reserved by an open offer.</summary>
+    public int Offered { get; private init; }
+
+    /// <summary>The number of seats requested on the waiting list.</summary>
+    public int Waiting { get; private init; }
+
+    /// <summary>The number of seats that are reserved for centres and not taken yet.</summary>
+    public int Reserved => ReservedByShare.Sum(it => Math.Max(0, it.Value - HeldByShare.GetValueOrDefault(it.Key)));
+
+    private ImmutableSortedDictionary<string, int> ReservedByShare { get; }
+    private ImmutableSortedDictionary<string, int> HeldByShare { get; init; } =
+        ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
+    private ImmutableSortedDictionary<WaitlistQueueKey, ImmutableSortedSet<long>> WaitingOrdersByQueue { get; init; } =
+        ImmutableSortedDictionary<WaitlistQueueKey, ImmutableSortedSet<long>>.Empty;
+    private ImmutableSortedSet<long> WaitingOrders { get; init; } = [];
+
+    /// <summary>By share: the registrations that were seated before an earlier one whose party did not fit. Kept only while the skipped one waits.</summary>
+    private ImmutableSortedDictionary<string, ImmutableSortedSet<long>> SkipsByShare { get; init; } =
+        ImmutableSortedDictionary.Create<string, ImmutableSortedSet<long>>(StringComparer.Ordinal);
+
+    /// <summary>Creates a pool from existing registrations, and from the skips recorded so far.</summary>
+    public static SeatPool Of(PoolPlan plan, IEnumerable<Registration> registrations, IEnumerable<WaitlistSkipsOfShare> passes)
+    {
+        var filled = registrations.Aggregate(new SeatPool(plan), (pool, it) => pool.Add(it));
+        return (
+            filled with
+            {
+                SkipsByShare = passes
+                    .GroupBy(it => filled.ReservedByShare.ContainsKey(it.Share) ? it.Share : Everybody)
+                    .ToImmutableSortedDictionary(
+                        it => it.Key,
+                        it => it.SelectMany(share => share.Orders).ToImmutableSortedSet(),
+                        StringComparer.Ordinal
+                    ),
+            }
+        ).DropObsoleteSkips();
+    }
+
+    /// <summary>The recorded skips, by share.</summary>
+    public ImmutableArray<WaitlistSkipsOfShare> AllPasses => [.. SkipsByShare.Select(it => new WaitlistSkipsOfShare(it.Key, [.. it.Value]))];
+
+    /// <summary>The position on the waiting list, starting at 1. For a registration that is not in it, the position that it would have.</summary>
+    public int WaitlistPosition(long order) =>
+        (WaitingOrders.IndexOf(order) is >= 0 and var index ? index : WaitingOrders.Count(it => it < order)) + 1;
+
+    /// <summary>The number of seats available to a registration. Less than zero if the pool is overbooked.</summary>
+    public int FreeSeatsFor(Registration who) => FreeSeatsInShare(ShareKeyOf(who));
+
+    /// <summary>True if more seats are held than exist.</summary>
+    public bool IsOverfull => FreeSeatsInShare(Everybody) < 0;
+
+    /// <summary>True if the registration holds common seats, so that taking them back makes room for others.</summary>
+    public bool HoldsCommonSeats(Registration who)
+    {
+        var share = ShareKeyOf(who);
+        return HeldByShare.GetValueOrDefault(share) > ReservedByShare.GetValueOrDefault(share);
+    }
+
+    /// <summary>Adds a registration that waits or holds seats. Others do not change the pool.</summary>
+    public SeatPool Add(Registration who)
+    {
+        if (who.BlocksSeatsForOthers)
+        {
+            return AddHeldSeats(who, who.Party);
+        }
+
+        if (!who.IsWaiting)
+        {
+            return who.LeftAfterAttending ? this with { Attended = Attended + who.Party } : this;
+        }
+
+        var queue = WaitlistQueueOf(who);
+        return this with
+        {
+            Waiting = Waiting + who.Party,
+            WaitingOrders = WaitingOrders.Add(who.Order),
+            WaitingOrdersByQueue = WaitingOrdersByQueue.SetItem(queue, (WaitingOrdersByQueue.GetValueOrDefault(queue) ?? []).Add(who.Order)),
+        };
+    }
+
+    /// <summary>Reverts <see cref="Add"/>.</summary>
+    public SeatPool Remove(Registration who)
+    {
+        if (who.BlocksSeatsForOthers)
+        {
+            return AddHeldSeats(who, -who.Party);
+        }
+
+        if (!who.IsWaiting)
+        {
+            return who.LeftAfterAttending ? this with { Attended = Attended - who.Party } : this;
+        }
+
+        var queue = WaitlistQueueOf(who);
+        var rest = WaitingOrdersByQueue[queue].Remove(who.Order);
+        var queues = rest.IsEmpty ? WaitingOrdersByQueue.Remove(queue) : WaitingOrdersByQueue.SetItem(queue, rest);
+        return (
+            this with
+            {
+                Waiting = Waiting - who.Party,
+                WaitingOrders = WaitingOrders.Remove(who.Order),
+                WaitingOrdersByQueue = queues,
+            }
+        ).DropObsoleteSkips();
+    }
+
+    /// <summary>Records which waiting registrations were skipped when this one was given seats. <paramref name="before"/> is the pool before that.</summary>
+    public SeatPool RecordSkips(Registration who, SeatPool before) =>
+        this with
+        {
+            SkipsByShare = before
+                .SharesReducedBy(who)
+                .Where(share => FirstWaiting(share) < who.Order)
+                .Aggregate(SkipsByShare, (passes, share) =>
+                    passes.SetItem(share, (passes.GetValueOrDefault(share) ?? []).Add(who.Order))
+                ),
+        };
+
+    /// <summary>The first registration on the waiting list that fits and may skip the larger parties before it; null if there is none.</summary>
+    public long? NextToSeat(int mostPasses)
+    {
+        foreach (
+            var order in WaitingOrdersByQueue
+                .Where(it => it.Key.PartySize <= FreeSeatsInShare(it.Key.ShareKey))
+                .OrderBy(it => it.Value[0])
+                .Select(it => (it.Key, First: it.Value[0]))
+        )
+        {
+            if (MaySkipEarlierWaiters(order.Key.ShareKey, order.Key.PartySize, order.First, mostPasses))
+            {
+                return order.First;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>True if a new registration gets seats immediately.</summary>
+    public bool HasRoomFor(Registration who, int mostPasses) =>
+        who.Party <= FreeSeatsFor(who) && MaySkipEarlierWaiters(ShareKeyOf(who), who.Party, who.Order, mostPasses);
+
+    /// <summary>True if the pool, when empty, has enough seats for the party.</summary>
+    public bool CanEverFit(Registration who) => who.Party <= MaxSeatsForShare(ShareKeyOf(who));
+
+    private bool MaySkipEarlierWaiters(string share, int party, long order, int mostPasses) =>
+        SharesReducedByParty(share, party)
+            .All(it => FirstWaiting(it) is not { } first || first >= order || TimesSkipped(it, first) < mostPasses);
+
+    private int TimesSkipped(string share, long first) => SkipsByShare.GetValueOrDefault(share)?.Count(it => it > first) ?? 0;
+
+    /// <summary>The first registration of a share on the waiting list that could ever fit. Those that never can do not block others.</summary>
+    private long? FirstWaiting(string share) =>
+        WaitingOrdersByQueue
+            .Where(it => it.Key.ShareKey == share && it.Key.PartySize <= MaxSeatsForShare(share))
+            .Select(it => (long?)it.Value[0])
+            .Min();
+
+    private IEnumerable<string> SharesReducedBy(Registration who) => SharesReducedByParty(ShareKeyOf(who), who.Party);
+
+    /// <summary>The shares that have fewer free seats once this party is seated: its own, or all of them if it uses common seats.</summary>
+    private IEnumerable<string> SharesReducedByParty(string share, int party)
+    {
+        var held = HeldByShare.GetValueOrDefault(share);
+        var kept = ReservedByShare.GetValueOrDefault(share);
+        return Math.Max(0, held + party - kept) > Math.Max(0, held - kept) ? ReservedByShare.Keys.Prepend(Everybody) : [share];
+    }
+
+    private int FreeSeatsInShare(string share)
+    {
+        if (Plan.Capacity is not { } capacity)
+        {
+            return int.MaxValue;
+        }
+
+        var beyond = HeldByShare.Sum(it => Math.Max(0, it.Value - ReservedByShare.GetValueOrDefault(it.Key)));
+        return capacity
+            - ReservedByShare.Values.Sum()
+            - beyond
+            + Math.Max(0, ReservedByShare.GetValueOrDefault(share) - HeldByShare.GetValueOrDefault(share));
+    }
+
+    private int MaxSeatsForShare(string share) =>
+        Plan.Capacity is { } capacity ? capacity - ReservedByShare.Values.Sum() + ReservedByShare.GetValueOrDefault(share) : int.MaxValue;
+
+    private SeatPool AddHeldSeats(Registration who, int seats) =>
+        this with
+        {
+            HeldByShare = HeldByShare.SetItem(ShareKeyOf(who), HeldByShare.GetValueOrDefault(ShareKeyOf(who)) + seats),
+            Taken = who.State == RegistrationState.Offered ? Taken : Taken + seats,
+            Offered = who.State == RegistrationState.Offered ? Offered + seats : Offered,
+            Attended = who.State == RegistrationState.Attended ? Attended + seats : Attended,
+        };
+
+    /// <summary>Drops the skips that no longer matter: those by registrations that arrived before the first one waiting.</summary>
+    private SeatPool DropObsoleteSkips()
+    {
+        if (SkipsByShare.IsEmpty)
+        {
+            return this;
+        }
+
+        var remaining = SkipsByShare
+            .Select(it => (it.Key, Orders: After(FirstWaiting(it.Key), it.Value)))
+            .Where(it => !it.Orders.IsEmpty)
+            .ToImmutableSortedDictionary(it => it.Key, it => it.Orders, StringComparer.Ordinal);
+        return this with { SkipsByShare = remaining };
+
+        static ImmutableSortedSet<long> After(long? first, ImmutableSortedSet<long> orders) =>
+            first is null ? [] : orders.Where(order => order > first).ToImmutableSortedSet();
+    }
+
+    private WaitlistQueueKey WaitlistQueueOf(Registration who) => new(ShareKeyOf(who), who.Party);
+
+    /// <summary>A share that does not exist, or no longer does, counts as none.</summary>
+    private string ShareKeyOf(Registration who) =>
+        who.ShareOf is { } centre && ReservedByShare.ContainsKey(centre.Value) ? centre.Value : Everybody;
+
+    private readonly record struct WaitlistQueueKey(string ShareKey, int PartySize) : IComparable<WaitlistQueueKey>
+    {
+        public int CompareTo(WaitlistQueueKey other) =>
+            string.CompareOrdinal(ShareKey, other.ShareKey) is not 0 and var order ? order : PartySize.CompareTo(other.PartySize);
+    }
+}
+
+/// <summary>The registrations that skipped the waiting one of a share.</summary>
+internal sealed record WaitlistSkipsOfShare(string Share, ImmutableArray<long> Orders);

@@ -1,0 +1,43 @@
+using NetworkBackend.Activities;
+using NetworkBackend.Offerings;
+using NetworkBackend.Places;
+using NetworkBackend.Selections;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>The parts of a selection that say where and how people take part. Pure.</summary>
+internal sealed class PlaceAndJoiningFilter(Selection selection)
+{
+    private readonly SelectedArea? counties = SelectedArea.FromCounties(selection.Counties);
+
+    /// <summary>What the selection's place means; null for none, or an unknown one.</summary>
+    public SelectedArea? Area { get; } = selection.Place is { } typed ? SelectedArea.FromText(typed) : null;
+
+    public bool IsInSelectedArea(Place? place) => Area is null || Area.Contains(place);
+
+    public bool Matches(PlacedOffering offering) =>
+        MatchesLocation(offering.MapPosition, offering.DisplayedPlace.IsOnline, hasVenue: !offering.DisplayedPlace.IsOnline)
+        && (selection.Ways.IsEmpty || selection.Ways.Contains(offering.View.Way));
+
+    public bool Matches(PlacedActivity activity) =>
+        MatchesLocation(activity.MapPosition, activity.DisplayedPlace.IsOnline, hasVenue: activity.View.Format != ActivityFormat.Digital)
+        && (selection.Ways.IsEmpty || selection.Ways.Contains(UsualWayToJoin(activity.View)));
+
+    /// <summary>What is only online is near every town, and in no county.</summary>
+    private bool MatchesLocation(Place? place, bool isOnline, bool hasVenue)
+    {
+        var hasFormat = selection.IsOnline is not { } wantsOnline || (wantsOnline ? isOnline : hasVenue);
+        var isInArea = (isOnline && Area is { AroundPlaces.IsEmpty: false }) || IsInSelectedArea(place);
+        return hasFormat && isInArea && (counties is null || counties.Contains(place));
+    }
+
+    /// <summary>Not the way of a date: a cancelled one would leave the partner's list instead of being marked there.</summary>
+    private static WayToJoin UsualWayToJoin(ActivityView activity) =>
+        activity.Profile.Access switch
+        {
+            OfferingAccess.Referral => WayToJoin.Referral,
+            OfferingAccess.ContactFirst => WayToJoin.ContactFirst,
+            OfferingAccess.WalkIn when activity.Format != ActivityFormat.Digital => WayToJoin.WalkIn,
+            _ => WayToJoin.SignUp,
+        };
+}

@@ -1,0 +1,75 @@
+using NetworkBackend.Centres;
+using NetworkBackend.Offerings;
+using NetworkBackend.OpenDoors;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Agendas;
+
+/// <summary>Reduces centres and offerings to what the dates of others depend on, and back. Pure.</summary>
+internal static class WatchedFactsConversion
+{
+    public static WatchedFacts FactsOf(CentreWithHours house) =>
+        new(house.Id, TimesIfExceptionsExist(house.Hours?.Week), house.Profile.Place, house.Profile.Region, house.Address);
+
+    public static WatchedFacts? FactsOf(OfferingView offering) =>
+        TimesIfExceptionsExist(offering.Facts.Times) is { } times ? new(offering.Owner, times) : null;
+
+    public static CentreWithHours AsCentreWithHours(this WatchedFacts facts)
+    {
+        var contact = CentreContact.None with { Address = facts.Address };
+        CentreProfile profile = new(
+            CentreKind.Local,
+            Name: "",
+            Summary: null,
+            facts.Town,
+            facts.Region,
+            Site: null,
+            Departments: [],
+            Values: [],
+            Board: null,
+            contact
+        );
+        return new(facts.Centre, profile, facts.Times is { } week ? new(week, Visits.WalkIn) : null);
+    }
+
+    public static OfferingView AsOffering(this WatchedFacts facts, OfferingId id)
+    {
+        OfferingPlace nowhere = new(Town: null, Venue: null, Address: null, Facilities: []);
+        OfferingFacts bare = new(
+            Kind: default,
+            Texts: [],
+            Topics: [],
+            ForWhom: [],
+            Languages: [],
+            Price: null,
+            facts.Times!,
+            Access: default,
+            nowhere,
+            FirstTime: null
+        );
+        return new(
+            id,
+            Version: 0,
+            facts.Centre,
+            OfferingState.Published,
+            bare,
+            Changed: default,
+            Years: [],
+            Counts: []
+        );
+    }
+
+    /// <summary>Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.</summary>
+    private static WeeklyTimes? TimesIfExceptionsExist(WeeklyTimes? times)
+    {
+        if (times is null || times.Exceptions.IsEmpty)
+        {
+            return null;
+        }
+
+        return times with
+        {
+            Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })],
+        };
+    }
+}

@@ -1,0 +1,117 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using NetworkBackend.Activities;
+using NetworkBackend.Html;
+
+namespace NetworkBackend.Requests;
+
+/// <summary>What somebody is looked for by: parts of a name, an e-mail address or a telephone number.</summary>
+internal sealed partial record PersonSearchTerm
+{
+    private const int ShortestNumber = 5;
+    private readonly string[] parts = [];
+    private readonly string? email;
+    private readonly string? number;
+    private readonly bool matchesWholeWords;
+
+    /// <param name="words">What was typed.</param>
+    /// <param name="needsFullName">
+    /// True if a name counts only with two or more whole words. Among all centres, a part of a name would
+    /// show who else comes to them.
+    /// </param>
+    public PersonSearchTerm(string words, bool needsFullName = false)
+    {
+        matchesWholeWords = needsFullName;
+        var typed = words.Trim();
+        if (typed.Contains('@', StringComparison.Ordinal))
+        {
+            email = typed;
+        }
+        else if (!typed.Any(char.IsLetter) && PhoneNumbersIn(typed) is [var one])
+        {
+            number = one;
+        }
+        else
+        {
+            // "Anne-Lise" is one name, although it also matches "Anne Lise".
+            var isFullName = typed.Split(' ', ',', '.').Count(it => SplitIntoWords(it).Length > 0) > 1;
+            parts = needsFullName && !isFullName ? [] : SplitIntoWords(typed);
+        }
+    }
+
+    /// <summary>True if there is nothing to look for.</summary>
+    public bool IsEmpty => !IsEmailOrPhone && parts.Length == 0;
+
+    private bool IsEmailOrPhone => email is not null || number is not null;
+
+    public bool Matches(string? name, string? address, string? phone)
+    {
+        if (email is not null)
+        {
+            return EqualsIgnoringCase(address, email);
+        }
+
+        if (number is not null)
+        {
+            return phone is not null && PhoneNumbersIn(phone).Contains(number);
+        }
+
+        return parts.Length > 0 && name is not null && MatchesName(name);
+    }
+
+    /// <summary>The same text for the same name, whatever its letter case, accents and spaces.</summary>
+    public static string NormaliseName(string name)
+    {
+        StringBuilder folded = new();
+        foreach (var letter in name.NormalizeLeniently(NormalizationForm.FormC).ToLowerInvariant().EnumerateRunes())
+        {
+            // These are letters of their own in Norwegian, and not an a or an o with something above it.
+            folded.Append(
+                letter.Value switch
+                {
+                    'å' => "å",
+                    'ä' => "æ",
+                    'ö' => "ø",
+                    _ => WithoutAccent(letter),
+                }
+            );
+        }
+
+        return string.Join(' ', folded.ToString().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    /// <summary>The telephone numbers in a text as digits. Norwegian ones have no country code.</summary>
+    public static string[] PhoneNumbersIn(string text) =>
+        [.. PhoneNumberPattern().Matches(text).Select(it => ContactComparison.NormalisePhone(it.Value)).Where(it => it.Length >= ShortestNumber)];
+
+    private bool MatchesName(string name)
+    {
+        if (!matchesWholeWords)
+        {
+            var folded = NormaliseName(name);
+            return parts.All(it => folded.Contains(it, StringComparison.Ordinal));
+        }
+
+        // Each word of the name matches once, so that "Kari Kari" does not find every Kari.
+        List<string> unmatched = [.. SplitIntoWords(name)];
+        return parts.All(unmatched.Remove);
+    }
+
+    private static string[] SplitIntoWords(string name) =>
+        NormaliseName(name).Split((char[])[' ', ',', '.', '-', '(', ')'], StringSplitOptions.RemoveEmptyEntries);
+
+    private static bool EqualsIgnoringCase(string? one, string other) =>
+        string.Equals(one?.Trim(), other, StringComparison.OrdinalIgnoreCase);
+
+    private static string WithoutAccent(Rune letter) =>
+        string.Concat(
+            letter
+                .ToString()
+                .NormalizeLeniently(NormalizationForm.FormD)
+                .Where(it => CharUnicodeInfo.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark)
+        );
+
+    [GeneratedRegex(@"\+?\(?\+?\d[\d\s().\-\u2010-\u2013]*", RegexOptions.CultureInvariant)]
+    private static partial Regex PhoneNumberPattern();
+}

@@ -1,0 +1,118 @@
+using System.Collections.Immutable;
+using NetworkBackend.Intake;
+using NetworkBackend.Sources.Cleaning;
+using NetworkBackend.Sources.Recognising;
+
+namespace NetworkBackend.Sources;
+
+/// <summary>Compares a source's current document with the previous one. Pure.</summary>
+/// <param name="NewOrChangedItems">New and changed items, oldest first.</param>
+/// <param name="DigestsByKey">Digests of all items for the next comparison, by first key (<see cref="PolledItemDigests"/>); null until a complete document was read.</param>
+/// <param name="RepeatedItems">Items that the document contains more than once.</param>
+/// <param name="PictureUrlsByKey">The picture URLs of new items, by first key.</param>
+internal sealed record SourceDocumentChanges(
+    ImmutableArray<IncomingItem> NewOrChangedItems,
+    ImmutableDictionary<string, string>? DigestsByKey,
+    ImmutableArray<DroppedFeedItem> RepeatedItems,
+    ImmutableDictionary<string, ImmutableArray<string>> PictureUrlsByKey
+)
+{
+    /// <param name="settings">The settings of the source.</param>
+    /// <param name="items">The items, in the order of the document.</param>
+    /// <param name="before">The result of the previous poll.</param>
+    /// <param name="isWhole">False for deliveries of a hub, which may contain only the new items (WebSub, 7).</param>
+    /// <param name="now">The publication time of items without a date.</param>
+    public static SourceDocumentChanges Compare(
+        SourceId source,
+        SourceSettings settings,
+        ImmutableArray<CleanItem> items,
+        PollRecord before,
+        bool isWhole,
+        DateTimeOffset now
+    )
+    {
+        var keys = ItemKeys.Compute(items, source.Value);
+        var pages = ItemKeys.SharedPageDigests(items);
+        Dictionary<string, (CleanItem Item, ImmutableArray<string> Keys)> found = new(StringComparer.Ordinal);
+        var repeated = ImmutableArray.CreateBuilder<DroppedFeedItem>();
+        RepeatedItemDetector repetitions = new();
+        for (var i = 0; i < items.Length; i++)
+        {
+            var names = StoredKeyPrefixes.ToStoredKeys(source, keys[i], pages[i]);
+            if (repetitions.IsRepeated(items[i], keys[i]) || !found.TryAdd(names[0], (items[i], names)))
+            {
+                repeated.Add(new(items[i].Url, DropCodes.Repeated));
+            }
+        }
+
+        var last = before.Items ?? ImmutableDictionary<string, string>.Empty;
+        var renamed = isWhole
+            ? PolledItemDigests.FindChangedKeys(last, found.ToDictionary(it => it.Key, it => it.Value.Item))
+            : ImmutableDictionary<string, string>.Empty;
+        var known = found.ToImmutableDictionary(it => it.Key, it => PolledItemDigests.Compute(it.Value.Item, settings.Language));
+        var isFirst = before is { Items: null, Succeeded: not null };
+        var changed = found
+            .Where(it => !PolledItemDigests.IsUnchanged(last.GetValueOrDefault(it.Key), known[it.Key]))
+            .Select(it => ToIncomingItem(source, settings, it.Value.Item, WithFormerKey(it.Key, it.Value.Keys), isFirst))
+            .OrderBy(it => it.Published ?? now)
+            .ToImmutableArray();
+        var pictures = found
+            .Where(it => !isFirst && !last.ContainsKey(it.Key) && !it.Value.Item.PictureUrls.IsEmpty)
+            .ToImmutableDictionary(it => it.Key, it => it.Value.Item.PictureUrls);
+        return new(changed, isWhole ? known : before.Items?.SetItems(known), repeated.ToImmutable(), pictures);
+
+        ImmutableArray<string> WithFormerKey(string key, ImmutableArray<string> all) =>
+            renamed.TryGetValue(key, out var former) ? all.Add(former) : all;
+    }
+
+    private static IncomingItem ToIncomingItem(
+        SourceId source,
+        SourceSettings settings,
+        CleanItem item,
+        ImmutableArray<string> keys,
+        bool isFirst
+    ) =>
+        new(
+            source,
+            keys,
+            new(
+                item.Language is { } language && Source.SupportedLanguages.Contains(language) ? language : settings.Language,
+                item.Title,
+                item.MarkdownBody
+            ),
+            item.Url,
+            item.Published,
+            settings.IsHeld,
+            isFirst ? TitleAndTextOf(item) : null
+        )
+        {
+            Media = item.MediaLinks,
+        };
+
+    private static string TitleAndTextOf(CleanItem item) =>
+        item.PlainBody.Length == 0 || item.PlainBody == item.Title ? item.Title : $"{item.Title}\n{item.PlainBody}";
+
+    /// <summary>Finds repeated items without a permanent id, such as a post that a program has found under two URLs.</summary>
+    private sealed class RepeatedItemDetector
+    {
+        private readonly Dictionary<string, List<DateTimeOffset?>> _datesByText = new(StringComparer.Ordinal);
+
+        public bool IsRepeated(CleanItem item, ImmutableArray<ItemKey> keys)
+        {
+            if (keys.Any(it => it.Kind is KeyKind.Post or KeyKind.Id or KeyKind.Address))
+            {
+                return false;
+            }
+
+            NewsText saying = new(item.Title, item.PlainBody);
+            var text =
+                $"{Fingerprint.Normalise(item.Title)}\n{Fingerprint.Normalise(item.PlainBody)}\n{(item.PlainBody.Length == 0 ? string.Join('\n', item.PictureUrls) : "")}";
+            var times = _datesByText.TryGetValue(text, out var known) ? known : _datesByText[text] = [];
+            var isOne = times.Exists(it =>
+                it is not { } other || DuplicateRules.AreCloseInTime(saying, item.Published, other, isOfOneSource: true)
+            );
+            times.Add(item.Published);
+            return isOne;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using NetworkBackend.Offerings;
+using NetworkBackend.Shared.Calendars;
+
+namespace NetworkBackend.OpenDoors;
+
+/// <summary>The opening status of one centre at a moment, from its opening hours and the walk-in items on its premises. Pure.</summary>
+internal static class CentreOpeningStatus
+{
+    /// <param name="house">The centre.</param>
+    /// <param name="items">What people can just come to in the house for the rest of the day.</param>
+    /// <param name="now">The moment.</param>
+    public static Door ComputeAt(CentreWithHours house, IEnumerable<WalkInItem> items, DateTimeOffset now)
+    {
+        var door = StatusFromHours(house, now);
+        if (door.State == DoorState.Open || WalkInItemToShow(items, now) is not { } item)
+        {
+            return door;
+        }
+
+        // An item that is not named now can take over when it begins.
+        var moments = items.Select(it => it.Starts).Append(item.Ends);
+        return door with
+        {
+            WalkIn = item,
+            IsOpenForItem = OpensCentre(item, now),
+            ChangesAt = NextChangeTime(door, moments, now),
+        };
+    }
+
+    private static Door StatusFromHours(CentreWithHours house, DateTimeOffset now)
+    {
+        var (state, opening, next, changesAt) = OpeningDays.StateAt(house.Hours, now);
+        Door door = new(
+            house.Id,
+            state,
+            opening,
+            next,
+            changesAt,
+            house.Town,
+            house.Address,
+            house.Telephone,
+            Distance: null
+        )
+        {
+            StepFree = house.Hours?.StepFree ?? StepFreeEntrance.NotStated,
+        };
+        if (state != DoorState.RingFirst || OpeningDays.CurrentOrNextOpening(house.Hours, now) is not { } staffed)
+        {
+            return door;
+        }
+
+        return door with
+        {
+            Staffed = staffed,
+            ChangesAt = NextChangeTime(door, [staffed.Opens, staffed.Closes], now),
+        };
+    }
+
+    /// <summary>The first that people can come to. Among simultaneous items, the audience decides, and then the later end.</summary>
+    private static WalkInItem? WalkInItemToShow(IEnumerable<WalkInItem> items, DateTimeOffset now) =>
+        items
+            .OrderBy(LastsForDays)
+            .ThenBy(it => it.Starts > now ? it.Starts : now)
+            .ThenByDescending(IsForPeopleWithLivedExperience)
+            .ThenByDescending(it => it.Ends)
+            .FirstOrDefault();
+
+    private static bool OpensCentre(WalkInItem item, DateTimeOffset now) =>
+        item.Starts <= now && IsForPeopleWithLivedExperience(item) && !LastsForDays(item);
+
+    private static bool IsForPeopleWithLivedExperience(WalkInItem item) =>
+        item.ForWhom.IsEmpty || item.ForWhom.Contains(ForWhom.Users);
+
+    /// <summary>An exhibition from Monday to Friday does not say when the centre is unlocked, and would show it as open all night.</summary>
+    private static bool LastsForDays(WalkInItem item) =>
+        item.Activity is not null && item.Ends - item.Starts > TimeSpan.FromDays(1);
+
+    private static DateTimeOffset NextChangeTime(Door door, IEnumerable<DateTimeOffset> moments, DateTimeOffset now) =>
+        Oslo.ToLocalTime(moments.Where(it => it > now).Append(door.ChangesAt).Min());
+}

@@ -1,0 +1,166 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Shared.Calendars;
+using NetworkBackend.Shared.Exports.Passages;
+
+namespace NetworkBackend.Shared.Exports;
+
+/// <summary>The organisations' verdicts: a table of signatories, then exceptions and dissents in full, then those without a position.</summary>
+internal sealed class VerdictSections(Wording wording)
+{
+    public IEnumerable<Block> Render(ImmutableArray<OrganisationVerdict> verdicts) =>
+        [
+            .. SignatoriesSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)]),
+            .. ReservationsSection(verdicts),
+            .. StatementsSection(
+                "exceptions",
+                wording.ExceptionsHeading,
+                wording.ExceptionsHeadingFor,
+                [.. verdicts.Where(it => it is { Verdict: ResponseVerdict.SignExcept, IsReservation: false })]
+            ),
+            .. StatementsSection(
+                "dissent",
+                wording.DissentHeading,
+                wording.DissentHeadingFor,
+                [.. verdicts.Where(it => it.Verdict is ResponseVerdict.Dissent)]
+            ),
+            .. DeclinesSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Decline)]),
+            .. WithoutPositionSection([.. verdicts.Where(it => it.Verdict is ResponseVerdict.Abstain or ResponseVerdict.NoComment)]),
+        ];
+
+    public IEnumerable<Block> ReservationsSection(ImmutableArray<OrganisationVerdict> verdicts) =>
+        StatementsSection(
+            "reservations",
+            wording.ReservationsHeading,
+            wording.ReservationHeadingFor,
+            [.. verdicts.Where(it => it.IsReservation)]
+        );
+
+    /// <summary>A signer's name, with any limit to its signature.</summary>
+    public string FormatSigner(OrganisationVerdict signature) =>
+        signature switch
+        {
+            { IsReservation: true } => wording.NameWithReservation(signature.Organisation),
+            { Verdict: ResponseVerdict.SignExcept } => wording.NameWithExceptions(
+                signature.Organisation,
+                DescribeSections(signature.ExceptedSections)
+            ),
+            _ => signature.Organisation,
+        };
+
+    private IEnumerable<Block> SignatoriesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
+        [
+            SectionHeading("signatories", wording.SignatoriesHeading),
+            verdicts.IsEmpty ? new Paragraph([new TextInline(wording.NobodySigned)]) : VerdictTable(wording.SignatoriesHeading, verdicts),
+        ];
+
+    private IEnumerable<Block> DeclinesSection(ImmutableArray<OrganisationVerdict> verdicts) =>
+        verdicts.IsEmpty ? [] : [SectionHeading("declining", wording.DeclinesHeading), VerdictTable(wording.DeclinesHeading, verdicts)];
+
+    private IEnumerable<Block> WithoutPositionSection(ImmutableArray<OrganisationVerdict> verdicts)
+    {
+        if (verdicts.IsEmpty)
+        {
+            return [];
+        }
+
+        return
+        [
+            SectionHeading("others", wording.WithoutPositionHeading),
+            VerdictTable(wording.WithoutPositionHeading, verdicts),
+            .. verdicts.Where(HasStatement).SelectMany((it, index) => QuotedStatement(it, $"others-{FormatNumber(index)}", 2)),
+        ];
+    }
+
+    private IEnumerable<Block> StatementsSection(
+        string anchor,
+        string title,
+        Func<string, string> headingFor,
+        ImmutableArray<OrganisationVerdict> verdicts
+    ) =>
+        verdicts.IsEmpty
+            ? []
+            :
+            [
+                SectionHeading(anchor, title),
+                .. verdicts.SelectMany((it, index) => StatementUnderHeading(it, $"{anchor}-{FormatNumber(index)}", headingFor)),
+            ];
+
+    private IEnumerable<Block> StatementUnderHeading(
+        OrganisationVerdict verdict,
+        string anchor,
+        Func<string, string> headingFor
+    ) =>
+        [
+            new Heading(3, anchor, [new TextInline(headingFor(PlainText.CleanName(verdict.Organisation)))]),
+            .. QuotedStatement(verdict, anchor, 3),
+        ];
+
+    /// <summary>An organisation's statement, as a quotation under its name, so that it cannot be mistaken for somebody else's.</summary>
+    private IEnumerable<Block> QuotedStatement(OrganisationVerdict verdict, string anchor, int level)
+    {
+        var name = new EmphasisedInline(EmphasisKind.Strong, [new TextInline(PlainText.CleanName(verdict.Organisation))]);
+        var attribution = $" ({wording.FormatDate(Oslo.DayOf(verdict.At))}): {DescribePosition(verdict)}. ";
+        var quoted = PassageParser.Parse(verdict.WrittenStatement, level, anchor);
+        return quoted.IsEmpty
+            ? [new Paragraph([name, new TextInline(attribution + wording.NoReasonsGiven)])]
+            : [new Paragraph([name, new TextInline(attribution + wording.StatementIntroduction)]), new Quote(quoted)];
+    }
+
+    private static bool HasStatement(OrganisationVerdict verdict) => !string.IsNullOrWhiteSpace(verdict.WrittenStatement);
+
+    private TableBlock VerdictTable(string caption, ImmutableArray<OrganisationVerdict> verdicts) =>
+        new(
+            caption,
+            [
+                TableRowOf(wording.OrganisationColumnHeading, wording.PositionColumnHeading, wording.DateLabel),
+                .. verdicts.Select(it =>
+                    TableRowOf(PlainText.CleanName(it.Organisation), DescribePosition(it), wording.FormatDate(Oslo.DayOf(it.At)))
+                ),
+            ]
+        );
+
+    private static ImmutableArray<ImmutableArray<Inline>> TableRowOf(params ReadOnlySpan<string> cells)
+    {
+        var row = ImmutableArray.CreateBuilder<ImmutableArray<Inline>>(cells.Length);
+        foreach (var cell in cells)
+        {
+            row.Add([new TextInline(cell)]);
+        }
+
+        return row.MoveToImmutable();
+    }
+
+    private string DescribePosition(OrganisationVerdict verdict) =>
+        verdict.Verdict switch
+        {
+            _ when verdict.IsForEarlierDraft =>
+                $"{DescribePosition(verdict with { IsForEarlierDraft = false })} ({wording.OfEarlierDraft})",
+            _ when verdict.IsReservation => wording.SignsWithReservation,
+            ResponseVerdict.Sign => wording.SignsPosition,
+            ResponseVerdict.SignExcept => wording.SignsExceptPosition(DescribeSections(verdict.ExceptedSections)),
+            ResponseVerdict.Dissent => wording.DissentsPosition,
+            ResponseVerdict.Decline => wording.DeclinesPosition,
+            ResponseVerdict.Abstain => wording.AbstainsPosition,
+            _ => wording.NoCommentPosition,
+        };
+
+    private string DescribeSections(ImmutableArray<int> numbers)
+    {
+        if (numbers.IsDefault)
+        {
+            return wording.PartsOfTheText;
+        }
+
+        return numbers.Distinct().Order().Select(FormatNumber).ToArray() switch
+        {
+            [] => wording.PartsOfTheText,
+            [var one] => wording.ReferenceToSection(one),
+            var several => wording.ReferenceToSections(wording.JoinNames(several)),
+        };
+    }
+
+    private static Heading SectionHeading(string anchor, string title) => new(2, anchor, [new TextInline(title)]);
+
+    private static string FormatNumber(int number) => number.ToString(CultureInfo.InvariantCulture);
+}

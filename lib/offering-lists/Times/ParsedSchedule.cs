@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using NetworkBackend.Weekly;
+
+namespace NetworkBackend.Lists.Times;
+
+/// <summary>Days and times as people write them.</summary>
+/// <param name="Times">The times; <see cref="WeeklyTimes.None"/> if there is a question.</param>
+/// <param name="Question">What is not clear; null if all is.</param>
+internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Question = null)
+{
+    /// <summary>No time needs more characters.</summary>
+    public const int Longest = 1000;
+
+    /// <summary>What was assumed.</summary>
+    public ImmutableArray<RowRemark> Remarks { get; init; } = [];
+
+    /// <summary>Reads days and times.</summary>
+    /// <param name="text">For example "annenhver tirsdag kl. 18–20 fra 12.1.2027".</param>
+    public static ParsedSchedule Read(string text, DateOnly today)
+    {
+        if (text.Length > Longest)
+        {
+            return FromQuestion(Unclear.WhichTimes);
+        }
+
+        if (OnRequestPattern().IsMatch(text))
+        {
+            return new(WeeklyTimes.None);
+        }
+
+        if (AlternativeTimesPattern().Match(Normalise(text)) is { Success: true } two)
+        {
+            return FromQuestion(Unclear.TwoTimes, two.Groups["one"].Value, two.Groups["other"].Value);
+        }
+
+        return new ScheduleReader(Normalise(text), today).Read();
+    }
+
+    /// <summary>True for a text that names days and no time, such as "Mandag og torsdag". It stands above the rows of those days.</summary>
+    public static bool IsOnlyDays(string text) =>
+        text.Length <= Longest && new ScheduleReader(Normalise(text), DateOnly.MinValue).HasOnlyDays();
+
+    /// <summary>The words of a text which say that something is not on every week; null if it has none.</summary>
+    public static string? FindRhythmPhrase(string text) => RhythmPattern().Match(text) is { Success: true } found ? found.Value : null;
+
+    /// <summary>The words of a text which say that something is on in some weeks only, such as "uke 2–12" or "12.1–23.3"; null if it has none.</summary>
+    public static string? FindPeriodPhrase(string text) => PeriodPattern().Match(text) is { Success: true } found ? found.Value : null;
+
+    /// <summary>True for a heading without which the rows below it would have other times.</summary>
+    public static bool IsAboutRowsBelow(string heading) => IsOnlyDays(heading) || FindRhythmPhrase(heading) is not null;
+
+    public static bool MentionsEveryWeek(string text) => EveryWeekPattern().IsMatch(text);
+
+    public static ParsedSchedule FromQuestion(Unclear kind, params ImmutableArray<string> about) =>
+        new(WeeklyTimes.None, new(kind, about));
+
+    /// <summary>In lower case, with one kind of dash and single blanks.</summary>
+    private static string Normalise(string typed)
+    {
+        var text = typed
+            .Replace('\uFFFE', ' ')
+            .Normalize()
+            .ToLowerInvariant()
+            .Replace("\u00AD", "", StringComparison.Ordinal)
+            .Replace("midnatt", "24", StringComparison.Ordinal);
+        return WhiteSpacePattern().Replace(DashPattern().Replace(text, "-"), " ");
+    }
+
+    [GeneratedRegex("[\u2010-\u2015\u2212\u2192]", RegexOptions.CultureInvariant)]
+    private static partial Regex DashPattern();
+
+    [GeneratedRegex(@"\s+", RegexOptions.CultureInvariant)]
+    private static partial Regex WhiteSpacePattern();
+
+    [GeneratedRegex(
+        @"^[\s.–-]*(?:etter (?:nærmere )?avtale|avtales|avtalast|ved behov|på forespørsel|på førespurnad|by appointment|når det passer)[\s.–-]*$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
+    private static partial Regex OnRequestPattern();
+
+    [GeneratedRegex(
+        """
+            \b(?:ann(?:en|an|a)\s?(?:hver|kvar)(?:\s\w+)?|(?:hver|kvar)\s(?:andre|annen|anna|tredje|fjerde|[0-9]+\.)\s\w+|(?:par|odde)tall?s?\s?(?:uke|veke)\w*
+            |u?like\s(?:uker|veker)|(?:i|hver|kvar|per|pr\.?)\s(?:måned(?:en)?|månad(?:en)?|mnd)|månedlig|månadleg|every\sother\s\w+|monthly)\b
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
+    private static partial Regex RhythmPattern();
+
+    [GeneratedRegex(
+        "(?<![0-9.:])(?<one>[0-9.:]+(?: ?(?:-|til) ?[0-9.:]+)?) eller (?:kl[.]? ?)?(?<other>[0-9.:]+ ?(?:-|til) ?[0-9.:]+)",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex AlternativeTimesPattern();
+
+    [GeneratedRegex(
+        """
+            (?<!(?:hver|kvar|andre)\ )\b(?:uke|veke)(?:ne|\ ?nr\.?)?:?\ ?[0-9]+(?:\ ?[-–]\ ?[0-9]+)?
+            |\b[0-9]{1,2}[./](?:0?[1-9]|1[0-2])(?:[./](?:[0-9]{2}){0,2})?\ ?[-–]\ ?[0-9]{1,2}[./](?:0?[1-9]|1[0-2])\b
+            |\b[0-9]{1,2}\.?\ ?[-–]\ ?[0-9]{1,2}\.\ ?(?:jan|feb|mars|apr|mai|juni|juli|aug|sep|okt|nov|des)\w*
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
+    private static partial Regex PeriodPattern();
+
+    [GeneratedRegex(
+        @"\b(?:hver uke|kvar veke|ukentlig|vekentleg|every week|weekly)\b",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
+    private static partial Regex EveryWeekPattern();
+}
