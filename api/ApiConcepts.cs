@@ -14,9 +14,9 @@ internal static partial class ApiConcepts
     public static partial IEnumerable<ApiChapter> Chapters();
 
     [ForEachImplementation(typeof(IEndpoints), nameof(MapOne))]
-    public static partial void Map(ApiRoutes routes);
+    public static partial void MapAllEndpoints(ApiRoutes routes);
 
-    public static IServiceCollection AddConcepts(this IServiceCollection services)
+    public static IServiceCollection AddConceptServices(this IServiceCollection services)
     {
         AddSingletons(services);
         AddExamples(services);
@@ -24,7 +24,7 @@ internal static partial class ApiConcepts
         // Created when they are first needed, not at the start: the texts are long.
         return services
             .AddSingleton(_ => Operations)
-            .AddSingleton(_ => ApiReference.Texts with { Groups = ReferenceGroups.All, Rules = [.. AllRules()] });
+            .AddSingleton(_ => ApiReference.Texts with { Groups = ApiReferenceChapterGroups.All, Rules = [.. AllRules()] });
     }
 
     [AllValues]

@@ -45,7 +45,7 @@ internal static class Gateway
     {
         if (whole)
         {
-            services.AddHostedService<FeedDistributor>().AddHostedService<DoorCopyService>();
+            services.AddHostedService<FeedDistributor>().AddHostedService<OpeningHoursCopyService>();
             services.AddHostedService(it => it.GetRequiredService<CacheLease>());
         }
 
@@ -55,13 +55,13 @@ internal static class Gateway
         services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
         services.AddSingleton(provider => new TokenReader(
             options.KnownIssuers,
-            IssuersClient(),
+            CreateIssuerHttpClient(),
             provider.GetRequiredService<TimeProvider>(),
             provider.GetRequiredService<ILoggerFactory>()
         ));
         services
             .AddSingleton<PictureEncoding>(
-                async (picture, cancellation) => (await PictureEncoder.EncodeInTurn(picture, cancellation)).Files
+                async (picture, cancellation) => (await PictureEncoder.EncodeOneAtATime(picture, cancellation)).Files
             )
             .AddWeb();
         services
@@ -70,7 +70,7 @@ internal static class Gateway
         services
             .AddScoped<CallerOfRequest>()
             .AddScoped(request => request.GetRequiredService<CallerOfRequest>().Caller);
-        services.Configure<KestrelServerOptions>(kestrel => Limit(kestrel, options));
+        services.Configure<KestrelServerOptions>(kestrel => ConfigureKestrelLimits(kestrel, options));
 
         // Limits the memory for data that a connection has received and nobody has read yet. Kestrel's limit of that name has no effect with sockets.
         services.Configure<SocketTransportOptions>(sockets => sockets.MaxReadBufferSize = 64 * 1024);
@@ -83,10 +83,10 @@ internal static class Gateway
             )
         );
         services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = false);
-        services.ConfigureHttpJsonOptions(json => Json.Apply(json.SerializerOptions));
-        services.Configure<ForwardedHeadersOptions>(forwarded => Believe(forwarded, options.TrustedProxies));
-        ApiDocument.Add(services, WebhookRequests.Describe);
-        return services.AddConcepts();
+        services.ConfigureHttpJsonOptions(json => Json.ApplyTo(json.SerializerOptions));
+        services.Configure<ForwardedHeadersOptions>(forwarded => TrustProxies(forwarded, options.TrustedProxies));
+        ApiDocumentTransformer.Add(services, WebhookRequests.AddToOpenApiDocument);
+        return services.AddConceptServices();
     }
 
     /// <param name="app">The application.</param>
@@ -136,14 +136,14 @@ internal static class Gateway
 
         app.MapHealth(connects);
         app.Lifetime.ApplicationStarted.Register(() =>
-            app.Services.GetRequiredService<TroubleWatch>().StartMeasuring(app.Lifetime.ApplicationStopping)
+            app.Services.GetRequiredService<TroubleWatch>().PublishTroubleGauge(app.Lifetime.ApplicationStopping)
         );
         if (!whole)
         {
             return;
         }
 
-        ApiConcepts.Map(new(Filtered(Group(app, "/v1")), Filtered(Group(app, "")), Group(app, "")));
+        ApiConcepts.MapAllEndpoints(new(AddEndpointFilters(MapOperationGroup(app, "/v1")), AddEndpointFilters(MapOperationGroup(app, "")), MapOperationGroup(app, "")));
         app.MapProblemPages();
         app.MapSite();
         app.MapDesk();
@@ -154,13 +154,13 @@ internal static class Gateway
 
         app.MapDocs();
         app.MapMethods("/openapi/v1.json", ["GET", "HEAD"], (DocumentEndpoint document, HttpContext http) =>
-                document.Serve(http)
+                document.ServeOpenApiDocument(http)
             )
             .ExcludeFromDescription();
     }
 
     /// <summary>The client for the metadata and keys of token issuers. Responses are small, and redirects are not followed.</summary>
-    private static HttpClient IssuersClient() =>
+    private static HttpClient CreateIssuerHttpClient() =>
         new(
             new SocketsHttpHandler
             {
@@ -173,7 +173,7 @@ internal static class Gateway
             MaxResponseContentBufferSize = 1024 * 1024,
         };
 
-    private static void Limit(KestrelServerOptions kestrel, GatewayOptions options)
+    private static void ConfigureKestrelLimits(KestrelServerOptions kestrel, GatewayOptions options)
     {
         kestrel.AddServerHeader = false;
         kestrel.Limits.MaxRequestBodySize = BodyReader.Largest;
@@ -192,18 +192,18 @@ internal static class Gateway
         );
     }
 
-    private static RouteGroupBuilder Filtered(RouteGroupBuilder group) =>
-        group.AddEndpointFilter<BindingErrorFilter>().AddEndpointFilter(CachedOutputs.Filter);
+    private static RouteGroupBuilder AddEndpointFilters(RouteGroupBuilder group) =>
+        group.AddEndpointFilter<BindingErrorFilter>().AddEndpointFilter(ResponseCacheExtensions.CacheIfMarked);
 
-    private static RouteGroupBuilder Group(WebApplication app, string prefix)
+    private static RouteGroupBuilder MapOperationGroup(WebApplication app, string prefix)
     {
         var group = app.MapGroup(prefix);
-        ((IEndpointConventionBuilder)group).Finally(Named);
+        ((IEndpointConventionBuilder)group).Finally(EnsureHasOperation);
         return group;
     }
 
     /// <summary>Fails at the first request if an endpoint has no operation.</summary>
-    private static void Named(EndpointBuilder endpoint)
+    private static void EnsureHasOperation(EndpointBuilder endpoint)
     {
         if (!endpoint.Metadata.OfType<Operation>().Any())
         {
@@ -211,7 +211,7 @@ internal static class Gateway
         }
     }
 
-    internal static void Believe(ForwardedHeadersOptions forwarded, IReadOnlyList<string> proxies)
+    internal static void TrustProxies(ForwardedHeadersOptions forwarded, IReadOnlyList<string> proxies)
     {
         forwarded.ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto;
         forwarded.KnownProxies.Clear();

@@ -6,14 +6,14 @@ using NetworkBackend.Silo.Telemetry;
 
 if (args is [FileTextProgram.Name, var mediaType, var length])
 {
-    return FileTextProgram.Run(mediaType, length);
+    return FileTextProgram.ExtractTextFromStandardInput(mediaType, length);
 }
 
-return await ProcessStart.Run(args, async (options, gateway) =>
+return await ProcessStartup.Run(args, async (options, gateway) =>
 {
-    var builder = ProcessStart.Builder();
-    builder.AddGrains(options);
-    builder.AddStart(options);
+    var builder = ProcessStartup.CreateBuilder();
+    builder.AddSiloOrClient(options);
+    builder.AddProcessServices(options);
     builder.AddNetworkTelemetry(options.Telemetry);
     builder.Services.AddGateway(gateway, options.HasGateway);
 
@@ -21,7 +21,7 @@ return await ProcessStart.Run(args, async (options, gateway) =>
     app.UseRequestSpans(options.Telemetry);
     app.MapGateway(options.HasGateway, connects: !options.HasSilo);
     ProgressBar rebuild = new("events");
-    await BackgroundFailures.Rethrow(app, () =>
-        options.HasSilo ? NetworkSilo.Run(app, Console.WriteLine, rebuild.Show) : app.RunAsync()
+    await BackgroundFailures.RunAndRethrow(app, () =>
+        options.HasSilo ? NetworkSilo.PrepareAndRunHost(app, Console.WriteLine, rebuild.Show) : app.RunAsync()
     );
 });

@@ -39,19 +39,19 @@ internal static partial class DeskEndpoints
                 .MapMethods(
                     page.Pattern,
                     page.Method == HttpMethods.Get ? [HttpMethods.Get, HttpMethods.Head] : [page.Method],
-                    (HttpContext http) => Answer(http, page)
+                    (HttpContext http) => ServePage(http, page)
                 )
                 .ExcludeFromDescription()
-                .WithMetadata(page, new ForPeople());
+                .WithMetadata(page, new BrowserEndpoint());
         }
     }
 
-    private static async Task Answer(HttpContext http, DeskPage page)
+    private static async Task ServePage(HttpContext http, DeskPage page)
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasCode);
         var request = http.Request;
         var (form, problem) = HttpMethods.IsPost(request.Method)
-            ? await ReadPost(http, page)
+            ? await ReadPostedForm(http, page)
             : (FormCollection.Empty, null);
         if (problem is not null)
         {
@@ -61,9 +61,9 @@ internal static partial class DeskEndpoints
 
         var wait =
             page.CountsAsSignUp?.Invoke(form) == true
-                ? http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.SignUp)
+                ? http.RequestServices.GetRequiredService<RateLimits>().TakeTokens(http, RateLimitKind.SignUp)
                 : 0;
-        var language = LanguageCookie.Read(request);
+        var language = LanguageCookie.ResolveRequestLanguage(request);
         var services = http.RequestServices;
         var now = services.GetRequiredService<TimeProvider>().GetUtcNow();
 
@@ -78,16 +78,16 @@ internal static partial class DeskEndpoints
             answer = answer with { Status = StatusCodes.Status429TooManyRequests };
         }
 
-        await Write(http, answer);
+        await WriteResponse(http, answer);
 
         DeskRequest RequestOf(SiteContext site, DeskWords words)
         {
-            DeskContext context = new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationIn(request))
+            DeskContext context = new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationInPath(request))
             {
                 Done = words.DoneOf(request.Query[DeskResponse.DoneParameter].ToString()),
                 Form = form,
                 ChosenLanguage = language.Chosen,
-                Address = LanguageCookie.WithoutLanguage(request),
+                Address = LanguageCookie.UrlWithoutLanguage(request),
             };
             return new(
                 context,
@@ -95,7 +95,7 @@ internal static partial class DeskEndpoints
                 request.RouteValues.ToDictionary(it => it.Key, it => it.Value as string ?? ""),
                 request.Query,
                 request.Headers.UserAgent.ToString(),
-                SessionCookies.All(request)
+                SessionCookies.ReadSessions(request)
             )
             {
                 HasOpened = request.Cookies.ContainsKey(OpenedCookie),
@@ -105,16 +105,16 @@ internal static partial class DeskEndpoints
     }
 
     /// <summary>Reads a posted form. Only an editor of the organisation may send files with it.</summary>
-    private static async Task<(IFormCollection Form, Problem? Problem)> ReadPost(HttpContext http, DeskPage page)
+    private static async Task<(IFormCollection Form, Problem? Problem)> ReadPostedForm(HttpContext http, DeskPage page)
     {
         var request = http.Request;
         var isMultipart = request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true;
-        if (page.TakesFiles && isMultipart && DeskSessionMiddleware.OrganisationIn(request) is { } organisation)
+        if (page.TakesFiles && isMultipart && DeskSessionMiddleware.OrganisationInPath(request) is { } organisation)
         {
             var caller = CallerOf(http);
             if (caller.MayEditFor(organisation))
             {
-                return await FormWithFiles.Read(http, caller, organisation, LargestForm);
+                return await FormWithFiles.ReadFieldsAndStoreFiles(http, caller, organisation, LargestForm);
             }
         }
 
@@ -126,7 +126,7 @@ internal static partial class DeskEndpoints
         http.Caller() is { Scopes.IsDefaultOrEmpty: true } caller ? caller : Caller.Public;
 
     [GeneratedRegex("[^!-~]+")]
-    private static partial Regex BeyondAscii();
+    private static partial Regex NonAsciiPattern();
 
     /// <summary>Reads the form into memory, within the limits for request bodies.</summary>
     private static async Task<(IFormCollection Form, Problem? Problem)> ReadForm(HttpContext http, int largest)
@@ -158,29 +158,29 @@ internal static partial class DeskEndpoints
         }
     }
 
-    private static async Task Write(HttpContext http, DeskResponse answer)
+    private static async Task WriteResponse(HttpContext http, DeskResponse answer)
     {
         var response = http.Response;
         var wait = answer.CountsAsGuess
-            ? http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.Rejection)
+            ? http.RequestServices.GetRequiredService<RateLimits>().TakeTokens(http, RateLimitKind.Rejection)
             : 0;
         if (wait > 0)
         {
-            await GatewayProblems.TooMany(wait).ExecuteAsync(http);
+            await GatewayProblems.TooManyRequests(wait).ExecuteAsync(http);
             return;
         }
 
         foreach (var session in answer.SignedIn is { } first ? answer.AlsoSignedIn.Add(first) : [])
         {
-            SessionCookies.Begin(http, session, answer.IsShared);
+            SessionCookies.SetSessionCookie(http, session, answer.IsShared);
         }
 
         foreach (var ended in answer.Ended)
         {
-            SessionCookies.End(http, ended.Organisation);
+            SessionCookies.DeleteSessionCookie(http, ended.Organisation);
         }
 
-        LanguageCookie.Write(http);
+        LanguageCookie.RememberChoiceIfSignedIn(http);
         if (answer.OpensPage)
         {
             response.Cookies.Append(
@@ -199,8 +199,8 @@ internal static partial class DeskEndpoints
         if (answer.RedirectTo is { } address)
         {
             response.StatusCode = StatusCodes.Status303SeeOther;
-            response.Headers.Location = BeyondAscii()
-                .Replace(LanguageCookie.Carry(http.Request, address), it => Uri.EscapeDataString(it.Value));
+            response.Headers.Location = NonAsciiPattern()
+                .Replace(LanguageCookie.AddLanguageToRedirect(http.Request, address), it => Uri.EscapeDataString(it.Value));
             return;
         }
 
@@ -222,7 +222,7 @@ internal static partial class DeskEndpoints
             response.Headers.ContentDisposition = disposition.ToString();
         }
 
-        var body = answer.File is { } file ? [.. file] : Compress(http, Encoding.UTF8.GetBytes(answer.Page!));
+        var body = answer.File is { } file ? [.. file] : CompressIfSameOrigin(http, Encoding.UTF8.GetBytes(answer.Page!));
         response.StatusCode = answer.Status;
         response.ContentType = answer.MediaType;
         response.ContentLength = body.Length;
@@ -236,17 +236,17 @@ internal static partial class DeskEndpoints
     /// Compresses a page, unless another site may have caused the request. That site could guess private text from the
     /// lengths of the answers (BREACH).
     /// </summary>
-    private static byte[] Compress(HttpContext http, byte[] page)
+    private static byte[] CompressIfSameOrigin(HttpContext http, byte[] page)
     {
         var headers = http.Request.Headers;
         var isOwnRequest = headers["Sec-Fetch-Site"].ToString() is "same-origin" or "none";
-        var coding = ContentCodings.Choose(headers.AcceptEncoding);
+        var coding = ContentCodings.Negotiate(headers.AcceptEncoding);
         if (!isOwnRequest || coding == ContentCoding.Identity || page.Length < ContentCodings.Smallest)
         {
             return page;
         }
 
-        http.Response.Headers.ContentEncoding = ContentCodings.Name(coding);
-        return ContentCodings.Pack(page, coding, CompressionLevel.Optimal);
+        http.Response.Headers.ContentEncoding = ContentCodings.HeaderValueOf(coding);
+        return ContentCodings.Compress(page, coding, CompressionLevel.Optimal);
     }
 }

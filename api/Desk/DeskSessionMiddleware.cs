@@ -33,34 +33,34 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
     {
         if (
             http.GetEndpoint()?.Metadata is not { } metadata
-            || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<WithDeskSession>() is null)
+            || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<UsesDeskSession>() is null)
         )
         {
             return next(http);
         }
 
         var request = http.Request;
-        if (!RateLimits.IsRead(request) && !IsFromHere(request))
+        if (!RateLimits.IsReadOnlyRequest(request) && !IsSameOrigin(request))
         {
             OtherHost(request.Host.Value);
             return fromElsewhere.ExecuteAsync(http);
         }
 
-        request.Headers.Authorization = SessionCookies.Find(request, OrganisationIn(request)) is { } key
+        request.Headers.Authorization = SessionCookies.FindSessionKey(request, OrganisationInPath(request)) is { } key
             ? $"Bearer {key}"
             : default;
         return next(http);
     }
 
     /// <summary>The organisation in the path; null if there is none.</summary>
-    public static OrganisationId? OrganisationIn(HttpRequest request) =>
+    public static OrganisationId? OrganisationInPath(HttpRequest request) =>
         OrganisationId.TryFrom(request.RouteValues[DeskPage.OrganisationValue] as string, out var id) ? id : null;
 
     /// <summary>
     /// True if a form was submitted from this site. All browsers send <c>Origin</c>; over TLS, newer ones also send <c>Sec-Fetch-Site</c>. A request without
     /// both does not come from a browser.
     /// </summary>
-    private static bool IsFromHere(HttpRequest request) =>
+    private static bool IsSameOrigin(HttpRequest request) =>
         request.Headers["Sec-Fetch-Site"].ToString() is { Length: > 0 } site
             ? site is "same-origin" or "none"
             : request.Headers.Origin.ToString() is not { Length: > 0 } origin
@@ -76,4 +76,4 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
 }
 
 /// <summary>Marks an endpoint that is no page of the desk, but has its sessions.</summary>
-internal sealed class WithDeskSession;
+internal sealed class UsesDeskSession;

@@ -21,7 +21,7 @@ internal static class FormWithFiles
 
     /// <param name="by">An editor of the organisation.</param>
     /// <param name="largest">The maximum size of everything besides the files, in bytes.</param>
-    public static async Task<(IFormCollection Form, Problem? Problem)> Read(
+    public static async Task<(IFormCollection Form, Problem? Problem)> ReadFieldsAndStoreFiles(
         HttpContext http,
         Caller by,
         OrganisationId organisation,
@@ -54,7 +54,7 @@ internal static class FormWithFiles
                 var field = HeaderUtilities.RemoveQuotes(disposition.Name).ToString();
                 if (disposition.IsFileDisposition() && FileUploads.IsOne(field))
                 {
-                    if (NameOf(disposition) is { Length: > 0 } name)
+                    if (FileNameOf(disposition) is { Length: > 0 } name)
                     {
                         var stored = await uploads.Take(
                             by,
@@ -71,12 +71,12 @@ internal static class FormWithFiles
 
                 MemoryStream content = new();
                 var room = disposition.IsFileDisposition() ? largest - BodyReader.Largest : largest;
-                if (!await Copy(part.Body, content, room, http.RequestAborted))
+                if (!await TryCopyWithinLimit(part.Body, content, room, http.RequestAborted))
                 {
                     if (disposition.IsFileDisposition())
                     {
                         // The form asks for this picture again, and keeps the text and the other pictures.
-                        fields.Append(FileUploads.Wrong, $"no-room {NameOf(disposition)}");
+                        fields.Append(FileUploads.Wrong, $"no-room {FileNameOf(disposition)}");
                         continue;
                     }
 
@@ -87,7 +87,7 @@ internal static class FormWithFiles
                 if (disposition.IsFileDisposition())
                 {
                     files.Add(
-                        new FormFile(content, 0, content.Length, field, NameOf(disposition))
+                        new FormFile(content, 0, content.Length, field, FileNameOf(disposition))
                         {
                             Headers = new HeaderDictionary(part.Headers ?? []),
                         }
@@ -102,7 +102,7 @@ internal static class FormWithFiles
                 }
             }
 
-            return await body.Received() is { } overloaded
+            return await body.ReacquireRequestSlot() is { } overloaded
                 ? (FormCollection.Empty, overloaded)
                 : (new FormCollection(fields.GetResults(), files), null);
         }
@@ -116,7 +116,7 @@ internal static class FormWithFiles
         }
     }
 
-    private static string NameOf(ContentDispositionHeaderValue disposition) =>
+    private static string FileNameOf(ContentDispositionHeaderValue disposition) =>
         HeaderUtilities
             .RemoveQuotes(
                 StringSegment.IsNullOrEmpty(disposition.FileNameStar) ? disposition.FileName : disposition.FileNameStar
@@ -124,7 +124,7 @@ internal static class FormWithFiles
             .ToString();
 
     /// <summary>Copies a stream; false if it is longer than allowed.</summary>
-    private static async Task<bool> Copy(Stream from, MemoryStream to, int largest, CancellationToken cancellation)
+    private static async Task<bool> TryCopyWithinLimit(Stream from, MemoryStream to, int largest, CancellationToken cancellation)
     {
         var buffer = new byte[16 * 1024];
         while (await from.ReadAsync(buffer, cancellation) is > 0 and var count)

@@ -10,13 +10,13 @@ internal static class LanguageCookie
     private const string Name = DeskLanguage.Parameter;
 
     /// <summary>Many Norwegians have an English browser, so English is never guessed.</summary>
-    public static DeskLanguage Read(HttpRequest request) =>
-        new(Chosen(request), Known(request.Cookies[Name]) ?? (ErrorPage.LanguageOf(request) == "nn" ? "nn" : "nb"));
+    public static DeskLanguage ResolveRequestLanguage(HttpRequest request) =>
+        new(LanguageInQuery(request), SupportedLanguageOrNull(request.Cookies[Name]) ?? (ErrorPage.LanguageOf(request) == "nn" ? "nn" : "nb"));
 
     /// <summary>Remembers a choice in a browser that is signed in.</summary>
-    public static void Write(HttpContext http)
+    public static void RememberChoiceIfSignedIn(HttpContext http)
     {
-        if (Chosen(http.Request) is { } language && SessionCookies.All(http.Request).Count > 0)
+        if (LanguageInQuery(http.Request) is { } language && SessionCookies.ReadSessions(http.Request).Count > 0)
         {
             http.Response.Cookies.Append(
                 Name,
@@ -33,11 +33,11 @@ internal static class LanguageCookie
     }
 
     /// <summary>The URL of the request, for links to its other languages.</summary>
-    public static string WithoutLanguage(HttpRequest request) =>
+    public static string UrlWithoutLanguage(HttpRequest request) =>
         $"{request.Path}{QueryString.Create(request.Query.Where(it => it.Key is not (Name or DeskResponse.DoneParameter)))}";
 
     /// <summary>Takes a choice along through redirects within the desk, until a page can store it.</summary>
-    public static string Carry(HttpRequest request, string address)
+    public static string AddLanguageToRedirect(HttpRequest request, string address)
     {
         string[] desk = [DeskLinks.SignIn, DeskLinks.Choice, DeskLinks.Operation];
         var parts = address.Split('#', 2);
@@ -46,14 +46,14 @@ internal static class LanguageCookie
             && !parts[0].Contains($"{Name}=", StringComparison.Ordinal)
         )
         {
-            parts[0] = DeskLanguage.AddTo(parts[0], Chosen(request));
+            parts[0] = DeskLanguage.AddTo(parts[0], LanguageInQuery(request));
         }
 
         return string.Join('#', parts);
     }
 
-    private static string? Chosen(HttpRequest request) => Known(request.Query[Name].FirstOrDefault());
+    private static string? LanguageInQuery(HttpRequest request) => SupportedLanguageOrNull(request.Query[Name].FirstOrDefault());
 
-    private static string? Known(string? language) =>
+    private static string? SupportedLanguageOrNull(string? language) =>
         SiteWords.All.FirstOrDefault(it => it.Language == language)?.Language;
 }

@@ -16,14 +16,14 @@ internal static class SessionCookies
     private const string OverTls = "__Host-";
 
     /// <summary>The session's key for an organisation. An operator's session is valid for all of them.</summary>
-    public static string? Find(HttpRequest request, OrganisationId? organisation) =>
-        (organisation is null ? null : request.Cookies[NameOf(request, organisation)])
-        ?? request.Cookies[NameOf(request, null)];
+    public static string? FindSessionKey(HttpRequest request, OrganisationId? organisation) =>
+        (organisation is null ? null : request.Cookies[CookieNameOf(request, organisation)])
+        ?? request.Cookies[CookieNameOf(request, null)];
 
     /// <summary>All sessions of the browser, the operator's last.</summary>
-    public static IReadOnlyList<BrowserSession> All(HttpRequest request)
+    public static IReadOnlyList<BrowserSession> ReadSessions(HttpRequest request)
     {
-        var own = NameOf(request, null);
+        var own = CookieNameOf(request, null);
         return
         [
             .. from cookie in request.Cookies
@@ -38,26 +38,26 @@ internal static class SessionCookies
 
     /// <param name="session">The key that was issued for the session.</param>
     /// <param name="isShared">True on a shared computer: the cookie is deleted when the browser closes.</param>
-    public static void Begin(HttpContext http, KeyView session, bool isShared)
+    public static void SetSessionCookie(HttpContext http, KeyView session, bool isShared)
     {
         // A lifetime and not a date, because the browser's clock may be wrong.
         var lifetime = isShared
             ? null
             : session.Request.Expires - http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
         http.Response.Cookies.Append(
-            NameOf(http.Request, session.Request.Organisation),
+            CookieNameOf(http.Request, session.Request.Organisation),
             session.Secret!,
-            Options(http.Request, lifetime)
+            CreateCookieOptions(http.Request, lifetime)
         );
     }
 
-    public static void End(HttpContext http, OrganisationId? organisation) =>
-        http.Response.Cookies.Delete(NameOf(http.Request, organisation), Options(http.Request, null));
+    public static void DeleteSessionCookie(HttpContext http, OrganisationId? organisation) =>
+        http.Response.Cookies.Delete(CookieNameOf(http.Request, organisation), CreateCookieOptions(http.Request, null));
 
-    private static string NameOf(HttpRequest request, OrganisationId? organisation) =>
+    private static string CookieNameOf(HttpRequest request, OrganisationId? organisation) =>
         $"{(request.IsHttps ? OverTls : "")}{Stem}{(organisation is { } id ? $"-{id}" : "")}";
 
-    private static CookieOptions Options(HttpRequest request, TimeSpan? lifetime) =>
+    private static CookieOptions CreateCookieOptions(HttpRequest request, TimeSpan? lifetime) =>
         new()
         {
             HttpOnly = true,

@@ -9,13 +9,13 @@ namespace NetworkBackend.Api.Http;
 internal sealed record Deprecation(DateTimeOffset Since, DateTimeOffset Until)
 {
     /// <summary>The names of the response headers.</summary>
-    public static IReadOnlyList<string> Fields { get; } = ["Deprecation", "Sunset"];
+    public static IReadOnlyList<string> HeaderNames { get; } = ["Deprecation", "Sunset"];
 
     /// <summary>Writes the headers: the first as a structured date, the second as an HTTP date.</summary>
-    public void Write(IHeaderDictionary fields)
+    public void WriteHeaders(IHeaderDictionary fields)
     {
-        fields[Fields[0]] = string.Create(CultureInfo.InvariantCulture, $"@{Since.ToUnixTimeSeconds()}");
-        fields[Fields[1]] = Until.ToString("R", CultureInfo.InvariantCulture);
+        fields[HeaderNames[0]] = string.Create(CultureInfo.InvariantCulture, $"@{Since.ToUnixTimeSeconds()}");
+        fields[HeaderNames[1]] = Until.ToString("R", CultureInfo.InvariantCulture);
     }
 }
 
@@ -24,7 +24,7 @@ internal sealed class DeprecationMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http)
     {
-        http.GetEndpoint()?.Metadata.GetMetadata<Operation>()?.Deprecated?.Write(http.Response.Headers);
+        http.GetEndpoint()?.Metadata.GetMetadata<Operation>()?.Deprecated?.WriteHeaders(http.Response.Headers);
         return next(http);
     }
 }

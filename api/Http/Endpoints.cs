@@ -6,13 +6,13 @@ namespace NetworkBackend.Api.Http;
 internal static class Endpoints
 {
     /// <summary>The methods of a read.</summary>
-    public static IReadOnlyList<string> Read { get; } = [HttpMethods.Get, HttpMethods.Head];
+    public static IReadOnlyList<string> ReadMethods { get; } = [HttpMethods.Get, HttpMethods.Head];
 
     /// <summary>Sets the operation of an endpoint.</summary>
-    public static RouteHandlerBuilder Is(this RouteHandlerBuilder endpoint, Operation operation) =>
+    public static RouteHandlerBuilder WithOperation(this RouteHandlerBuilder endpoint, Operation operation) =>
         endpoint.WithMetadata(operation).WithSummary(operation.Summary);
 
     /// <summary>Sets the chapter of the reference that describes the endpoints.</summary>
-    public static T Under<T>(this T endpoints, ApiChapter chapter)
+    public static T InChapter<T>(this T endpoints, ApiChapter chapter)
         where T : IEndpointConventionBuilder => endpoints.WithTags(chapter.Name);
 }

@@ -9,9 +9,9 @@ internal sealed class EntryMiddleware(RequestDelegate next, IPageCache cache)
 {
     public Task InvokeAsync(HttpContext http)
     {
-        TraceIds.Begin(http);
-        SecurityHeaders.Write(http);
-        TrackingParameters.Remove(http.Request);
+        TraceIds.AssignToResponse(http);
+        SecurityHeaders.WriteDefaults(http);
+        TrackingParameters.RemoveFromRequest(http.Request);
         if (cache.TryServe(http) is { } served)
         {
             return served;

@@ -17,7 +17,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
 
     /// <summary>The path on this site; null if no earlier site had the URL.</summary>
     /// <param name="isOnlyOfHost">True if this site has a page there, too, so that only what the same host had before counts.</param>
-    public async Task<string?> Find(HttpContext http, bool isOnlyOfHost)
+    public async Task<string?> FindNewPath(HttpContext http, bool isOnlyOfHost)
     {
         var request = http.Request;
         if (request.Path.Value is "/" or Program && request.Query["s"] is [{ Length: > 0 and < Longest } words])
@@ -27,7 +27,7 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
 
         // A site can have been in a folder, such as /kurs/?p=12.
         var folder = request.Path.Value!.TrimEnd('/');
-        foreach (var address in new[] { AddressOf(request.Query) is { } query ? $"{folder}{query}" : null, folder })
+        foreach (var address in new[] { OldAddressOf(request.Query) is { } query ? $"{folder}{query}" : null, folder })
         {
             if (
                 address is { Length: > 0 and < Longest }
@@ -43,11 +43,11 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>The page of the centre whose earlier site had this host; null if the host had none.</summary>
-    public Task<string?> FindFront(string host, CancellationToken cancellation) =>
+    public Task<string?> FindCentrePageByHost(string host, CancellationToken cancellation) =>
         grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
 
     /// <summary>The path or query under which the content is known; null for the front page.</summary>
-    internal static string? AddressOf(IQueryCollection query)
+    internal static string? OldAddressOf(IQueryCollection query)
     {
         if (ids.FirstOrDefault(query.ContainsKey) is { } id)
         {
@@ -91,7 +91,7 @@ internal sealed class OldSiteMiddleware(RequestDelegate next, OldSites old)
         var isSiteRead = isRead && !request.Path.StartsWithSegments("/v1");
         var mayBeOld =
             isSiteRead && (slash is not null || !hasPage || (request.Path == "/" && request.QueryString.HasValue));
-        if (mayBeOld && await old.Find(http, isOnlyOfHost: hasPage && request.Path != "/") is { } target)
+        if (mayBeOld && await old.FindNewPath(http, isOnlyOfHost: hasPage && request.Path != "/") is { } target)
         {
             await new RedirectResult(target, IsPermanent: true).ExecuteAsync(http);
         }

@@ -20,8 +20,8 @@ internal sealed record PageAddress(string Host, string Path, PageQuery Query)
             query = query with { Whole = request.QueryString.Value };
         }
 
-        return new(HostOf(request), path, query);
+        return new(OriginOf(request), path, query);
     }
 
-    public static string HostOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";
+    public static string OriginOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";
 }

@@ -17,26 +17,26 @@ internal static class SiteEndpoints
         var site = routes.ServiceProvider.GetRequiredService<Web.Site>();
         foreach (var prefix in SiteWords.All.Select(it => it.Prefix))
         {
-            routes.MapMethods(prefix.Length == 0 ? "/" : prefix, read, Show).ExcludeFromDescription();
+            routes.MapMethods(prefix.Length == 0 ? "/" : prefix, read, ServePage).ExcludeFromDescription();
             foreach (var root in site.Roots)
             {
-                routes.MapMethods($"{prefix}/{root}", read, Show).ExcludeFromDescription();
-                routes.MapMethods($"{prefix}/{root}/{{page}}", read, Show).ExcludeFromDescription();
+                routes.MapMethods($"{prefix}/{root}", read, ServePage).ExcludeFromDescription();
+                routes.MapMethods($"{prefix}/{root}/{{page}}", read, ServePage).ExcludeFromDescription();
             }
         }
 
         foreach (var file in new[] { "/robots.txt", "/sitemap.xml", "/sitemap-{list}.xml" })
         {
-            routes.MapMethods(file, read, Show).ExcludeFromDescription();
+            routes.MapMethods(file, read, ServePage).ExcludeFromDescription();
         }
 
-        routes.MapMethods("/site/{file}", read, File).ExcludeFromDescription();
+        routes.MapMethods("/site/{file}", read, ServeStaticFile).ExcludeFromDescription();
     }
 
-    private static Task Show(HttpContext http, SitePages pages) => pages.Show(http);
+    private static Task ServePage(HttpContext http, SitePages pages) => pages.Serve(http);
 
     /// <summary>The URL of a style sheet changes with its content, so browsers may cache it for a year.</summary>
-    private static Task File(HttpContext http)
+    private static Task ServeStaticFile(HttpContext http)
     {
         if (SiteFiles.Find(http.Request.Path.Value!) is not { } file)
         {

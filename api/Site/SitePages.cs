@@ -19,33 +19,33 @@ internal sealed class SitePages(
 {
     /// <summary>Serves the page at the URL of the request, or an error.</summary>
     /// <param name="path">The main path of the page, if the request uses another one.</param>
-    public async Task Show(HttpContext http, string? path = null)
+    public async Task Serve(HttpContext http, string? path = null)
     {
         var address = PageAddress.Of(http.Request, path);
         var size = site.CanBeLarge(address.Path) ? OutputSize.Document : OutputSize.Page;
         Visit visit = new(address, http.Request.Host.Host, CacheRequest.Of(http, size));
-        if (outages.CopyFor(http.Request) is not { } copy)
+        if (outages.FindCopyThatMayAnswer(http.Request) is not { } copy)
         {
-            await (await Answer(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);
+            await (await FindOrRender(visit, http.RequestAborted, http.RequestAborted)).ExecuteAsync(http);
             return;
         }
 
         // A page that has begun is finished and cached, also if the copy has answered. Otherwise one that is always late would never be shown.
-        var real = await outages.Await(http, copy, waiting => Answer(visit, waiting, CancellationToken.None));
-        await (real?.ExecuteAsync(http) ?? outages.Serve(http, copy));
+        var real = await outages.TryGetLivePage(http, copy, waiting => FindOrRender(visit, waiting, CancellationToken.None));
+        await (real?.ExecuteAsync(http) ?? outages.ServeFromCopy(http, copy));
     }
 
     /// <summary>Answers with the page at its main path, whatever the URL of the request. The page names that path as its canonical one.</summary>
-    public IResult At(string path) => new PageAt(this, path);
+    public IResult PageResultAt(string path) => new PageAt(this, path);
 
     /// <summary>Finds or renders a page. It can outlast its request, so it has no access to it.</summary>
-    private Task<IResult> Answer(Visit visit, CancellationToken waiting, CancellationToken rendering) =>
-        cache.Get(visit.Request, () => Render(visit, rendering), waiting);
+    private Task<IResult> FindOrRender(Visit visit, CancellationToken waiting, CancellationToken rendering) =>
+        cache.GetOrRender(visit.Request, () => Render(visit, rendering), waiting);
 
     private async Task<IResult> Render(Visit visit, CancellationToken cancellation)
     {
         var address = visit.Address;
-        if (address.Path == "/" && await old.FindFront(visit.HostName, cancellation) is { } centre)
+        if (address.Path == "/" && await old.FindCentrePageByHost(visit.HostName, cancellation) is { } centre)
         {
             return new RedirectResult(centre);
         }
@@ -68,7 +68,7 @@ internal sealed class SitePages(
         return PreparedResponse.Of(Encoding.UTF8.GetBytes(page.Content!), page.MediaType) with
         {
             WritePolicy = SecurityHeaders.WriteForSite,
-            Expires = page.RightUntil is { } until && until < ResponseStore.NextMinute(now) ? until : null,
+            Expires = page.RightUntil is { } until && until < ResponseStore.StartOfNextMinute(now) ? until : null,
         };
     }
 
@@ -80,7 +80,7 @@ internal sealed class SitePages(
     {
         public async Task ExecuteAsync(HttpContext http) =>
             await (
-                await Old.Find(http, isOnlyOfHost: false) is { } moved
+                await Old.FindNewPath(http, isOnlyOfHost: false) is { } moved
                     ? new RedirectResult(moved, IsPermanent: true)
                     : (IResult)Refusal.ToProblem()
             ).ExecuteAsync(http);
@@ -88,6 +88,6 @@ internal sealed class SitePages(
 
     private sealed record PageAt(SitePages Pages, string Path) : IResult
     {
-        public Task ExecuteAsync(HttpContext http) => Pages.Show(http, Path);
+        public Task ExecuteAsync(HttpContext http) => Pages.Serve(http, Path);
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Start;
 internal static class BackgroundFailures
 {
     /// <summary>Runs the host, and throws the exception of the background service that stopped it, if one did.</summary>
-    public static async Task Rethrow(IHost host, Func<Task> run)
+    public static async Task RunAndRethrow(IHost host, Func<Task> run)
     {
         var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
         BackgroundService[] services = [];

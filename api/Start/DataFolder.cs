@@ -16,7 +16,7 @@ internal static class DataFolder
 
     /// <summary>Acquires the lock. The operating system releases it when the process ends.</summary>
     /// <exception cref="SiloRefusedException">Another process holds the lock, or the folder is not writable.</exception>
-    public static IDisposable Claim(StartOptions options)
+    public static IDisposable AcquireLock(StartOptions options)
     {
         try
         {

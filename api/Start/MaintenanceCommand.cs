@@ -8,23 +8,23 @@ namespace NetworkBackend.Api.Start;
 internal static class MaintenanceCommand
 {
     /// <summary>The requested command, whose result says whether it succeeded; null to start the server.</summary>
-    public static Func<Task<bool>>? Of(StartOptions options) =>
+    public static Func<Task<bool>>? FindRequested(StartOptions options) =>
         options switch
         {
-            { Verify: true } => () => NetworkSilo.Verify(options.Silo, Console.WriteLine),
-            { Prepare: true } => () => Prepare(options),
+            { Verify: true } => () => NetworkSilo.VerifyJournal(options.Silo, Console.WriteLine),
+            { Prepare: true } => () => PrepareUpgrade(options),
             { RestoreFrom: { } backup } => () => Restore(options, backup),
             { ReplaceJournalKey: true } => () => ReplaceJournalKey(options),
             { BackupTo: { } folder } => () => Backup(options, folder),
-            { TryRestore: { } folder } => () => TryRestore(options, folder),
-            { MoveTo: { } folder } => () => Move(options, folder),
-            { TakeBack: true } => () => TakeBack(options),
+            { TryRestore: { } folder } => () => TestRestore(options, folder),
+            { MoveTo: { } folder } => () => MigrateToPostgreSql(options, folder),
+            { TakeBack: true } => () => UndoMigration(options),
             _ => null,
         };
 
     /// <summary>Describes options that cannot be combined, in one sentence; null if there are none.</summary>
-    public static string? Contradiction(StartOptions options) =>
-        (Given(options), options) switch
+    public static string? DescribeConflictingOptions(StartOptions options) =>
+        (GivenCommandSwitches(options), options) switch
         {
             ([var one, var other, ..], _) => $"{one} and {other} cannot be combined: give one of them.",
             ([not "--prepare" and var one], { Restored: true }) =>
@@ -37,7 +37,7 @@ internal static class MaintenanceCommand
             _ => null,
         };
 
-    private static string[] Given(StartOptions options)
+    private static string[] GivenCommandSwitches(StartOptions options)
     {
         (string Switch, bool IsGiven)[] commands =
         [
@@ -53,17 +53,17 @@ internal static class MaintenanceCommand
         return [.. commands.Where(it => it.IsGiven).Select(it => it.Switch)];
     }
 
-    private static async Task<bool> Prepare(StartOptions options)
+    private static async Task<bool> PrepareUpgrade(StartOptions options)
     {
-        using var claim = DataFolder.Claim(options);
+        using var claim = DataFolder.AcquireLock(options);
         ProgressBar bar = new("events");
-        await NetworkSilo.PrepareAhead(options.Silo, Console.WriteLine, bar.Show);
+        await NetworkSilo.PrepareDatabaseWithoutSilo(options.Silo, Console.WriteLine, bar.Show);
         return true;
     }
 
     private static async Task<bool> ReplaceJournalKey(StartOptions options)
     {
-        using var claim = DataFolder.Claim(options);
+        using var claim = DataFolder.AcquireLock(options);
         return await ReplaceJournalKey(options, NetworkSilo.ReplaceJournalKey);
     }
 
@@ -85,21 +85,21 @@ internal static class MaintenanceCommand
     {
         await (
             options.KeepBackups is > 0 and var kept
-                ? NetworkCopies.BackupAgain(options.Silo, folder, kept, options.WithSecrets, Console.WriteLine)
-                : NetworkCopies.Backup(options.Silo, folder, options.WithSecrets, Console.WriteLine)
+                ? BackupCommands.CreateRegularBackup(options.Silo, folder, kept, options.WithSecrets, Console.WriteLine)
+                : BackupCommands.CreateBackup(options.Silo, folder, options.WithSecrets, Console.WriteLine)
         );
         return true;
     }
 
     private static async Task<bool> Restore(StartOptions options, string backup)
     {
-        using var claim = DataFolder.Claim(options);
-        await NetworkCopies.Restore(options.Silo, backup, options.ReplaceJournalKey, Console.WriteLine);
+        using var claim = DataFolder.AcquireLock(options);
+        await BackupCommands.Restore(options.Silo, backup, options.ReplaceJournalKey, Console.WriteLine);
         return !options.ReplaceJournalKey || await ReplaceJournalKey(options, NetworkSilo.ReplaceLostJournalKey);
     }
 
     /// <summary>A signal must not end the process before the copy is removed.</summary>
-    private static async Task<bool> TryRestore(StartOptions options, string folder)
+    private static async Task<bool> TestRestore(StartOptions options, string folder)
     {
         using CancellationTokenSource stopped = new();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
@@ -107,7 +107,7 @@ internal static class MaintenanceCommand
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
         try
         {
-            await NetworkCopies.TryRestore(
+            await BackupCommands.RunTrialRestore(
                 options.Silo,
                 folder,
                 options.ScratchDatabase,
@@ -128,21 +128,21 @@ internal static class MaintenanceCommand
         }
     }
 
-    private static async Task<bool> Move(StartOptions options, string folder)
+    private static async Task<bool> MigrateToPostgreSql(StartOptions options, string folder)
     {
-        using var claim = DataFolder.Claim(options);
+        using var claim = DataFolder.AcquireLock(options);
         ProgressBar bar = new("rows");
-        await NetworkCopies.Move(options.Silo, folder, Console.WriteLine, bar.Show);
+        await BackupCommands.MoveToPostgres(options.Silo, folder, Console.WriteLine, bar.Show);
         Console.WriteLine(
             $"Migrated. Start the server with --data {folder} and --database. API keys and cursors stay valid. '{options.Data}' was not changed and can no longer be started."
         );
         return true;
     }
 
-    private static async Task<bool> TakeBack(StartOptions options)
+    private static async Task<bool> UndoMigration(StartOptions options)
     {
-        using var claim = DataFolder.Claim(options);
-        var wasMigrated = await NetworkCopies.TakeBack(options.Silo);
+        using var claim = DataFolder.AcquireLock(options);
+        var wasMigrated = await BackupCommands.UndoMove(options.Silo);
         var message = wasMigrated switch
         {
             false =>

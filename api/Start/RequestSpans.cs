@@ -9,13 +9,13 @@ internal static class RequestSpans
 {
     public static void UseRequestSpans(this WebApplication app, TelemetrySettings telemetry)
     {
-        if (telemetry.IsOn)
+        if (telemetry.IsEnabled)
         {
-            app.Use(Name);
+            app.Use(NameSpanByRoute);
         }
     }
 
-    private static async Task Name(HttpContext http, RequestDelegate next)
+    private static async Task NameSpanByRoute(HttpContext http, RequestDelegate next)
     {
         await next(http);
         if (http.Features.Get<IHttpActivityFeature>()?.Activity is { IsAllDataRequested: true } span)

@@ -17,7 +17,7 @@ internal sealed partial class StartupBanner(
     IServer server,
     StartOptions options,
     IHostApplicationLifetime lifetime,
-    ServingPhase phase,
+    ServerLifecycleState phase,
     Readiness readiness,
     ILogger<StartupBanner> log
 ) : IHostedLifecycleService
@@ -30,25 +30,25 @@ internal sealed partial class StartupBanner(
     {
         if (options.HasSilo)
         {
-            var isBeingFilled = await NetworkSilo.Resume(services, cancellationToken);
-            readiness.IsBeingFilled = isBeingFilled;
+            var isBeingFilled = await NetworkSilo.ResumePendingWork(services, cancellationToken);
+            readiness.IsLoadingDemo = isBeingFilled;
             if (!isBeingFilled)
             {
-                _started = await NetworkSilo.Finish(services, loadDemo: false, cancellationToken);
+                _started = await NetworkSilo.FinishStart(services, loadDemo: false, cancellationToken);
             }
         }
 
         lifetime.ApplicationStarted.Register(() => Print(_started));
-        lifetime.ApplicationStopping.Register(phase.Stopping);
+        lifetime.ApplicationStopping.Register(phase.MarkStopping);
     }
 
     /// <summary>Called when the web server is running. Nobody can write yet, because the first key is issued at the end of this method.</summary>
     public async Task StartedAsync(CancellationToken cancellationToken)
     {
-        if (readiness.IsBeingFilled)
+        if (readiness.IsLoadingDemo)
         {
-            _started = await NetworkSilo.Finish(services, loadDemo: true, cancellationToken);
-            readiness.IsBeingFilled = false;
+            _started = await NetworkSilo.FinishStart(services, loadDemo: true, cancellationToken);
+            readiness.IsLoadingDemo = false;
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed partial class StartupBanner(
 
     private void Print(SiloStarted? started)
     {
-        phase.Started();
+        phase.MarkStarted();
         if (options.Engine is not null || options.EngineReason is not null)
         {
             LogEngineIgnored();
@@ -77,28 +77,28 @@ internal sealed partial class StartupBanner(
             return;
         }
 
-        var loading = started.Loaded ? "loaded" : "not loaded: the database is not new";
+        var loading = started.HasLoadedDemo ? "loaded" : "not loaded: the database is not new";
         var demo = options.Empty ? "left out (--empty)" : loading;
         Console.WriteLine(
             $"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
-            Database          {options.Silo.DatabaseName}
+            Database          {options.Silo.DatabaseDescription}
             Operator's key    {OperatorKeyLocation(started.OperatorKeyFile)}
             Demo network      {demo}
 
-            Site              {Address()}/  (in English: {Address()}/en)
-            Joint feed        {Address()}/feeds/joint.rss
-            API reference     {Address()}/docs
+            Site              {BrowserUrl()}/  (in English: {BrowserUrl()}/en)
+            Joint feed        {BrowserUrl()}/feeds/joint.rss
+            API reference     {BrowserUrl()}/docs
             """
         );
-        if (started.DemoCodes is { } codes)
+        if (started.DemoLinkSecret is { } codes)
         {
             Console.WriteLine(
                 $"""
 
                 Try the desk as the leader of the example centres. Choose one link: it works once, within a day.
-                In English        {Address()}{DemoSignInPages.LinkFor(codes, "en")}
-                In Norwegian      {Address()}{DemoSignInPages.LinkFor(codes, "nb")}
+                In English        {BrowserUrl()}{DemoSignInPages.LinkFor(codes, "en")}
+                In Norwegian      {BrowserUrl()}{DemoSignInPages.LinkFor(codes, "nb")}
 
                 Or manage the installation as its operator.
                 """
@@ -107,7 +107,7 @@ internal sealed partial class StartupBanner(
 
         if (started.SignInKey is { } key)
         {
-            Console.WriteLine($"Sign in           {Address()}{DeskLinks.SignIn}?kode={key}");
+            Console.WriteLine($"Sign in           {BrowserUrl()}{DeskLinks.SignIn}?kode={key}");
             Console.WriteLine("                  This link works once, within a day.");
         }
     }
@@ -126,7 +126,7 @@ internal sealed partial class StartupBanner(
     }
 
     /// <summary>The URL for browsers. On this machine it uses the host name, because browsers refuse passkeys for IP addresses.</summary>
-    private string Address()
+    private string BrowserUrl()
     {
         if (options.PublicAddress is { } publicAddress)
         {

@@ -21,7 +21,7 @@ internal sealed class StopSignals(
     {
         foreach (var signal in new[] { PosixSignal.SIGINT, PosixSignal.SIGQUIT, PosixSignal.SIGTERM })
         {
-            _registrations.Add(PosixSignalRegistration.Create(signal, Take));
+            _registrations.Add(PosixSignalRegistration.Create(signal, OnSignal));
         }
 
         return Task.CompletedTask;
@@ -31,19 +31,19 @@ internal sealed class StopSignals(
 
     public void Dispose() => _registrations.ForEach(it => it.Dispose());
 
-    private void Take(PosixSignalContext context)
+    private void OnSignal(PosixSignalContext context)
     {
         context.Cancel = true; // the host ends the process after all services have stopped
-        _ = Leave(
+        _ = StopApplication(
             context.Signal == PosixSignal.SIGTERM
                 && lifetime.ApplicationStarted.IsCancellationRequested
-                && !readiness.IsLeaving
+                && !readiness.IsShuttingDown
         );
     }
 
-    private async Task Leave(bool gently)
+    private async Task StopApplication(bool gently)
     {
-        readiness.IsLeaving = true;
+        readiness.IsShuttingDown = true;
         if (gently)
         {
             // Load balancers do not confirm that they have noticed the failing health check. Ends early at a second signal.

@@ -7,9 +7,9 @@ namespace NetworkBackend.Api.Start;
 internal static class SystemPackages
 {
     /// <exception cref="SiloRefusedException">One is missing.</exception>
-    public static void Require()
+    public static void EnsureInstalled()
     {
-        if (!KnowsNorwegian())
+        if (!HasNorwegianCulture())
         {
             throw new SiloRefusedException(
                 "The server needs ICU for Norwegian dates and sorting. Install the package libicu (libicu72 on "
@@ -24,7 +24,7 @@ internal static class SystemPackages
     }
 
     /// <summary>Without ICU, .NET either refuses the culture or gives it English names.</summary>
-    private static bool KnowsNorwegian()
+    private static bool HasNorwegianCulture()
     {
         try
         {

@@ -26,22 +26,22 @@ internal sealed class WordPressImporter(
                 stoppingToken
             );
             var file = Path.Combine(options.Data, DataFiles.WordPressReport);
-            PrivateFile.Write(file, string.Join('\n', report.Left)); // it names texts that were not public
+            PrivateFile.Write(file, string.Join('\n', report.Skipped)); // it names texts that were not public
             Console.WriteLine(
-                $"WordPress         {report.Posts} posts, {report.Pages} pages, {report.Pictures} pictures and {report.Documents} documents imported, {report.Known} imported before, {report.Left.Length} not imported: see {file}"
+                $"WordPress         {report.ImportedPostCount} posts, {report.ImportedPageCount} pages, {report.ImportedPictureCount} pictures and {report.ImportedDocumentCount} documents imported, {report.AlreadyImported} imported before, {report.Skipped.Length} not imported: see {file}"
             );
-            if (report.WrongPictures > 0)
+            if (report.WrongPictureCount > 0)
             {
                 Console.WriteLine(
-                    $"                  {report.WrongPictures} pictures of an earlier import may have to be erased: "
+                    $"                  {report.WrongPictureCount} pictures of an earlier import may have to be erased: "
                         + "see the first lines of that file"
                 );
             }
 
-            if (report.StillPublic > 0)
+            if (report.StillPublicCount > 0)
             {
                 Console.WriteLine(
-                    $"                  {report.StillPublic} of them are still public here, from an earlier import: see the first lines of that file"
+                    $"                  {report.StillPublicCount} of them are still public here, from an earlier import: see the first lines of that file"
                 );
             }
         }

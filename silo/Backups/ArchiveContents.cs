@@ -9,10 +9,10 @@ namespace NetworkBackend.Silo.Backups;
 internal static partial class ArchiveContents
 {
     /// <summary>Divides the lines of <c>pg_restore --list</c> into the server's own objects, for <c>--use-list</c>, and descriptions of the others.</summary>
-    public static (string[] Own, string[] Others) Divide(string list)
+    public static (string[] Own, string[] Others) SplitOwnFromOthers(string list)
     {
         var lines = list.Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(it => !it.StartsWith(';')).ToArray();
-        Entry[] entries = [.. lines.Select(Entry.Of)];
+        ArchiveListEntry[] entries = [.. lines.Select(ArchiveListEntry.Parse)];
         if (entries.FirstOrDefault(it => it is { Kind: "TABLE", Name: "journal_head" })?.Schema is not { } schema)
         {
             return (lines, []); // the name of the schema has spaces, or only capital letters
@@ -42,11 +42,11 @@ internal static partial class ArchiveContents
     }
 
     /// <summary>True for the line of something that an added index can need.</summary>
-    public static bool IsPrerequisite(string line) => Entry.Of(line).Kind is "SCHEMA" or "EXTENSION";
+    public static bool IsIndexPrerequisite(string line) => ArchiveListEntry.Parse(line).Kind is "SCHEMA" or "EXTENSION";
 
     /// <summary>True for the line of a kind of object that holds no data of its own, and that no migration creates.</summary>
-    public static bool IsDispensable(string line) =>
-        Entry.Of(line).Kind
+    public static bool IsDispensableObject(string line) =>
+        ArchiveListEntry.Parse(line).Kind
             is "VIEW"
                 or "MATERIALIZED VIEW"
                 or "MATERIALIZED VIEW DATA"
@@ -56,17 +56,17 @@ internal static partial class ArchiveContents
                 or "COMMENT";
 
     [GeneratedRegex(@"^\d+; \d+ \d+ (?<kind>[A-Z]+( [A-Z]+)*) (?<schema>\S+) (?<name>\S+)")]
-    private static partial Regex Fields();
+    private static partial Regex EntryPattern();
 
     /// <param name="Line">As it was listed.</param>
     /// <param name="Kind">Such as <c>TABLE DATA</c>.</param>
     /// <param name="Schema">A hyphen for an object of the whole database.</param>
     /// <param name="Name">The first word of its name.</param>
-    private sealed record Entry(string Line, string Kind, string Schema, string Name)
+    private sealed record ArchiveListEntry(string Line, string Kind, string Schema, string Name)
     {
-        public static Entry Of(string line)
+        public static ArchiveListEntry Parse(string line)
         {
-            var fields = Fields().Match(line).Groups;
+            var fields = EntryPattern().Match(line).Groups;
             return new(line, fields["kind"].Value, fields["schema"].Value, fields["name"].Value);
         }
     }

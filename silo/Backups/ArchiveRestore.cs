@@ -8,10 +8,10 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
     /// <param name="contents">The output of <c>pg_restore --list</c>.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="StartRefusedException">Not even the server's own objects could be restored.</exception>
-    public async Task Run(string contents, Action<string> say)
+    public async Task RestoreWithFallbacks(string contents, Action<string> say)
     {
-        var (own, others) = ArchiveContents.Divide(contents);
-        if (await TryRestore(own))
+        var (own, others) = ArchiveContents.SplitOwnFromOthers(contents);
+        if (await TryRestoreEntries(own))
         {
             if (others.Length > 0)
             {
@@ -25,27 +25,27 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
 
         // An administrator can have added an index, view or trigger that uses one of the others.
         var everything = contents.Split('\n');
-        if (others.Length > 0 && await TryRestore(everything))
+        if (others.Length > 0 && await TryRestoreEntries(everything))
         {
             return;
         }
 
-        foreach (var prerequisite in everything.Except(own).Where(ArchiveContents.IsPrerequisite))
+        foreach (var prerequisite in everything.Except(own).Where(ArchiveContents.IsIndexPrerequisite))
         {
-            await TryRestore([prerequisite]);
+            await TryRestoreEntries([prerequisite]);
         }
 
-        await Restore(own.Where(it => !ArchiveContents.IsDispensable(it)));
+        await RestoreEntries(own.Where(it => !ArchiveContents.IsDispensableObject(it)));
         say(
             "The server does not need added views and policies, or extensions that this role may not create, and has left them out."
         );
     }
 
-    private async Task<bool> TryRestore(IEnumerable<string> entries)
+    private async Task<bool> TryRestoreEntries(IEnumerable<string> entries)
     {
         try
         {
-            await Restore(entries);
+            await RestoreEntries(entries);
             return true;
         }
         catch (StartRefusedException)
@@ -54,7 +54,7 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
         }
     }
 
-    private async Task Restore(IEnumerable<string> entries)
+    private async Task RestoreEntries(IEnumerable<string> entries)
     {
         var list = Path.GetTempFileName();
         try

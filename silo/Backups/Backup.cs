@@ -14,7 +14,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
     public const string DamagedSuffix = ".damaged";
 
     /// <exception cref="StartRefusedException">The backup failed, and its incomplete folder was deleted.</exception>
-    public async Task Make(
+    public async Task Create(
         string folder,
         bool withSecrets,
         Action<string> say,
@@ -34,8 +34,8 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         var began = clock.GetUtcNow();
         try
         {
-            var journal = await Fill(part, began, withSecrets, say, cancellation);
-            Finish(part, whole, logicalTime);
+            var journal = await WriteContents(part, began, withSecrets, say, cancellation);
+            FinaliseFolder(part, whole, logicalTime);
             say(
                 FormattableString.Invariant(
                     $"Backup of {journal.Events} events, up to position {journal.Position}: {whole}"
@@ -51,7 +51,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
             when (error.InnerException is InvalidDataException && !Path.Exists(whole + DamagedSuffix))
         {
             // It has all that was written since the last whole backup.
-            Finish(part, whole + DamagedSuffix, logicalTime);
+            FinaliseFolder(part, whole + DamagedSuffix, logicalTime);
             throw new StartRefusedException(
                 $"The event log in the copy is not intact, so it is no backup. It is kept as '{whole}{DamagedSuffix}': run --verify.",
                 error
@@ -67,26 +67,26 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
             throw;
         }
 
-        await Note(began, say);
+        await RecordBackupTime(began, say);
     }
 
     /// <summary>Gives the folder its name and, among regular backups, its <see cref="BackupOrder"/>.</summary>
-    private static void Finish(string part, string name, DateTimeOffset? logicalTime)
+    private static void FinaliseFolder(string part, string name, DateTimeOffset? logicalTime)
     {
         if (logicalTime is { } time)
         {
-            BackupOrder.Write(part, time);
+            BackupOrder.WriteLogicalTime(part, time);
         }
 
-        Durable.Move(part, name);
+        DurableFiles.Move(part, name);
     }
 
     /// <summary>Records the time of the backup for the metric. The backup is valid without it.</summary>
-    private async Task Note(DateTimeOffset began, Action<string> say)
+    private async Task RecordBackupTime(DateTimeOffset began, Action<string> say)
     {
         try
         {
-            await copy.Note(database => BackupNote.Made.Write(database, began));
+            await copy.WriteToOriginal(database => BackupTimestamp.LastBackup.WriteTime(database, began));
         }
         catch (Exception error)
             when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
@@ -97,7 +97,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         }
     }
 
-    private async Task<JournalState> Fill(
+    private async Task<JournalState> WriteContents(
         string part,
         DateTimeOffset began,
         bool withSecrets,
@@ -105,7 +105,7 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         CancellationToken cancellation
     )
     {
-        var journal = await copy.Take(part, cancellation);
+        var journal = await copy.TakeSnapshot(part, cancellation);
         FailurePoint.TriggerIfSelected("backup-copied");
 
         // After the database: older anchors would not cover all of its events.
@@ -121,14 +121,14 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         new ErasureFile(Path.Combine(options.DataFolder, DataFiles.Erased)).CopyTo(
             Path.Combine(part, DataFiles.Erased)
         );
-        await copy.Verify(part, say, cancellation);
+        await copy.VerifyCopy(part, say, cancellation);
         if (withSecrets)
         {
             PrivateFile.Write(Path.Combine(part, DataFiles.JournalKey), secrets.DemandJournalKey());
             PrivateFile.Write(Path.Combine(part, DataFiles.KeysSecret), secrets.DemandKeysSecret());
         }
 
-        await Manifest.Write(part, began, copy.Kind, journal, cancellation);
+        await Manifest.WriteForFolder(part, began, copy.DatabaseKind, journal, cancellation);
         return journal;
     }
 }

@@ -33,7 +33,7 @@ internal static class BackupFiles
     ];
 
     /// <summary>Every file that a backup can contain besides the manifest.</summary>
-    public static ImmutableArray<string> All { get; } =
+    public static ImmutableArray<string> AllFileNames { get; } =
     [
         DataFiles.Sqlite,
         Postgres,
@@ -45,5 +45,5 @@ internal static class BackupFiles
     ];
 
     /// <summary>True if a data folder may contain the file before a restore: secrets, anchors, and leftovers of an interrupted restore.</summary>
-    public static bool MayBeThere(string name) => harmless.Any(it => name == it || name == PrivateFile.Part(it));
+    public static bool MayExistBeforeRestore(string name) => harmless.Any(it => name == it || name == PrivateFile.PartialFileName(it));
 }

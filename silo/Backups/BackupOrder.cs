@@ -13,34 +13,34 @@ internal static class BackupOrder
 
     private const string Format = "yyyy-MM-dd'T'HH-mm-ss'Z'";
 
-    public static string NameAt(DateTimeOffset time) => time.ToString(Format, CultureInfo.InvariantCulture);
+    public static string FormatName(DateTimeOffset time) => time.ToString(Format, CultureInfo.InvariantCulture);
 
     /// <summary>The logical time of a new backup: the clock's, unless another backup has reached that.</summary>
-    public static DateTimeOffset Next(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
-        backups.Select(it => (Stored(it) ?? Named(it)).AddSeconds(1)).Append(now).Max();
+    public static DateTimeOffset NextLogicalTime(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
+        backups.Select(it => (ReadLogicalTime(it) ?? TimeFromName(it)).AddSeconds(1)).Append(now).Max();
 
-    public static void Write(string backup, DateTimeOffset logicalTime) =>
-        PrivateFile.Write(Path.Combine(backup, FileName), NameAt(logicalTime));
+    public static void WriteLogicalTime(string backup, DateTimeOffset logicalTime) =>
+        PrivateFile.Write(Path.Combine(backup, FileName), FormatName(logicalTime));
 
     public static IReadOnlyList<DirectoryInfo> NewestFirst(IEnumerable<DirectoryInfo> backups, DateTimeOffset now) =>
         [.. backups.OrderByDescending(it => SortKey(it, now)).ThenByDescending(it => it.Name, StringComparer.Ordinal)];
 
     private static DateTimeOffset SortKey(DirectoryInfo backup, DateTimeOffset now)
     {
-        if (Stored(backup) is { } stored)
+        if (ReadLogicalTime(backup) is { } stored)
         {
             return stored;
         }
 
         // A backup from before 0.8.0 has only its name. One from the future is taken to come from a wrong clock.
-        var named = Named(backup);
+        var named = TimeFromName(backup);
         return named <= now ? named : DateTimeOffset.MinValue;
     }
 
-    private static DateTimeOffset Named(DirectoryInfo backup) =>
+    private static DateTimeOffset TimeFromName(DirectoryInfo backup) =>
         Parse(Path.GetFileNameWithoutExtension(backup.Name)) ?? DateTimeOffset.MinValue;
 
-    private static DateTimeOffset? Stored(DirectoryInfo backup)
+    private static DateTimeOffset? ReadLogicalTime(DirectoryInfo backup)
     {
         try
         {

@@ -7,23 +7,23 @@ namespace NetworkBackend.Silo.Backups;
 internal interface IDatabaseCopy
 {
     /// <summary><c>sqlite</c> or <c>postgres</c>.</summary>
-    string Kind { get; }
+    string DatabaseKind { get; }
 
     /// <summary>The most bytes that a copy is expected to take.</summary>
     /// <exception cref="StartRefusedException">The database cannot be copied.</exception>
-    Task<long> EstimateSize(CancellationToken cancellation);
+    Task<long> EstimateBytes(CancellationToken cancellation);
 
     /// <summary>Copies a consistent snapshot of the database into a folder.</summary>
     /// <returns>The state of the event log in the copy.</returns>
     /// <exception cref="StartRefusedException">The database cannot be copied.</exception>
-    Task<JournalState> Take(string folder, CancellationToken cancellation);
+    Task<JournalState> TakeSnapshot(string folder, CancellationToken cancellation);
 
     /// <summary>Checks that the copy in a folder is complete and matches its anchors.</summary>
     /// <exception cref="StartRefusedException">It does not.</exception>
-    Task Verify(string folder, Action<string> say, CancellationToken cancellation);
+    Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation);
 
     /// <summary>Records a fact about backups in the original database.</summary>
-    Task Note(Func<IDatabase, Task> write);
+    Task WriteToOriginal(Func<IDatabase, Task> write);
 
     /// <summary>Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.</summary>
     /// <exception cref="StartRefusedException">The target is not empty, or the event log is not intact.</exception>

@@ -28,7 +28,7 @@ internal sealed record Manifest(
     };
 
     /// <summary>Writes the manifest of a folder, after all its files are on disk.</summary>
-    public static async Task Write(
+    public static async Task WriteForFolder(
         string folder,
         DateTimeOffset began,
         string database,
@@ -39,15 +39,15 @@ internal sealed record Manifest(
         var files = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var file in Directory.GetFiles(folder))
         {
-            Durable.Flush(file);
-            files.Add(Path.GetFileName(file), await Hash(file, cancellation));
+            DurableFiles.SyncToDisk(file);
+            files.Add(Path.GetFileName(file), await HashFile(file, cancellation));
         }
 
         PrivateFile.Write(
             Path.Combine(folder, Name),
             JsonSerializer.Serialize(new Manifest(Newest, began, database, journal, files.ToImmutable()), json)
         );
-        Durable.Flush(folder);
+        DurableFiles.SyncToDisk(folder);
     }
 
     /// <summary>Reads the manifest of a backup.</summary>
@@ -73,7 +73,7 @@ internal sealed record Manifest(
     }
 
     /// <summary>The first backup whose files match its manifest; null if there is none.</summary>
-    public static async Task<DirectoryInfo?> FirstWhole(
+    public static async Task<DirectoryInfo?> FindFirstIntact(
         IEnumerable<DirectoryInfo> backups,
         Action<string> say,
         CancellationToken cancellation
@@ -83,7 +83,7 @@ internal sealed record Manifest(
         {
             try
             {
-                await Read(backup.FullName).Compare(backup.FullName, cancellation);
+                await Read(backup.FullName).VerifyFiles(backup.FullName, cancellation);
                 say($"The newest whole backup is {backup.FullName}");
                 return backup;
             }
@@ -98,25 +98,25 @@ internal sealed record Manifest(
 
     /// <summary>Compares every file with its hash.</summary>
     /// <exception cref="StartRefusedException">A file is missing, changed or unknown.</exception>
-    public async Task Compare(string folder, CancellationToken cancellation)
+    public async Task VerifyFiles(string folder, CancellationToken cancellation)
     {
         foreach (var (name, hash) in Files)
         {
             var file = Path.Combine(folder, name);
             var sentence = name switch
             {
-                _ when !BackupFiles.All.Contains(name) => $"The manifest in '{folder}' lists an unknown file.",
+                _ when !BackupFiles.AllFileNames.Contains(name) => $"The manifest in '{folder}' lists an unknown file.",
                 _ when !File.Exists(file) =>
                     $"The file {name} is missing in the backup '{folder}': restore another backup.",
-                _ when await Hash(file, cancellation) != hash =>
+                _ when await HashFile(file, cancellation) != hash =>
                     $"The file {name} in the backup '{folder}' was changed or damaged: restore another backup.",
                 _ => null,
             };
-            StartRefusedException.ThrowIf(sentence);
+            StartRefusedException.ThrowIfReasonGiven(sentence);
         }
     }
 
-    private static async Task<string> Hash(string file, CancellationToken cancellation)
+    private static async Task<string> HashFile(string file, CancellationToken cancellation)
     {
         await using var stream = File.OpenRead(file);
         return Convert.ToHexStringLower(await SHA256.HashDataAsync(stream, cancellation));
@@ -134,6 +134,6 @@ internal sealed record JournalState(long Schema, long Position, long Events)
         (SELECT max(number) FROM schema_script) AS schema_number, (SELECT position FROM journal_head) AS position, (SELECT count(*) FROM journal) AS events
         """;
 
-    public static JournalState Of(Shared.Journals.IRow row) =>
+    public static JournalState FromRow(Shared.Journals.IRow row) =>
         new(row.Long("schema_number"), row.Long("position"), row.Long("events"));
 }

@@ -20,36 +20,36 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         """
     );
 
-    public string Kind => "postgres";
+    public string DatabaseKind => "postgres";
 
     /// <summary>The size of the tables without indexes. The dump is compressed, and so usually smaller.</summary>
-    public async Task<long> EstimateSize(CancellationToken cancellation)
+    public async Task<long> EstimateBytes(CancellationToken cancellation)
     {
-        await using var database = Reach(options);
-        await OpenInstallation(database, cancellation);
+        await using var database = CreateDatabaseClient(options);
+        await OpenAndCheckInstallation(database, cancellation);
         var tables = Statement.Of($"SELECT sum(pg_table_size(relid))::bigint AS bytes FROM pg_stat_user_tables");
 
         // It has to wait while the nightly erasure rewrites a table.
-        var sizes = await database.Write(it => it.Query([tables], row => row.Long("bytes")), hasNoTimeLimit: true);
+        var sizes = await database.RunInTransaction(it => it.Query([tables], row => row.Long("bytes")), hasNoTimeLimit: true);
         return sizes[0];
     }
 
     /// <summary>The manifest and the dump use the same snapshot.</summary>
-    public async Task<JournalState> Take(string folder, CancellationToken cancellation)
+    public async Task<JournalState> TakeSnapshot(string folder, CancellationToken cancellation)
     {
-        await using var database = Reach(options);
-        await OpenInstallation(database, cancellation);
+        await using var database = CreateDatabaseClient(options);
+        await OpenAndCheckInstallation(database, cancellation);
         var file = Path.Combine(folder, BackupFiles.Postgres);
-        var programs = await Programs(database, cancellation);
+        var programs = await FindPrograms(database, cancellation);
         await PrivateFile.Open(file, FileMode.CreateNew).DisposeAsync();
         var unreadable = await database.Read(unreadableTables, row => row.Text("name"), cancellation);
-        return await database.Write(
+        return await database.RunInTransaction(
             async session =>
             {
-                await session.Script("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
+                await session.RunScript("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
                 var rows = await session.Query(
                     [new($"SELECT pg_export_snapshot() AS snapshot, {JournalState.Columns}", [])],
-                    row => (JournalState.Of(row), row.Text("snapshot"))
+                    row => (JournalState.FromRow(row), row.Text("snapshot"))
                 );
                 var (journal, snapshot) = rows[0];
                 await programs.Run(
@@ -63,8 +63,8 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
                         .. unreadable.Select(it => $"--exclude-table={it}"),
                     ]
                 );
-                await PostgresFiles.Save(
-                    database.Source,
+                await PostgresFiles.ExportFileParts(
+                    database.ReadDataSource,
                     snapshot,
                     Path.Combine(folder, BackupFiles.PostgresFiles),
                     cancellation
@@ -76,10 +76,10 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     }
 
     /// <summary>Checks that the archive can be read completely. The event log in it can be verified only after a restore.</summary>
-    public async Task Verify(string folder, Action<string> say, CancellationToken cancellation)
+    public async Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation)
     {
-        await using var database = Reach(options);
-        await (await Programs(database, cancellation)).Run(
+        await using var database = CreateDatabaseClient(options);
+        await (await FindPrograms(database, cancellation)).Run(
             "pg_restore",
             ["--file=/dev/null", Path.Combine(folder, BackupFiles.Postgres)]
         );
@@ -93,9 +93,9 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         say("The archive is readable. deploy/restore.sh verifies the event log in it.");
     }
 
-    public async Task Note(Func<IDatabase, Task> write)
+    public async Task WriteToOriginal(Func<IDatabase, Task> write)
     {
-        await using var database = Reach(options);
+        await using var database = CreateDatabaseClient(options);
         await write(database);
     }
 
@@ -108,71 +108,71 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         CancellationToken cancellation
     )
     {
-        await PostgresEmpty.Make(options, cancellation);
-        await using var database = Reach(options);
+        await PostgresDatabaseCreator.EnsureExists(options, cancellation);
+        await using var database = CreateDatabaseClient(options);
         await database.Open(cancellation);
         await using var held = await database.TryLock(alone: true, cancellation)
             ?? throw new StartRefusedException(
                 "Another server uses this PostgreSQL database: stop it, or choose another database."
             );
-        await Demand(
+        await DemandTables(
             database,
             it =>
-                it.All(table => table == StartObstacle.Restoring || (options.IsTrial && table == StartObstacle.Trial)),
+                it.All(table => table == StartObstacle.Restoring || (options.IsTrialRestore && table == StartObstacle.Trial)),
             "This database has tables, and a restore overwrites nothing: choose an empty database, or the name of a new one, with --database.",
             cancellation
         );
-        var programs = await Programs(database, cancellation);
+        var programs = await FindPrograms(database, cancellation);
         var archive = Path.Combine(backup, BackupFiles.Postgres);
-        var contents = await Contents(programs, archive);
-        await database.Run($"CREATE TABLE IF NOT EXISTS {StartObstacle.Restoring} (one integer)");
-        await new ArchiveRestore(programs, archive, PostgresEmpty.Name(options)).Run(contents, say);
-        await PostgresFiles.Load(database.Source, Path.Combine(backup, BackupFiles.PostgresFiles), cancellation);
+        var contents = await ListArchive(programs, archive);
+        await database.RunScript($"CREATE TABLE IF NOT EXISTS {StartObstacle.Restoring} (one integer)");
+        await new ArchiveRestore(programs, archive, PostgresDatabaseCreator.DatabaseName(options)).RestoreWithFallbacks(contents, say);
+        await PostgresFiles.ImportFileParts(database.ReadDataSource, Path.Combine(backup, BackupFiles.PostgresFiles), cancellation);
 
         var name = Guid.NewGuid().ToString("N");
-        arrival.Settle(name);
+        arrival.WriteDataFiles(name);
         FailurePoint.TriggerIfSelected("restore-settled");
-        await Hold(database, manifest, arrival, say, cancellation);
-        await database.Run("ANALYZE");
-        await database.Write(async session =>
+        await VerifyRestoredJournal(database, manifest, arrival, say, cancellation);
+        await database.RunScript("ANALYZE");
+        await database.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDue.Named(name)]);
-            await session.Script($"DROP TABLE {StartObstacle.Restoring}");
+            await session.Execute([RestoreDueFile.WriteNameStatement(name)]);
+            await session.RunScript($"DROP TABLE {StartObstacle.Restoring}");
             await session.Commit();
             return true;
         });
     }
 
-    private static PostgresDatabase Reach(StorageOptions options) =>
-        new(options.WithPatience(), NullLogger<PostgresDatabase>.Instance);
+    private static PostgresDatabase CreateDatabaseClient(StorageOptions options) =>
+        new(options.WithLongStatementTimeout(), NullLogger<PostgresDatabase>.Instance);
 
-    private static async Task OpenInstallation(PostgresDatabase database, CancellationToken cancellation)
+    private static async Task OpenAndCheckInstallation(PostgresDatabase database, CancellationToken cancellation)
     {
         await database.Open(cancellation);
-        await Demand(
+        await DemandTables(
             database,
             it => it.Contains("journal_head"),
             "There is no event log in this database: give the database of the installation with --database.",
             cancellation
         );
-        StartRefusedException.ThrowIf(await StartObstacle.Find(database, cancellation));
+        StartRefusedException.ThrowIfReasonGiven(await StartObstacle.FindRefusalReason(database, cancellation));
     }
 
-    private static async Task Demand(
+    private static async Task DemandTables(
         PostgresDatabase database,
         Func<IReadOnlyList<string>, bool> holds,
         string sentence,
         CancellationToken cancellation
     )
     {
-        if (!holds(await Tables.Of(database, cancellation)))
+        if (!holds(await Tables.ListNames(database, cancellation)))
         {
             throw new StartRefusedException(sentence);
         }
     }
 
     /// <summary>Lists the archive, before anything is changed: pg_restore cannot read archives of a newer pg_dump.</summary>
-    private static async Task<string> Contents(PostgresPrograms programs, string archive)
+    private static async Task<string> ListArchive(PostgresPrograms programs, string archive)
     {
         try
         {
@@ -188,17 +188,17 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         }
     }
 
-    private async Task<PostgresPrograms> Programs(PostgresDatabase database, CancellationToken cancellation)
+    private async Task<PostgresPrograms> FindPrograms(PostgresDatabase database, CancellationToken cancellation)
     {
         var versions = await database.Read(
             Statement.Of($"SELECT current_setting('server_version_num')::bigint / 10000 AS version"),
             row => row.Long("version"),
             cancellation
         );
-        return await PostgresPrograms.Find(options.Database!, (int)versions[0]);
+        return await PostgresPrograms.FindForServerVersion(options.PostgresConnectionString!, (int)versions[0]);
     }
 
-    private async Task Hold(
+    private async Task VerifyRestoredJournal(
         PostgresDatabase database,
         Manifest manifest,
         RestoreTarget arrival,
@@ -206,20 +206,20 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         CancellationToken cancellation
     )
     {
-        var found = (await database.Read(new($"SELECT {JournalState.Columns}", []), JournalState.Of, cancellation))[0];
+        var found = (await database.Read(new($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
         var isIntact = found == manifest.Journal;
         if (isIntact && arrival.JournalKey is { } key)
         {
-            var copy = options with { JournalKey = key, IsCopy = true };
+            var copy = options with { JournalKey = key, IsBackupCopy = true };
             isIntact = await JournalVerification.Run(copy, say, cancellation);
         }
 
         if (!isIntact)
         {
             throw new StartRefusedException(
-                options.IsTrial
+                options.IsTrialRestore
                     ? "The event log in the backup is not intact: check the installation with --verify, and make a new backup."
-                    : $"The event log in the backup is not intact, so no server can start on it: drop the database {PostgresEmpty.Name(options)}, and restore another backup."
+                    : $"The event log in the backup is not intact, so no server can start on it: drop the database {PostgresDatabaseCreator.DatabaseName(options)}, and restore another backup."
             );
         }
     }

@@ -13,7 +13,7 @@ internal static class PostgresFiles
     public const string Table = "file_part";
 
     /// <summary>Writes all parts as they are in a snapshot.</summary>
-    public static async Task Save(
+    public static async Task ExportFileParts(
         NpgsqlDataSource database,
         string snapshot,
         string file,
@@ -25,8 +25,8 @@ internal static class PostgresFiles
             IsolationLevel.RepeatableRead,
             cancellation
         );
-        await Run(connection, $"SET TRANSACTION SNAPSHOT '{snapshot}'", cancellation);
-        await Patient(connection, cancellation);
+        await ExecuteSql(connection, $"SET TRANSACTION SNAPSHOT '{snapshot}'", cancellation);
+        await DisableTimeouts(connection, cancellation);
         await using var from = await connection.BeginRawBinaryCopyAsync(
             $"COPY {Table} (upload, number, content) TO STDOUT (FORMAT BINARY)",
             cancellation
@@ -36,7 +36,7 @@ internal static class PostgresFiles
     }
 
     /// <summary>Reads all parts from a backup. Older ones have none, or have them in the dump.</summary>
-    public static async Task Load(NpgsqlDataSource database, string file, CancellationToken cancellation)
+    public static async Task ImportFileParts(NpgsqlDataSource database, string file, CancellationToken cancellation)
     {
         if (!File.Exists(file))
         {
@@ -45,7 +45,7 @@ internal static class PostgresFiles
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await Patient(connection, cancellation);
+        await DisableTimeouts(connection, cancellation);
         await using (
             var to = await connection.BeginRawBinaryCopyAsync(
                 $"COPY {Table} (upload, number, content) FROM STDIN (FORMAT BINARY)",
@@ -60,14 +60,14 @@ internal static class PostgresFiles
         await transaction.CommitAsync(cancellation);
     }
 
-    private static Task Patient(NpgsqlConnection connection, CancellationToken cancellation) =>
-        Run(
+    private static Task DisableTimeouts(NpgsqlConnection connection, CancellationToken cancellation) =>
+        ExecuteSql(
             connection,
             "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0",
             cancellation
         );
 
-    private static async Task Run(NpgsqlConnection connection, string sql, CancellationToken cancellation)
+    private static async Task ExecuteSql(NpgsqlConnection connection, string sql, CancellationToken cancellation)
     {
         await using var command = connection.CreateCommand();
 #pragma warning disable CA2100 // Our own texts, and the name of a snapshot.

@@ -23,7 +23,7 @@ internal sealed partial class PostgresPrograms
     {
         _folder = folder;
         NpgsqlConnectionStringBuilder builder = new(connection);
-        var places = PostgresPlace.All(builder);
+        var places = PostgresEndpoint.ParseAll(builder);
         _environment =
         [
             ("PGHOST", string.Join(',', places.Select(place => place.Host))),
@@ -33,8 +33,8 @@ internal sealed partial class PostgresPrograms
             ("PGUSER", builder.Username),
             ("PGPASSWORD", builder.Password),
             ("PGPASSFILE", builder.Passfile),
-            ("PGSSLMODE", Mode(builder.SslMode)),
-            ("PGSSLROOTCERT", builder.RootCertificate ?? Authorities(builder.SslMode)),
+            ("PGSSLMODE", FormatSslMode(builder.SslMode)),
+            ("PGSSLROOTCERT", builder.RootCertificate ?? FindRootCertificatesFile(builder.SslMode)),
             ("PGSSLCERT", builder.SslCertificate),
             ("PGSSLKEY", builder.SslKey),
             ("PGOPTIONS", builder.Options),
@@ -43,20 +43,20 @@ internal sealed partial class PostgresPrograms
 
     /// <summary>Finds the programs of the server's major version.</summary>
     /// <exception cref="StartRefusedException">They are not installed.</exception>
-    public static Task<PostgresPrograms> Find(string connection, int server) => Find(connection, server, Folders());
+    public static Task<PostgresPrograms> FindForServerVersion(string connection, int server) => FindForServerVersion(connection, server, SearchFolders());
 
     /// <summary>
     /// The same in certain folders. Other major versions are refused, also newer ones: an archive of pg_dump needs pg_restore of the same version or later, and
     /// a newer pg_restore sends settings that older servers do not know. So no pg_restore could restore a backup by a newer pg_dump on this server.
     /// </summary>
     /// <exception cref="StartRefusedException">They are not installed.</exception>
-    public static async Task<PostgresPrograms> Find(string connection, int server, IEnumerable<string> folders)
+    public static async Task<PostgresPrograms> FindForServerVersion(string connection, int server, IEnumerable<string> folders)
     {
         SortedSet<int> others = [];
         foreach (var folder in folders.Where(it => programs.All(name => File.Exists(Path.Combine(it, name)))))
         {
             PostgresPrograms found = new(folder, connection);
-            int[] versions = [await found.VersionOf(programs[0]), await found.VersionOf(programs[1])];
+            int[] versions = [await found.ReadMajorVersion(programs[0]), await found.ReadMajorVersion(programs[1])];
             if (versions.All(it => it == server))
             {
                 return found;
@@ -98,11 +98,11 @@ internal sealed partial class PostgresPrograms
     }
 
     /// <summary>The major version of a program; 0 if it cannot be determined.</summary>
-    private async Task<int> VersionOf(string program)
+    private async Task<int> ReadMajorVersion(string program)
     {
         try
         {
-            return Version().Match(await Run(program, ["--version"])) is { Success: true } match
+            return VersionPattern().Match(await Run(program, ["--version"])) is { Success: true } match
                 ? int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
                 : 0;
         }
@@ -112,7 +112,7 @@ internal sealed partial class PostgresPrograms
         }
     }
 
-    private static IEnumerable<string> Folders()
+    private static IEnumerable<string> SearchFolders()
     {
         const string debianFolder = "/usr/lib/postgresql";
         var path = Environment.GetEnvironmentVariable("PATH") ?? "";
@@ -127,7 +127,7 @@ internal sealed partial class PostgresPrograms
     /// <summary>
     /// The file with the authorities that the system trusts. The server's driver trusts them if no root certificate is named, and PostgreSQL's programs do not.
     /// </summary>
-    private static string? Authorities(SslMode mode)
+    private static string? FindRootCertificatesFile(SslMode mode)
     {
         string?[] files =
         [
@@ -144,7 +144,7 @@ internal sealed partial class PostgresPrograms
         return mode is SslMode.VerifyCA or SslMode.VerifyFull ? files.FirstOrDefault(File.Exists) : null;
     }
 
-    private static string Mode(SslMode mode) =>
+    private static string FormatSslMode(SslMode mode) =>
         mode switch
         {
             SslMode.VerifyCA => "verify-ca",
@@ -153,5 +153,5 @@ internal sealed partial class PostgresPrograms
         };
 
     [GeneratedRegex(@"\(PostgreSQL\) (\d+)")]
-    private static partial Regex Version();
+    private static partial Regex VersionPattern();
 }

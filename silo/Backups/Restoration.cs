@@ -12,9 +12,9 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
     /// <exception cref="StartRefusedException">The backup is incomplete, or the target is not empty.</exception>
     public async Task Run(string backup, bool isKeyLost, Action<string> say, CancellationToken cancellation)
     {
-        backup = await RegularBackups.Choose(backup, ProcessClock.Current.GetUtcNow(), say, cancellation);
+        backup = await RegularBackups.ChooseBackupToRestore(backup, ProcessClock.Current.GetUtcNow(), say, cancellation);
         var manifest = Manifest.Read(backup);
-        if (manifest.Database != copy.Kind)
+        if (manifest.Database != copy.DatabaseKind)
         {
             throw new StartRefusedException(
                 manifest.Database == "sqlite"
@@ -23,14 +23,14 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
             );
         }
 
-        await manifest.Compare(backup, cancellation);
-        if (options.Database is null)
+        await manifest.VerifyFiles(backup, cancellation);
+        if (options.PostgresConnectionString is null)
         {
-            await SqliteLeftover.Delete(options, cancellation);
+            await SqliteLeftover.DeleteIfEmpty(options, cancellation);
         }
 
         RestoreTarget arrival = new(options.DataFolder, backup, secrets, isKeyLost);
-        var hasErasures = arrival.HasErasures;
+        var hasErasures = arrival.HasErasureLog;
         PrivateFolder.Create(options.DataFolder);
         await copy.Restore(backup, manifest, arrival, say, cancellation);
         say(

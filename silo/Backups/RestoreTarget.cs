@@ -25,23 +25,23 @@ internal sealed class RestoreTarget
         _given = given;
         _copied = new(backup, journalKey: null, keysSecret: null);
         _isKeyLost = isKeyLost;
-        StartRefusedException.ThrowIf(FindObstacle());
+        StartRefusedException.ThrowIfReasonGiven(FindRefusalReason());
     }
 
-    private string? FindObstacle()
+    private string? FindRefusalReason()
     {
         var entries = Directory.Exists(_folder) ? Directory.GetFileSystemEntries(_folder) : [];
-        if (entries.Select(Path.GetFileName).FirstOrDefault(it => !BackupFiles.MayBeThere(it!)) is { } unexpected)
+        if (entries.Select(Path.GetFileName).FirstOrDefault(it => !BackupFiles.MayExistBeforeRestore(it!)) is { } unexpected)
         {
             return $"The data folder '{_folder}' contains '{unexpected}', and a restore overwrites nothing: choose an empty folder with --data.";
         }
 
-        if (Differ(_given.JournalKey, _copied.JournalKey))
+        if (AreKnownAndDifferent(_given.JournalKey, _copied.JournalKey))
         {
             return $"The journal.key in '{_folder}' differs from the one in the backup: remove the wrong one.";
         }
 
-        if (Differ(_given.KeysSecret, _copied.KeysSecret))
+        if (AreKnownAndDifferent(_given.KeysSecret, _copied.KeysSecret))
         {
             return $"The keys.secret in '{_folder}' differs from the one in the backup: remove the wrong one.";
         }
@@ -51,7 +51,7 @@ internal sealed class RestoreTarget
             return $"The backup does not contain the secrets: put journal.key and keys.secret into '{_folder}', and restore again. If journal.key is lost, add --replace-journal-key.";
         }
 
-        if (IsNewer(There, InBackup) is null)
+        if (ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) is null)
         {
             return $"The anchors.log in '{_folder}' belongs to another event log, or to one that continued after another restore: choose another folder with --data, or remove that file.";
         }
@@ -65,50 +65,50 @@ internal sealed class RestoreTarget
     /// <summary>True if the API key secret is available, too. The next start needs it.</summary>
     public bool HasKeysSecret => _given.KeysSecret is not null || _copied.KeysSecret is not null;
 
-    private string There => Path.Combine(_folder, DataFiles.Anchors);
+    private string TargetAnchorsPath => Path.Combine(_folder, DataFiles.Anchors);
 
-    private string InBackup => Path.Combine(_backup, DataFiles.Anchors);
+    private string BackupAnchorsPath => Path.Combine(_backup, DataFiles.Anchors);
 
     /// <summary>True if <c>erased.log</c> was put into the data folder. The one in the backup lacks later erasures.</summary>
-    public bool HasErasures => File.Exists(Erased);
+    public bool HasErasureLog => File.Exists(ErasureLogPath);
 
-    private string Erased => Path.Combine(_folder, DataFiles.Erased);
+    private string ErasureLogPath => Path.Combine(_folder, DataFiles.Erased);
 
     /// <summary>Copies the more complete anchors into another folder, for verification.</summary>
     public void CopyAnchors(string folder)
     {
-        AnchorFile newest = new(IsNewer(There, InBackup) == true ? There : InBackup);
-        newest.CopyTo(Path.Combine(folder, DataFiles.Anchors), Comparable(newest));
+        AnchorFile newest = new(ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) == true ? TargetAnchorsPath : BackupAnchorsPath);
+        newest.CopyTo(Path.Combine(folder, DataFiles.Anchors), ApplicableAnchorsLength(newest));
     }
 
     /// <summary>Writes secrets and anchors, and finally the file that makes the next start begin a new epoch.</summary>
     /// <param name="name">The name of this restore, which the database has, too.</param>
-    public void Settle(string name)
+    public void WriteDataFiles(string name)
     {
-        Write(DataFiles.JournalKey, _given.JournalKey, _copied.JournalKey);
-        Write(DataFiles.KeysSecret, _given.KeysSecret, _copied.KeysSecret);
-        if (IsNewer(There, InBackup) == false)
+        WriteSecretIfMissing(DataFiles.JournalKey, _given.JournalKey, _copied.JournalKey);
+        WriteSecretIfMissing(DataFiles.KeysSecret, _given.KeysSecret, _copied.KeysSecret);
+        if (ContinuesOtherFile(TargetAnchorsPath, BackupAnchorsPath) == false)
         {
-            File.Delete(There);
-            new AnchorFile(InBackup).CopyTo(There);
+            File.Delete(TargetAnchorsPath);
+            new AnchorFile(BackupAnchorsPath).CopyTo(TargetAnchorsPath);
         }
 
-        if (!HasErasures)
+        if (!HasErasureLog)
         {
-            new ErasureFile(Path.Combine(_backup, DataFiles.Erased)).CopyTo(Erased);
+            new ErasureFile(Path.Combine(_backup, DataFiles.Erased)).CopyTo(ErasureLogPath);
         }
 
-        RestoreDue.Write(_folder, name, Comparable(new(There)));
-        Durable.Flush(_folder);
+        RestoreDueFile.Write(_folder, name, ApplicableAnchorsLength(new(TargetAnchorsPath)));
+        DurableFiles.SyncToDisk(_folder);
     }
 
-    private static bool Differ(string? one, string? other) => one is not null && other is not null && one != other;
+    private static bool AreKnownAndDifferent(string? one, string? other) => one is not null && other is not null && one != other;
 
     /// <summary>The length of the anchors that apply to the backup, in bytes. Anchors after a later restore belong to another event log.</summary>
-    private long Comparable(AnchorFile anchors) =>
-        new AnchorFile(InBackup).Length() is > 0 and var known ? anchors.LengthToRestore(known) : anchors.Length();
+    private long ApplicableAnchorsLength(AnchorFile anchors) =>
+        new AnchorFile(BackupAnchorsPath).Length() is > 0 and var known ? anchors.LengthBeforeNextRestore(known) : anchors.Length();
 
-    private void Write(string name, string? given, string? copied)
+    private void WriteSecretIfMissing(string name, string? given, string? copied)
     {
         if (given is null && copied is not null)
         {
@@ -117,7 +117,7 @@ internal sealed class RestoreTarget
     }
 
     /// <summary>True if the first file continues the other, false if the other continues the first, null if they differ.</summary>
-    private static bool? IsNewer(string file, string other)
+    private static bool? ContinuesOtherFile(string file, string other)
     {
         var length = new AnchorFile(file).Length();
         var rest = new AnchorFile(other).Length();

@@ -50,12 +50,12 @@ internal static class ScratchDatabase
 
     /// <summary>Runs work that fills the database, and empties it again however the work ends.</summary>
     /// <exception cref="StartRefusedException">It cannot be reached, is in use, or is not empty.</exception>
-    public static async Task Use(StorageOptions options, Func<Task> work, CancellationToken cancellation)
+    public static async Task UseAndEmpty(StorageOptions options, Func<Task> work, CancellationToken cancellation)
     {
-        await PostgresInspection.Run(options, cancellation);
-        await using var pool = PostgresPool.ForLocks(options.WithPatience());
-        await using var locked = await pool.Source.OpenConnectionAsync(cancellation);
-        await Claim(locked);
+        await PostgresInspection.InspectAndReadLimits(options, cancellation);
+        await using var pool = PostgresPool.ForLocks(options.WithLongStatementTimeout());
+        await using var locked = await pool.DataSource.OpenConnectionAsync(cancellation);
+        await TakeAdvisoryLock(locked);
         try
         {
             await work();
@@ -63,16 +63,16 @@ internal static class ScratchDatabase
         finally
         {
             // On a new connection, because the failure may have been a restart of the database.
-            await using var connection = await pool.Source.OpenConnectionAsync(CancellationToken.None);
-            await Run(connection, DropCopy);
+            await using var connection = await pool.DataSource.OpenConnectionAsync(CancellationToken.None);
+            await ExecuteScalar(connection, DropCopy);
         }
     }
 
-    private static async Task Claim(NpgsqlConnection connection)
+    private static async Task TakeAdvisoryLock(NpgsqlConnection connection)
     {
         try
         {
-            await Run(connection, FormattableString.Invariant($"SELECT pg_advisory_lock({LockKey})"));
+            await ExecuteScalar(connection, FormattableString.Invariant($"SELECT pg_advisory_lock({LockKey})"));
         }
         catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.LockNotAvailable)
         {
@@ -82,18 +82,18 @@ internal static class ScratchDatabase
             );
         }
 
-        await Run(connection, DropCopy);
-        if (await Run(connection, HasTables) is true)
+        await ExecuteScalar(connection, DropCopy);
+        if (await ExecuteScalar(connection, HasTables) is true)
         {
             throw new StartRefusedException(
                 $"The database {connection.Database} has tables, and a trial restore overwrites nothing: name an empty one with --scratch-database."
             );
         }
 
-        await Run(connection, $"CREATE TABLE {StartObstacle.Trial} AS {OwnObjects}");
+        await ExecuteScalar(connection, $"CREATE TABLE {StartObstacle.Trial} AS {OwnObjects}");
     }
 
-    private static async Task<object?> Run(NpgsqlConnection connection, string sql)
+    private static async Task<object?> ExecuteScalar(NpgsqlConnection connection, string sql)
     {
         await using NpgsqlCommand command = new(sql, connection);
         return await command.ExecuteScalarAsync();

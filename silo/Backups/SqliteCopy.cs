@@ -11,13 +11,13 @@ namespace NetworkBackend.Silo.Backups;
 /// <summary>Copies an SQLite file while it is in use, as a consistent snapshot without erased data.</summary>
 internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDatabaseCopy
 {
-    public string Kind => "sqlite";
+    public string DatabaseKind => "sqlite";
 
-    public async Task<long> EstimateSize(CancellationToken cancellation)
+    public async Task<long> EstimateBytes(CancellationToken cancellation)
     {
-        options.DemandDatabase();
+        options.EnsureDatabaseExists();
         secrets.DemandJournalKey();
-        await using var database = Reach(options with { ReadOnly = true });
+        await using var database = CreateDatabaseClient(options with { IsReadOnly = true });
         var usedPages = Statement.Of(
             $"""
             SELECT (page_count - freelist_count) * page_size AS bytes
@@ -27,32 +27,32 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         return (await database.Read(usedPages, row => row.Long("bytes"), cancellation))[0];
     }
 
-    public async Task<JournalState> Take(string folder, CancellationToken cancellation)
+    public async Task<JournalState> TakeSnapshot(string folder, CancellationToken cancellation)
     {
-        options.DemandDatabase();
+        options.EnsureDatabaseExists();
         secrets.DemandJournalKey();
         var copy = Path.Combine(folder, DataFiles.Sqlite);
         await PrivateFile.Open(copy, FileMode.CreateNew).DisposeAsync();
-        await using (var database = Reach(options with { ReadOnly = true }))
+        await using (var database = CreateDatabaseClient(options with { IsReadOnly = true }))
         {
             using PreparedConnection connection = new(
                 database.ConnectionString,
-                SqliteDialect.Settings(options with { ReadOnly = true })
+                SqliteDialect.ConnectionPragmas(options with { IsReadOnly = true })
             );
             connection.Execute(Statement.Of($"VACUUM INTO {copy}"));
         }
 
-        await using var copied = Reach(options with { ReadOnly = true, DataFolder = folder });
-        return (await copied.Read(new($"SELECT {JournalState.Columns}", []), JournalState.Of, cancellation))[0];
+        await using var copied = CreateDatabaseClient(options with { IsReadOnly = true, DataFolder = folder });
+        return (await copied.Read(new($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
     }
 
-    public Task Verify(string folder, Action<string> say, CancellationToken cancellation) =>
-        Verify(folder, secrets.DemandJournalKey(), say, cancellation);
+    public Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation) =>
+        VerifyCopy(folder, secrets.DemandJournalKey(), say, cancellation);
 
-    public async Task Note(Func<IDatabase, Task> write)
+    public async Task WriteToOriginal(Func<IDatabase, Task> write)
     {
-        options.DemandDatabase();
-        await using var database = Reach(options);
+        options.EnsureDatabaseExists();
+        await using var database = CreateDatabaseClient(options);
         await write(database);
     }
 
@@ -66,34 +66,34 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     )
     {
         var scratch = Path.Combine(options.DataFolder, BackupFiles.Scratch);
-        Clear(scratch);
+        DeleteFolderIfExists(scratch);
         PrivateFolder.Create(scratch);
         try
         {
             var file = Path.Combine(scratch, DataFiles.Sqlite);
             var name = Guid.NewGuid().ToString("N");
-            await Copy(Path.Combine(backup, DataFiles.Sqlite), file, cancellation);
+            await CopyFile(Path.Combine(backup, DataFiles.Sqlite), file, cancellation);
             arrival.CopyAnchors(scratch);
             if (arrival.JournalKey is { } key)
             {
-                await Verify(scratch, key, say, cancellation);
+                await VerifyCopy(scratch, key, say, cancellation);
             }
 
-            await Name(scratch, name);
-            Durable.Flush(file);
-            arrival.Settle(name);
+            await WriteRestoreName(scratch, name);
+            DurableFiles.SyncToDisk(file);
+            arrival.WriteDataFiles(name);
             FailurePoint.TriggerIfSelected("restore-settled");
-            Durable.Move(file, Path.Combine(options.DataFolder, DataFiles.Sqlite));
+            DurableFiles.Move(file, Path.Combine(options.DataFolder, DataFiles.Sqlite));
         }
         finally
         {
-            Clear(scratch);
+            DeleteFolderIfExists(scratch);
         }
     }
 
-    private static SqliteDatabase Reach(StorageOptions options) => new(options, NullLogger<SqliteDatabase>.Instance);
+    private static SqliteDatabase CreateDatabaseClient(StorageOptions options) => new(options, NullLogger<SqliteDatabase>.Instance);
 
-    private static void Clear(string folder)
+    private static void DeleteFolderIfExists(string folder)
     {
         if (Directory.Exists(folder))
         {
@@ -101,19 +101,19 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         }
     }
 
-    private static async Task Copy(string from, string to, CancellationToken cancellation)
+    private static async Task CopyFile(string from, string to, CancellationToken cancellation)
     {
         await using var source = File.OpenRead(from);
         await using var target = PrivateFile.Open(to, FileMode.CreateNew);
         await source.CopyToAsync(target, cancellation);
     }
 
-    private async Task Name(string folder, string name)
+    private async Task WriteRestoreName(string folder, string name)
     {
-        await using var database = Reach(options with { ReadOnly = false, DataFolder = folder });
-        await database.Write(async session =>
+        await using var database = CreateDatabaseClient(options with { IsReadOnly = false, DataFolder = folder });
+        await database.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDue.Named(name)]);
+            await session.Execute([RestoreDueFile.WriteNameStatement(name)]);
             await session.Commit();
             return true;
         });
@@ -130,9 +130,9 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         }
     }
 
-    private async Task Verify(string folder, string key, Action<string> say, CancellationToken cancellation)
+    private async Task VerifyCopy(string folder, string key, Action<string> say, CancellationToken cancellation)
     {
-        var copy = options with { DataFolder = folder, JournalKey = key, IsCopy = true };
+        var copy = options with { DataFolder = folder, JournalKey = key, IsBackupCopy = true };
         if (!await JournalVerification.Run(copy, say, cancellation))
         {
             throw new StartRefusedException(

@@ -8,10 +8,10 @@ namespace NetworkBackend.Silo.Backups;
 internal static class SqliteLeftover
 {
     /// <summary>Deletes the file if nothing was ever recorded in it. No server may use the folder.</summary>
-    public static async Task Delete(StorageOptions options, CancellationToken cancellation)
+    public static async Task DeleteIfEmpty(StorageOptions options, CancellationToken cancellation)
     {
         var file = Path.Combine(options.DataFolder, DataFiles.Sqlite);
-        if (!File.Exists(file) || await HasEvents(options with { ReadOnly = true }, cancellation))
+        if (!File.Exists(file) || await HasEvents(options with { IsReadOnly = true }, cancellation))
         {
             return;
         }
@@ -25,7 +25,7 @@ internal static class SqliteLeftover
     private static async Task<bool> HasEvents(StorageOptions options, CancellationToken cancellation)
     {
         await using SqliteDatabase database = new(options, NullLogger<SqliteDatabase>.Instance);
-        var tables = await Tables.Of(database, cancellation);
+        var tables = await Tables.ListNames(database, cancellation);
         if (!tables.Contains("journal"))
         {
             return false;

@@ -27,27 +27,27 @@ internal sealed class TrialRestore(
     /// <param name="scratchDatabase">For PostgreSQL: the name of an empty database on the same server, or a connection string.</param>
     /// <param name="cancellation">Interrupts it. The copy is removed all the same.</param>
     /// <exception cref="StartRefusedException">The backup could not be restored.</exception>
-    public async Task Run(string folder, string? scratchDatabase, CancellationToken cancellation)
+    public async Task RestoreAndVerify(string folder, string? scratchDatabase, CancellationToken cancellation)
     {
-        var backup = Find(folder);
+        var backup = FindBackup(folder);
         say($"Trying the backup {backup}");
         var manifest = Manifest.Read(backup);
-        var database = manifest.Database == "sqlite" ? null : ConnectionTo(scratchDatabase);
+        var database = manifest.Database == "sqlite" ? null : ScratchConnectionString(scratchDatabase);
         var known = SecretsFor(backup);
         var scratch = PrivateFolder.Create(Path.Combine(PrivateFolder.Create(options.DataFolder), BackupFiles.Trial));
-        await using (Claim(scratch))
+        await using (LockScratchFolder(scratch))
         {
             try
             {
                 var copy = options with
                 {
                     DataFolder = Path.Combine(scratch, "copy"),
-                    Database = database,
-                    Alone = true,
-                    IsTrial = true,
+                    PostgresConnectionString = database,
+                    IsSingleProcess = true,
+                    IsTrialRestore = true,
                 };
-                Task Work() => Restore(backup, manifest, known, copy, cancellation);
-                await (database is null ? Work() : ScratchDatabase.Use(copy, Work, cancellation));
+                Task Work() => RestoreAndOpenCopy(backup, manifest, known, copy, cancellation);
+                await (database is null ? Work() : ScratchDatabase.UseAndEmpty(copy, Work, cancellation));
             }
             finally
             {
@@ -60,7 +60,7 @@ internal sealed class TrialRestore(
                 $"The backup of {manifest.Began:u} can be restored: {manifest.Journal.Events} events. The copy was removed."
             )
         );
-        if (manifest.Database != original.Kind)
+        if (manifest.Database != original.DatabaseKind)
         {
             say(
                 "/drift does not show this trial, because the installation has another kind of database than the backup."
@@ -68,10 +68,10 @@ internal sealed class TrialRestore(
             return;
         }
 
-        await Note();
+        await RecordTrialTime();
     }
 
-    private static FileStream Claim(string scratch)
+    private static FileStream LockScratchFolder(string scratch)
     {
         var file = Path.Combine(scratch, DataFiles.Lock);
         try
@@ -85,7 +85,7 @@ internal sealed class TrialRestore(
     }
 
     /// <summary>A full disk would stop the real server. Migrations can write the whole copy once more.</summary>
-    private static void DemandRoom(string backup, string folder)
+    private static void DemandDiskSpace(string backup, string folder)
     {
         FileInfo file = new(Path.Combine(backup, DataFiles.Sqlite));
         if (file.Exists && new DriveInfo(folder).AvailableFreeSpace < 2 * file.Length)
@@ -98,18 +98,18 @@ internal sealed class TrialRestore(
         }
     }
 
-    private static async Task Open(StorageOptions copy, string keysSecret, CancellationToken cancellation)
+    private static async Task OpenCopy(StorageOptions copy, string keysSecret, CancellationToken cancellation)
     {
         await using var services = new ServiceCollection()
             .AddLogging()
-            .AddNetworkStorage(copy.WithPatience())
+            .AddNetworkStorage(copy.WithLongStatementTimeout())
             .AddNetworkGrains()
             .BuildServiceProvider();
         await services.GetRequiredService<StorageStart>().Prepare(cancellation);
         SiloSettings settings = new() { DataFolder = copy.DataFolder, KeysSecret = keysSecret };
         try
         {
-            await new KeySecrets(settings, services.GetRequiredService<IDatabase>()).Prepare();
+            await new KeySecrets(settings, services.GetRequiredService<IDatabase>()).LoadOrCreate();
         }
         catch (StartRefusedException error)
         {
@@ -120,20 +120,20 @@ internal sealed class TrialRestore(
         }
     }
 
-    private string Find(string folder)
+    private string FindBackup(string folder)
     {
         if (File.Exists(Path.Combine(folder, Manifest.Name)))
         {
             return folder;
         }
 
-        return RegularBackups.NewestIn(folder, clock.GetUtcNow())
+        return RegularBackups.NewestPathIn(folder, clock.GetUtcNow())
             ?? throw new StartRefusedException(
                 $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
             );
     }
 
-    private string ConnectionTo(string? scratchDatabase)
+    private string ScratchConnectionString(string? scratchDatabase)
     {
         if (string.IsNullOrWhiteSpace(scratchDatabase))
         {
@@ -145,18 +145,18 @@ internal sealed class TrialRestore(
         if (scratchDatabase.Contains('=', StringComparison.Ordinal))
         {
             // Refuses a malformed one without showing its password.
-            _ = DatabaseNames.Of(new() { DataFolder = options.DataFolder, Database = scratchDatabase });
+            _ = DatabaseNames.Describe(new() { DataFolder = options.DataFolder, PostgresConnectionString = scratchDatabase });
             return scratchDatabase;
         }
 
-        return options.Database is null
+        return options.PostgresConnectionString is null
             ? throw new StartRefusedException(
                 "--scratch-database names no server: give a whole connection string, or --database, too."
             )
-            : new NpgsqlConnectionStringBuilder(options.Database) { Database = scratchDatabase }.ConnectionString;
+            : new NpgsqlConnectionStringBuilder(options.PostgresConnectionString) { Database = scratchDatabase }.ConnectionString;
     }
 
-    private async Task Restore(
+    private async Task RestoreAndOpenCopy(
         string backup,
         Manifest manifest,
         Secrets known,
@@ -169,10 +169,10 @@ internal sealed class TrialRestore(
             Directory.Delete(copy.DataFolder, recursive: true); // left by a trial that was killed
         }
 
-        await manifest.Compare(backup, cancellation);
-        DemandRoom(backup, PrivateFolder.Create(copy.DataFolder));
+        await manifest.VerifyFiles(backup, cancellation);
+        DemandDiskSpace(backup, PrivateFolder.Create(copy.DataFolder));
         copy = copy with { JournalKey = known.JournalKey };
-        IDatabaseCopy target = copy.Database is null ? new SqliteCopy(copy, known) : new PostgresCopy(copy);
+        IDatabaseCopy target = copy.PostgresConnectionString is null ? new SqliteCopy(copy, known) : new PostgresCopy(copy);
         await target.Restore(
             backup,
             manifest,
@@ -181,7 +181,7 @@ internal sealed class TrialRestore(
             cancellation
         );
         cancellation.ThrowIfCancellationRequested();
-        await Open(copy, known.DemandKeysSecret(), cancellation);
+        await OpenCopy(copy, known.DemandKeysSecret(), cancellation);
     }
 
     /// <summary>The installation's own secrets come first, so that the backup of another one proves nothing.</summary>
@@ -198,11 +198,11 @@ internal sealed class TrialRestore(
     }
 
     /// <summary>The proof holds without it, as on another machine.</summary>
-    private async Task Note()
+    private async Task RecordTrialTime()
     {
         try
         {
-            await original.Note(database => BackupNote.Tried.Write(database, clock.GetUtcNow()));
+            await original.WriteToOriginal(database => BackupTimestamp.LastTrialRestore.WriteTime(database, clock.GetUtcNow()));
         }
         catch (Exception error)
             when (error is StartRefusedException or StorageException or StatementFailedException or DbException)

@@ -16,31 +16,31 @@ namespace NetworkBackend.Silo.Demo;
 /// </summary>
 internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 {
-    public Task LoadPast(DemoFile demo, CancellationToken cancellation) =>
+    public Task CreatePastActivities(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll(
-            Organised(demo)
+            ActivitiesWithOrganisers(demo)
                 .Where(it => it.Period is not null)
                 .Select(async activity =>
                 {
                     await Propose(demo, activity, cancellation);
-                    await Confirm(activity, cancellation);
+                    await ConfirmAndApplyChange(activity, cancellation);
                 })
         );
 
-    public Task ProposeComing(DemoFile demo, CancellationToken cancellation) =>
+    public Task ProposeUpcoming(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll(
-            Organised(demo).Where(it => it.DaysAhead is not null).Select(it => Propose(demo, it, cancellation))
+            ActivitiesWithOrganisers(demo).Where(it => it.DaysAhead is not null).Select(it => Propose(demo, it, cancellation))
         );
 
     /// <summary>Confirms those that are more than proposals, which puts them into the feeds.</summary>
-    public Task AnnounceComing(DemoFile demo, CancellationToken cancellation) =>
+    public Task AnnounceUpcoming(DemoFile demo, CancellationToken cancellation) =>
         Task.WhenAll(
-            Organised(demo)
+            ActivitiesWithOrganisers(demo)
                 .Where(it => it is { DaysAhead: not null, State: not ActivityState.Proposed })
-                .Select(it => Confirm(it, cancellation))
+                .Select(it => ConfirmAndApplyChange(it, cancellation))
         );
 
-    private static IEnumerable<DemoFile.Activity> Organised(DemoFile demo) =>
+    private static IEnumerable<DemoFile.Activity> ActivitiesWithOrganisers(DemoFile demo) =>
         (demo.Activities ?? []).Where(it => !OrganisersOf(demo, it).IsEmpty);
 
     private static ActivityId IdOf(DemoFile.Activity activity) => new($"act-{Digest.Of(activity.Id, 20)}");
@@ -62,22 +62,22 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             format,
             TimeOf(activity),
             [],
-            [.. organisers[1..], .. DemoSteps.Ids(activity.Invited)],
+            [.. organisers[1..], .. DemoSteps.ToOrganisationIds(activity.Invited)],
             pools,
             SeatRules.Usual
         );
-        DemoSteps.Check(await grain.Propose(DemoSteps.CommandFor("propose", activity.Id), proposal, cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Propose(DemoSteps.CommandFor("propose", activity.Id), proposal, cancellation));
         var acceptances = organisers[1..]
             .Select(centre =>
                 grain.Accept(DemoSteps.CommandFor("arrange", $"{activity.Id}/{centre}"), centre, cancellation)
             );
-        Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.Check);
+        Array.ForEach(await Task.WhenAll(acceptances), DemoSteps.ThrowIfRefused);
     }
 
-    private async Task Confirm(DemoFile.Activity activity, CancellationToken cancellation)
+    private async Task ConfirmAndApplyChange(DemoFile.Activity activity, CancellationToken cancellation)
     {
         var grain = grains.Activity(IdOf(activity));
-        DemoSteps.Check(await grain.Confirm(DemoSteps.CommandFor("confirm", activity.Id), null, cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Confirm(DemoSteps.CommandFor("confirm", activity.Id), null, cancellation));
         if (activity.WhyChanged is { } why)
         {
             ShapeChange change = new(
@@ -89,7 +89,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 Unanswered.Keep,
                 why
             );
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grain.Reshape(
                     DemoSteps.CommandFor("reshape", activity.Id),
                     basedOn: null,
@@ -100,10 +100,10 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             );
         }
 
-        await Finish(grain, IdOf(activity), activity, cancellation);
+        await AdvanceToFinalState(grain, IdOf(activity), activity, cancellation);
     }
 
-    private async Task Finish(
+    private async Task AdvanceToFinalState(
         IActivityGrain grain,
         ActivityId id,
         DemoFile.Activity activity,
@@ -112,19 +112,19 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
     {
         if (activity.State == ActivityState.Open)
         {
-            DemoSteps.Check(await grain.Open(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation));
-            await SignUp(grain, activity, cancellation);
+            DemoSteps.ThrowIfRefused(await grain.Open(DemoSteps.CommandFor("open-activity", activity.Id), null, cancellation));
+            await SignUpParticipants(grain, activity, cancellation);
             await DemoSteps.DeliverOutbox(grain, clock, cancellation);
         }
         else if (activity.State is ActivityState.Held or ActivityState.Reported)
         {
-            DemoSteps.Check(await grain.Hold(DemoSteps.CommandFor("hold", activity.Id), null, cancellation));
+            DemoSteps.ThrowIfRefused(await grain.Hold(DemoSteps.CommandFor("hold", activity.Id), null, cancellation));
         }
 
         foreach (var (i, question) in (activity.GroupWork ?? []).Index())
         {
             PartText text = new(question.Asked, $"{question.Answers} svar.");
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grains
                     .Proceedings(id)
                     .Write(
@@ -139,12 +139,12 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 
         if (activity.State == ActivityState.Reported)
         {
-            DemoSteps.Check(await grain.Report(DemoSteps.CommandFor("report", activity.Id), null, cancellation));
+            DemoSteps.ThrowIfRefused(await grain.Report(DemoSteps.CommandFor("report", activity.Id), null, cancellation));
         }
     }
 
     /// <summary>Nobody has an e-mail address, so nothing is sent, and a seat that becomes free is a task: somebody has to ring.</summary>
-    private static async Task SignUp(IActivityGrain grain, DemoFile.Activity activity, CancellationToken cancellation)
+    private static async Task SignUpParticipants(IActivityGrain grain, DemoFile.Activity activity, CancellationToken cancellation)
     {
         List<RegistrationId> entered = [];
         foreach (var number in Enumerable.Range(1, activity.SignUps))
@@ -169,13 +169,13 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
                 registration,
                 cancellation
             );
-            DemoSteps.Check(outcome);
+            DemoSteps.ThrowIfRefused(outcome);
             entered.Add(outcome.Value!.Id);
         }
 
         foreach (var (index, id) in entered.Take(activity.Cancellations).Index())
         {
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grain.Cancel(DemoSteps.CommandFor("cancel", $"{activity.Id}/{index}"), id, cancellation)
             );
         }
@@ -208,7 +208,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         var summary = string.Join(" ", sentences.OfType<string>());
         return new(
             Kind: activity.Kind,
-            Title: demo.Marked(OrganisersOf(demo, activity)[0].Value, activity.Title),
+            Title: demo.MarkTitleIfExample(OrganisersOf(demo, activity)[0].Value, activity.Title),
             Language: "nb",
             Summary: summary.Length == 0 ? null : summary,
             Series: activity.Series,
@@ -234,7 +234,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             return new(Starts: null, Ends: null, activity.Period);
         }
 
-        var day = DemoDates.WorkingDay(clock.GetUtcNow(), days);
+        var day = DemoDates.WorkingDayAhead(clock.GetUtcNow(), days);
         return new(
             new Moment(null, day.ToDateTime(new TimeOnly(9, 0))),
             new Moment(null, day.ToDateTime(new TimeOnly(16, 0))),

@@ -10,13 +10,13 @@ namespace NetworkBackend.Silo.Demo;
 internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock)
 {
     /// <summary>Does everything that makes no entry in a feed.</summary>
-    public Task Prepare(DemoFile demo, CancellationToken cancellation) =>
-        Task.WhenAll((demo.Consultations ?? []).Select(it => Prepare(demo, it, cancellation)));
+    public Task PrepareWithoutPublishing(DemoFile demo, CancellationToken cancellation) =>
+        Task.WhenAll((demo.Consultations ?? []).Select(it => PrepareWithoutPublishing(demo, it, cancellation)));
 
     public async Task Submit(DemoFile.Consultation hearing, CancellationToken cancellation)
     {
         var grain = GrainOf(hearing);
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grain.Submit(
                 DemoSteps.CommandFor("submit", hearing.Id),
                 new(
@@ -30,7 +30,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
                 cancellation
             )
         );
-        DemoSteps.Check(await grain.Close(DemoSteps.CommandFor("close", hearing.Id), cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Close(DemoSteps.CommandFor("close", hearing.Id), cancellation));
 
         // Later items must be newer in the feeds.
         await DemoSteps.DeliverOutbox(grain, clock, cancellation);
@@ -39,26 +39,26 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     private IConsultationGrain GrainOf(DemoFile.Consultation hearing) =>
         grains.Consultation(new($"con-{Digest.Of(hearing.Id, 20)}"));
 
-    private async Task Prepare(DemoFile demo, DemoFile.Consultation hearing, CancellationToken cancellation)
+    private async Task PrepareWithoutPublishing(DemoFile demo, DemoFile.Consultation hearing, CancellationToken cancellation)
     {
         var grain = GrainOf(hearing);
         var lead = new OrganisationId(hearing.Lead);
-        var centres = DemoSteps.Ids(hearing.Centres);
+        var centres = DemoSteps.ToOrganisationIds(hearing.Centres);
         ConsultationProfile profile = new(
-            demo.Marked(hearing.Lead, hearing.Title),
+            demo.MarkTitleIfExample(hearing.Lead, hearing.Title),
             hearing.Issuer,
             null,
             [.. (hearing.Documents ?? []).Select(it => new ConsultationDocument(it.Title, it.Url))],
             [.. hearing.Questions ?? []]
         );
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grain.Discover(
                 DemoSteps.CommandFor("discover", hearing.Id),
                 new(lead, profile, DeadlineOf(hearing), PlanRule.Usual),
                 cancellation
             )
         );
-        DemoSteps.Check(await grain.Open(DemoSteps.CommandFor("open", hearing.Id), cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Open(DemoSteps.CommandFor("open", hearing.Id), cancellation));
         NewResponse response = new(
             lead,
             centres,
@@ -71,7 +71,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             LeadFinishes = hearing.Deadline is null,
             Asks = hearing.Signing,
         };
-        DemoSteps.Check(await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation));
+        DemoSteps.ThrowIfRefused(await grain.BeginResponse(DemoSteps.CommandFor("respond", hearing.Id), response, cancellation));
         if (hearing.Deadline is not null)
         {
             await CollectSignatures(hearing, centres, cancellation);
@@ -85,9 +85,9 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     )
     {
         var grain = GrainOf(hearing);
-        DemoSteps.Check(await grain.Freeze(DemoSteps.CommandFor("freeze", hearing.Id), cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Freeze(DemoSteps.CommandFor("freeze", hearing.Id), cancellation));
         var signing = await grain.BeginSigning(DemoSteps.CommandFor("signing", hearing.Id), cancellation);
-        DemoSteps.Check(signing);
+        DemoSteps.ThrowIfRefused(signing);
         GivenVerdict verdict = new(
             Verdict.Sign,
             Except: [],
@@ -97,7 +97,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         );
         foreach (var centre in signers)
         {
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grain.Judge(DemoSteps.CommandFor("sign", $"{hearing.Id}/{centre}"), centre, verdict, cancellation)
             );
         }
@@ -111,7 +111,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             return new(deadline, null);
         }
 
-        var day = DemoDates.WorkingDay(clock.GetUtcNow(), consultation.DaysLeft ?? 0);
+        var day = DemoDates.WorkingDayAhead(clock.GetUtcNow(), consultation.DaysLeft ?? 0);
         return new(null, day.ToDateTime(new TimeOnly(23, 59)));
     }
 }

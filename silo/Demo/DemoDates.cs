@@ -10,7 +10,7 @@ namespace NetworkBackend.Silo.Demo;
 internal static class DemoDates
 {
     /// <summary>So many days ago, but within this month.</summary>
-    public static DateTimeOffset Recent(DateTimeOffset now, int daysAgo)
+    public static DateTimeOffset DaysAgoWithinMonth(DateTimeOffset now, int daysAgo)
     {
         var today = Oslo.DayOf(now);
         var day = today.AddDays(-Math.Min(daysAgo, today.Day - 1));
@@ -19,7 +19,7 @@ internal static class DemoDates
     }
 
     /// <summary>The first working day that is at least so many days ahead.</summary>
-    public static DateOnly WorkingDay(DateTimeOffset now, int daysAhead)
+    public static DateOnly WorkingDayAhead(DateTimeOffset now, int daysAhead)
     {
         var day = Oslo.DayOf(now).AddDays(daysAhead);
         while (
@@ -34,11 +34,8 @@ internal static class DemoDates
         return day;
     }
 
-    /// <summary>
-    /// Answers "as usual" for each season that the desk asks about while the hours count as checked.
-    /// Otherwise no door is open on Christmas Eve, and every desk begins with an overdue task.
-    /// </summary>
-    public static ImmutableArray<WeeklyException> SeasonsAsUsual(DateOnly today) =>
+    /// <summary>Answers "as usual" for each season that the desk asks about while the hours count as checked. Otherwise no centre is open on Christmas Eve, and every desk begins with an overdue task.</summary>
+    public static ImmutableArray<WeeklyException> UsualHoursForSeasons(DateOnly today) =>
         [
             .. Enumerable
                 .Range(0, OpeningDays.DaysUntilUnchecked)

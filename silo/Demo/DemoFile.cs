@@ -57,15 +57,15 @@ internal sealed record DemoFile
     /// <exception cref="SiloRefusedException">One of them cannot be read.</exception>
     public static async Task<DemoFile> Read(string file, CancellationToken cancellation)
     {
-        var demo = await ReadOne(file, cancellation);
+        var demo = await ReadSingleFile(file, cancellation);
         if (demo.Extends is null)
         {
             return demo;
         }
 
-        var basis = await ReadOne(Path.Combine(Path.GetDirectoryName(file)!, demo.Extends), cancellation);
+        var basis = await ReadSingleFile(Path.Combine(Path.GetDirectoryName(file)!, demo.Extends), cancellation);
         return basis.Extends is null
-            ? basis.With(demo)
+            ? basis.MergeWith(demo)
             : throw new SiloRefusedException(
                 $"The demo network '{file}' extends a file that extends another: merge two of them."
             );
@@ -75,21 +75,21 @@ internal sealed record DemoFile
     /// Marks a title if it belongs to an example centre. Pages, feeds, calendars, e-mails and files all have the title,
     /// so none of them has to know about examples.
     /// </summary>
-    public string Marked(string centre, string title, string language = "nb")
+    public string MarkTitleIfExample(string centre, string title, string language = "nb")
     {
         var mark = language == "en" ? "Example: " : "Eksempel: ";
         var isExample = Examples.Contains(centre);
         return isExample && !title.StartsWith(mark, StringComparison.Ordinal) ? mark + title : title;
     }
 
-    /// <summary>A centre's text and its translation, both <see cref="Marked"/>.</summary>
-    public ImmutableArray<UpdateText> TextsOf(string centre, UpdateText text, Translation? english)
+    /// <summary>A centre's text and its translation, both <see cref="MarkTitleIfExample"/>.</summary>
+    public ImmutableArray<UpdateText> MarkedTextsOf(string centre, UpdateText text, Translation? english)
     {
         UpdateText[] texts = english is null ? [text] : [text, new("en", english.Title, english.Text)];
-        return [.. texts.Select(it => it with { Title = Marked(centre, it.Title, it.Language) })];
+        return [.. texts.Select(it => it with { Title = MarkTitleIfExample(centre, it.Title, it.Language) })];
     }
 
-    private DemoFile With(DemoFile more) =>
+    private DemoFile MergeWith(DemoFile more) =>
         new()
         {
             Leader = more.Leader ?? Leader,
@@ -102,7 +102,7 @@ internal sealed record DemoFile
             Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
         };
 
-    private static async Task<DemoFile> ReadOne(string file, CancellationToken cancellation)
+    private static async Task<DemoFile> ReadSingleFile(string file, CancellationToken cancellation)
     {
         try
         {
@@ -136,7 +136,7 @@ internal sealed record DemoFile
         bool Example = false
     );
 
-    /// <summary>The opening hours of an example. Real centres write their own: an invented one would send people to a closed door.</summary>
+    /// <summary>The opening hours of an example. Real centres write their own: invented hours would send people to a closed centre.</summary>
     internal sealed record Hours(
         Visits Visits,
         IReadOnlyList<Time> Times,

@@ -7,7 +7,7 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>Stores the demo network's files. Each has its text beside it, because reading it from the PDF would delay the first start.</summary>
 internal sealed class DemoFiles(IGrainFactory grains)
 {
-    public async Task<ImmutableArray<FileId>> Load(
+    public async Task<ImmutableArray<FileId>> StoreFiles(
         OrganisationId owner,
         IReadOnlyList<string> names,
         string folder,
@@ -36,7 +36,7 @@ internal sealed class DemoFiles(IGrainFactory grains)
                 (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
                 cancellation
             );
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grains
                     .File(id)
                     .Store(DemoSteps.CommandFor("file", id.Value), file.ToDraft(owner, null), cancellation)

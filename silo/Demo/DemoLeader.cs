@@ -24,22 +24,22 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
 {
     private const string GrantStep = "lead";
 
-    public static PersonId Person { get; } = new("per-exampleleader");
+    public static PersonId LeaderId { get; } = new("per-exampleleader");
 
-    public async Task Load(DemoFile demo, CancellationToken cancellation)
+    public async Task RegisterAndGrantRoles(DemoFile demo, CancellationToken cancellation)
     {
         if (demo.Leader is not { } label)
         {
             return;
         }
 
-        var person = grains.Person(Person);
-        DemoSteps.Check(
-            await person.Register(DemoSteps.CommandFor("person", Person.Value), new(label, null), cancellation)
+        var person = grains.Person(LeaderId);
+        DemoSteps.ThrowIfRefused(
+            await person.Register(DemoSteps.CommandFor("person", LeaderId.Value), new(label, null), cancellation)
         );
         foreach (var centre in demo.Examples)
         {
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new(centre), Role.Leader, cancellation)
             );
         }
@@ -47,12 +47,12 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
 
     /// <summary>Issues a chain of sign-in codes, one for each example centre that the person still leads.</summary>
     /// <returns>The first code; null if there is no such centre.</returns>
-    public async Task<string?> Link(CancellationToken cancellation)
+    public async Task<string?> IssueSignInLink(CancellationToken cancellation)
     {
         List<string> codes = [];
-        foreach (var centre in await GrantedByDemo(cancellation))
+        foreach (var centre in await CentresGrantedByDemo(cancellation))
         {
-            if (await CodeFor(centre, codes.LastOrDefault(), cancellation) is { } code)
+            if (await IssueSignInCode(centre, codes.LastOrDefault(), cancellation) is { } code)
             {
                 codes.Add(code);
             }
@@ -62,9 +62,9 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
     }
 
     /// <summary>The event log says which roles the demo itself gave. No request can have such a command id: theirs are digests.</summary>
-    private async Task<IEnumerable<OrganisationId>> GrantedByDemo(CancellationToken cancellation)
+    private async Task<IEnumerable<OrganisationId>> CentresGrantedByDemo(CancellationToken cancellation)
     {
-        var stream = $"person/p:{Person}";
+        var stream = $"person/p:{LeaderId}";
         var step = DemoSteps.CommandFor(GrantStep, "").Id;
         return await readModel.Query(
             $"SELECT command FROM journal WHERE stream = {stream} AND command LIKE {step + "%"} ORDER BY version",
@@ -74,7 +74,7 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
     }
 
     /// <summary>Null for a closed centre, and if the key is refused because the person is no longer its leader.</summary>
-    private async Task<string?> CodeFor(OrganisationId centre, string? previous, CancellationToken cancellation)
+    private async Task<string?> IssueSignInCode(OrganisationId centre, string? previous, CancellationToken cancellation)
     {
         if (await grains.Centre(centre).IsClosed(cancellation))
         {
@@ -85,7 +85,7 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
             "Sign-in link of the demo",
             centre,
             Role.Leader,
-            Person,
+            LeaderId,
             [],
             clock.GetUtcNow().AddDays(1),
             KeyPurpose.SignInLink

@@ -51,26 +51,26 @@ internal sealed class DemoNetwork(
 
         // Only the first has entries in feeds, so the order of the others does not matter.
         await Task.WhenAll(
-            LoadFeeds(demo, folder, cancellation),
-            activities.LoadPast(demo, cancellation),
-            offerings.Load(demo, cancellation),
-            leader.Load(demo, cancellation)
+            CreateAndPublishFeedItems(demo, folder, cancellation),
+            activities.CreatePastActivities(demo, cancellation),
+            offerings.CreateOfferings(demo, cancellation),
+            leader.RegisterAndGrantRoles(demo, cancellation)
         );
     }
 
-    private async Task LoadFeeds(DemoFile demo, string folder, CancellationToken cancellation)
+    private async Task CreateAndPublishFeedItems(DemoFile demo, string folder, CancellationToken cancellation)
     {
         await Task.WhenAll(
             updates.Draft(demo, folder, cancellation),
-            consultations.Prepare(demo, cancellation),
-            activities.ProposeComing(demo, cancellation)
+            consultations.PrepareWithoutPublishing(demo, cancellation),
+            activities.ProposeUpcoming(demo, cancellation)
         );
 
         // Feeds are ordered by when entries joined, so the oldest is published first.
         List<(DateTimeOffset At, Func<Task> Publish)> steps = [];
         foreach (var update in demo.Updates)
         {
-            steps.Add((updates.TimeOf(update), () => updates.Publish(update, cancellation)));
+            steps.Add((updates.PublicationTimeOf(update), () => updates.PublishWithRecommendations(update, cancellation)));
         }
 
         foreach (var consultation in (demo.Consultations ?? []).Where(it => it.Deadline is not null))
@@ -83,7 +83,7 @@ internal sealed class DemoNetwork(
             await publish();
         }
 
-        await activities.AnnounceComing(demo, cancellation);
+        await activities.AnnounceUpcoming(demo, cancellation);
     }
 
     private async Task Load(DemoFile.Centre centre, string folder, CancellationToken cancellation)
@@ -100,12 +100,12 @@ internal sealed class DemoNetwork(
             Board: null,
             Contact: centre.Contact
         );
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grains.Centre(new(centre.Id)).Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
         );
-        if (await pictures.Load(new(centre.Id), centre.Picture, folder, cancellation) is { } picture)
+        if (await pictures.StorePicture(new(centre.Id), centre.Picture, folder, cancellation) is { } picture)
         {
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grains
                     .Centre(new(centre.Id))
                     .Put(
@@ -124,21 +124,21 @@ internal sealed class DemoNetwork(
             var today = Oslo.DayOf(clock.GetUtcNow());
             WeeklyTimes week = new(
                 Times: [.. hours.Times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
-                Exceptions: centre.Example ? DemoDates.SeasonsAsUsual(today) : [],
+                Exceptions: centre.Example ? DemoDates.UsualHoursForSeasons(today) : [],
                 OnHolidays: hours.OnHolidays
             );
             CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today)
             {
                 StepFree = hours.StepFree,
             };
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grains.Hours(new(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
             );
         }
     }
 
     private async Task Load(DemoFile.Organisation organisation, CancellationToken cancellation) =>
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grains
                 .Member(new(organisation.Id))
                 .Put(
@@ -158,8 +158,8 @@ internal sealed class DemoNetwork(
     private async Task Load(DemoFile.Network network, CancellationToken cancellation)
     {
         NetworkId id = new(network.Id);
-        var from = Day(network.From ?? network.Since);
-        DemoSteps.Check(
+        var from = ParseDateOrYear(network.From ?? network.Since);
+        DemoSteps.ThrowIfRefused(
             await grains
                 .Network(id)
                 .Put(
@@ -169,7 +169,7 @@ internal sealed class DemoNetwork(
                         network.Name,
                         [.. network.Goals ?? []],
                         from,
-                        Day(network.To),
+                        ParseDateOrYear(network.To),
                         network.Purpose,
                         network.Contact,
                         network.MembersPublish
@@ -181,14 +181,14 @@ internal sealed class DemoNetwork(
             network.Members.Select(async member =>
             {
                 var membership = grains.Membership(id, new(member.Id));
-                DemoSteps.Check(
+                DemoSteps.ThrowIfRefused(
                     await membership.Invite(
                         DemoSteps.CommandFor("invite", $"{network.Id}/{member.Id}"),
                         member.Role,
                         cancellation
                     )
                 );
-                DemoSteps.Check(
+                DemoSteps.ThrowIfRefused(
                     await membership.Accept(
                         DemoSteps.CommandFor("accept", $"{network.Id}/{member.Id}"),
                         from,
@@ -200,7 +200,7 @@ internal sealed class DemoNetwork(
     }
 
     /// <summary>A date, or the first day of a year.</summary>
-    private static DateOnly? Day(string? text) =>
+    private static DateOnly? ParseDateOrYear(string? text) =>
         text switch
         {
             null => null,

@@ -5,20 +5,20 @@ using NetworkBackend.Weekly;
 
 namespace NetworkBackend.Silo.Demo;
 
-/// <summary>Creates what the example centres have every week. Real centres write their own: an invented group would send people to a closed door.</summary>
+/// <summary>Creates the offerings of the example centres. Real centres write their own: people would come in vain to an invented group.</summary>
 internal sealed class DemoOfferings(IGrainFactory grains)
 {
-    public Task Load(DemoFile demo, CancellationToken cancellation) =>
-        Task.WhenAll((demo.Offerings ?? []).Select(it => Load(demo, it, cancellation)));
+    public Task CreateOfferings(DemoFile demo, CancellationToken cancellation) =>
+        Task.WhenAll((demo.Offerings ?? []).Select(it => CreateOfferings(demo, it, cancellation)));
 
-    private async Task Load(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
+    private async Task CreateOfferings(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
     {
         var location = offering is { Town: not null, Venue: not null, Address: null }
             ? Location.At(new(offering.Centre))
             : null;
         OfferingFacts facts = new(
             offering.Kind,
-            demo.TextsOf(offering.Centre, new("nb", offering.Title, offering.Text), offering.English),
+            demo.MarkedTextsOf(offering.Centre, new("nb", offering.Title, offering.Text), offering.English),
             [.. offering.Topics ?? []],
             [.. offering.ForWhom ?? []],
             Languages: [],
@@ -35,7 +35,7 @@ internal sealed class DemoOfferings(IGrainFactory grains)
             offering.FirstTime
         );
         facts = offering.Tags is null ? facts : facts with { Tags = [.. offering.Tags] };
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grains
                 .Offering(new($"off-{Digest.Of(offering.Id, 20)}"))
                 .Create(

@@ -11,7 +11,7 @@ internal sealed class DemoPictures(IGrainFactory grains)
     private const double HeightOfWidth = 1067.0 / 1600;
 
     /// <summary>The picture's id; null without a picture.</summary>
-    public async Task<PictureId?> Load(
+    public async Task<PictureId?> StorePicture(
         OrganisationId owner,
         DemoFile.Picture? picture,
         string folder,
@@ -34,7 +34,7 @@ internal sealed class DemoPictures(IGrainFactory grains)
             files.Add(new(width, (int)Math.Round(width * HeightOfWidth), ImmutableArray.Create(content)));
         }
 
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grains
                 .Picture(id)
                 .Store(

@@ -15,10 +15,10 @@ internal static class DemoSteps
 
     public static Command CommandFor(string step, string id) => new(Caller.System, $"demo:{step}:{id}", "");
 
-    public static ImmutableArray<OrganisationId> Ids(IEnumerable<string>? ids) =>
+    public static ImmutableArray<OrganisationId> ToOrganisationIds(IEnumerable<string>? ids) =>
         [.. (ids ?? []).Select(it => new OrganisationId(it))];
 
-    public static void Check<T>(Outcome<T> outcome)
+    public static void ThrowIfRefused<T>(Outcome<T> outcome)
     {
         StartRetry.ThrowIfStillRunning(outcome.Refusal);
         if (!outcome.Succeeded)

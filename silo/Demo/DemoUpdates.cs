@@ -10,8 +10,8 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>Creates the demo network's updates, in two steps: only publishing has to happen in order.</summary>
 internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, DemoFiles files, TimeProvider clock)
 {
-    public DateTimeOffset TimeOf(DemoFile.Update update) =>
-        update.Published ?? DemoDates.Recent(clock.GetUtcNow(), update.DaysAgo);
+    public DateTimeOffset PublicationTimeOf(DemoFile.Update update) =>
+        update.Published ?? DemoDates.DaysAgoWithinMonth(clock.GetUtcNow(), update.DaysAgo);
 
     /// <summary>Drafts all updates. Those of one centre take turns, because they can share a picture or a file.</summary>
     public Task Draft(DemoFile demo, string folder, CancellationToken cancellation) =>
@@ -26,11 +26,11 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
                 })
         );
 
-    public async Task Publish(DemoFile.Update update, CancellationToken cancellation)
+    public async Task PublishWithRecommendations(DemoFile.Update update, CancellationToken cancellation)
     {
         var id = IdOf(update);
-        DemoSteps.Check(await grains.Update(id).Publish(DemoSteps.CommandFor("publish", id.Value), cancellation));
-        await Recommend(id, update.Recommendations ?? [], cancellation);
+        DemoSteps.ThrowIfRefused(await grains.Update(id).Publish(DemoSteps.CommandFor("publish", id.Value), cancellation));
+        await WriteRecommendations(id, update.Recommendations ?? [], cancellation);
     }
 
     private static UpdateId IdOf(DemoFile.Update update) =>
@@ -41,30 +41,30 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         var id = IdOf(update);
         var owner = new OrganisationId(update.Owner);
         UpdateContent content = new(
-            demo.TextsOf(update.Owner, new(update.Language, update.Title, update.Summary), update.English),
+            demo.MarkedTextsOf(update.Owner, new(update.Language, update.Title, update.Summary), update.English),
             [.. update.Topics ?? []],
             [.. update.Tags ?? []],
             [.. (update.Networks ?? []).Select(it => new NetworkId(it))],
-            Picture: await pictures.Load(owner, update.Picture, Path.Combine(folder, "pictures"), cancellation)
+            Picture: await pictures.StorePicture(owner, update.Picture, Path.Combine(folder, "pictures"), cancellation)
         )
         {
             Material = update.Material is { } kind ? new(kind, [.. update.ForWhom ?? []]) : null,
         };
-        var accepting = DemoSteps.Ids(update.JointWith);
-        UpdateDraft draft = new(owner, content, [.. accepting, .. DemoSteps.Ids(update.Invited)], TimeOf(update))
+        var accepting = DemoSteps.ToOrganisationIds(update.JointWith);
+        UpdateDraft draft = new(owner, content, [.. accepting, .. DemoSteps.ToOrganisationIds(update.Invited)], PublicationTimeOf(update))
         {
-            Files = await files.Load(owner, update.Files ?? [], Path.Combine(folder, "files"), cancellation),
+            Files = await files.StoreFiles(owner, update.Files ?? [], Path.Combine(folder, "files"), cancellation),
         };
         var grain = grains.Update(id);
-        DemoSteps.Check(await grain.Draft(DemoSteps.CommandFor("draft", id.Value), draft, cancellation));
+        DemoSteps.ThrowIfRefused(await grain.Draft(DemoSteps.CommandFor("draft", id.Value), draft, cancellation));
         foreach (var centre in accepting)
         {
             var command = DemoSteps.CommandFor("answer", $"{id}/{centre}");
-            DemoSteps.Check(await grain.Answer(command, new(centre, ConsentAnswer.Accept), cancellation));
+            DemoSteps.ThrowIfRefused(await grain.Answer(command, new(centre, ConsentAnswer.Accept), cancellation));
         }
     }
 
-    private async Task Recommend(
+    private async Task WriteRecommendations(
         UpdateId report,
         IReadOnlyList<DemoFile.Recommendation> all,
         CancellationToken cancellation
@@ -76,7 +76,7 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         }
 
         var grain = grains.Recommendations(report);
-        DemoSteps.Check(
+        DemoSteps.ThrowIfRefused(
             await grain.Write(
                 DemoSteps.CommandFor("recommend", report.Value),
                 [.. all.Select(it => new WrittenRecommendation(Number: null, it.Text, Service: null, it.Service))],
@@ -86,7 +86,7 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         foreach (var (i, recommendation) in all.Index().Where(it => it.Item.Answer is not null))
         {
             DateOnly? again = recommendation.DaysAhead is { } days ? Oslo.DayOf(clock.GetUtcNow()).AddDays(days) : null;
-            DemoSteps.Check(
+            DemoSteps.ThrowIfRefused(
                 await grain.Answer(
                     DemoSteps.CommandFor("answer-recommendation", $"{report}/{i + 1}"),
                     i + 1,

@@ -12,15 +12,15 @@ internal sealed class GrainStates(AdoNetGrainStorage storage) : IGrainStorage, I
     public void Participate(ISiloLifecycle observer) => storage.Participate(observer);
 
     public Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        Known(storage.ReadStateAsync(stateName, grainId, grainState));
+        TranslateDatabaseErrors(storage.ReadStateAsync(stateName, grainId, grainState));
 
     public Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        Known(storage.WriteStateAsync(stateName, grainId, grainState));
+        TranslateDatabaseErrors(storage.WriteStateAsync(stateName, grainId, grainState));
 
     public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        Known(storage.ClearStateAsync(stateName, grainId, grainState));
+        TranslateDatabaseErrors(storage.ClearStateAsync(stateName, grainId, grainState));
 
-    private static async Task Known(Task work)
+    private static async Task TranslateDatabaseErrors(Task work)
     {
         try
         {
@@ -28,7 +28,7 @@ internal sealed class GrainStates(AdoNetGrainStorage storage) : IGrainStorage, I
         }
         catch (DbException)
         {
-            throw Fault.Unavailable.ToException();
+            throw DatabaseFault.Unavailable.ToException();
         }
     }
 }

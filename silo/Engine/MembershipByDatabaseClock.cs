@@ -13,11 +13,11 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     /// <summary>How far the local clock is ahead of the database's, in ticks.</summary>
     private long _aheadTicks;
 
-    private TimeSpan Ahead => new(Interlocked.Read(ref _aheadTicks));
+    private TimeSpan LocalClockLead => new(Interlocked.Read(ref _aheadTicks));
 
     public async Task InitializeMembershipTableAsync(bool tryInitTableVersion, CancellationToken cancellationToken)
     {
-        await Compare(cancellationToken);
+        await MeasureClockOffset(cancellationToken);
         await table.InitializeMembershipTableAsync(tryInitTableVersion, cancellationToken);
     }
 
@@ -27,11 +27,11 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     /// <summary>Also deletes silos that died while they joined or stopped. Orleans only deletes those that were declared dead.</summary>
     public async Task CleanupDefunctSiloEntriesAsync(DateTimeOffset beforeDate, CancellationToken cancellationToken)
     {
-        await table.CleanupDefunctSiloEntriesAsync(beforeDate - Ahead, cancellationToken);
-        await database.Write(async session =>
+        await table.CleanupDefunctSiloEntriesAsync(beforeDate - LocalClockLead, cancellationToken);
+        await database.RunInTransaction(async session =>
         {
             await session.Execute(
-                $"DELETE FROM membership WHERE status <> {(long)SiloStatus.Active} AND alive_time < {beforeDate - Ahead}"
+                $"DELETE FROM membership WHERE status <> {(long)SiloStatus.Active} AND alive_time < {beforeDate - LocalClockLead}"
             );
             await session.Commit();
             return true;
@@ -39,29 +39,29 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     }
 
     public async Task<MembershipTableData> ReadRowAsync(SiloAddress key, CancellationToken cancellationToken) =>
-        Here(await table.ReadRowAsync(key, cancellationToken));
+        ToLocalClock(await table.ReadRowAsync(key, cancellationToken));
 
     public async Task<MembershipTableData> ReadAllAsync(CancellationToken cancellationToken)
     {
-        await Compare(cancellationToken);
-        return Here(await table.ReadAllAsync(cancellationToken));
+        await MeasureClockOffset(cancellationToken);
+        return ToLocalClock(await table.ReadAllAsync(cancellationToken));
     }
 
     public Task<bool> InsertRowAsync(
         MembershipEntry entry,
         TableVersion tableVersion,
         CancellationToken cancellationToken
-    ) => table.InsertRowAsync(Shifted(entry, -Ahead), tableVersion, cancellationToken);
+    ) => table.InsertRowAsync(ShiftTimes(entry, -LocalClockLead), tableVersion, cancellationToken);
 
     public Task<bool> UpdateRowAsync(
         MembershipEntry entry,
         string etag,
         TableVersion tableVersion,
         CancellationToken cancellationToken
-    ) => table.UpdateRowAsync(Shifted(entry, -Ahead), etag, tableVersion, cancellationToken);
+    ) => table.UpdateRowAsync(ShiftTimes(entry, -LocalClockLead), etag, tableVersion, cancellationToken);
 
     public Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken) =>
-        table.UpdateIAmAliveAsync(Shifted(entry, -Ahead), cancellationToken);
+        table.UpdateIAmAliveAsync(ShiftTimes(entry, -LocalClockLead), cancellationToken);
 
     // The interface also has this overload without a cancellation token.
     public Task InitializeMembershipTable(bool tryInitTableVersion) =>
@@ -86,7 +86,7 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     public Task UpdateIAmAlive(MembershipEntry entry) => UpdateIAmAliveAsync(entry, CancellationToken.None);
 
     /// <summary>Assumes that the database read its clock halfway through the round trip.</summary>
-    private async Task Compare(CancellationToken cancellation)
+    private async Task MeasureClockOffset(CancellationToken cancellation)
     {
         var before = clock.GetUtcNow();
         var rows = await database.Read(
@@ -100,25 +100,25 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
         Interlocked.Exchange(ref _aheadTicks, (halfway - databaseTime).Ticks);
     }
 
-    private MembershipTableData Here(MembershipTableData data) =>
-        new([.. data.Members.Select(it => Tuple.Create(Shifted(it.Item1, Ahead), it.Item2))], data.Version);
+    private MembershipTableData ToLocalClock(MembershipTableData data) =>
+        new([.. data.Members.Select(it => Tuple.Create(ShiftTimes(it.Item1, LocalClockLead), it.Item2))], data.Version);
 
-    private static MembershipEntry Shifted(MembershipEntry entry, TimeSpan by) =>
+    private static MembershipEntry ShiftTimes(MembershipEntry entry, TimeSpan by) =>
         new()
         {
             SiloAddress = entry.SiloAddress,
             Status = entry.Status,
-            SuspectTimes = entry.SuspectTimes?.Select(it => Tuple.Create(it.Item1, Shifted(it.Item2, by))).ToList(),
+            SuspectTimes = entry.SuspectTimes?.Select(it => Tuple.Create(it.Item1, ShiftTimes(it.Item2, by))).ToList(),
             ProxyPort = entry.ProxyPort,
             HostName = entry.HostName,
             SiloName = entry.SiloName,
             RoleName = entry.RoleName,
             UpdateZone = entry.UpdateZone,
             FaultZone = entry.FaultZone,
-            StartTime = Shifted(entry.StartTime, by),
-            IAmAliveTime = Shifted(entry.IAmAliveTime, by),
+            StartTime = ShiftTimes(entry.StartTime, by),
+            IAmAliveTime = ShiftTimes(entry.IAmAliveTime, by),
         };
 
     /// <summary>Leaves a time that was never set unchanged.</summary>
-    private static DateTime Shifted(DateTime time, TimeSpan by) => time == default ? time : time + by;
+    private static DateTime ShiftTimes(DateTime time, TimeSpan by) => time == default ? time : time + by;
 }

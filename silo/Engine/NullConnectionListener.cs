@@ -7,9 +7,9 @@ namespace NetworkBackend.Silo.Engine;
 internal sealed class NullConnectionListener : IConnectionListenerFactory
 {
     public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken) =>
-        new(new Nowhere(endpoint));
+        new(new IdleListener(endpoint));
 
-    private sealed class Nowhere(EndPoint endpoint) : IConnectionListener
+    private sealed class IdleListener(EndPoint endpoint) : IConnectionListener
     {
         private readonly TaskCompletionSource _end = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -55,24 +55,24 @@ internal static class OrleansHosting
     /// </summary>
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(3);
 
-    public static void Use(IHostApplicationBuilder builder, ClusterSettings? cluster)
+    public static void UseSilo(IHostApplicationBuilder builder, ClusterSettings? cluster)
     {
         builder.UseOrleans(silo =>
         {
             UseSystemClock(silo.Services);
             if (cluster is null)
             {
-                BeAlone(silo);
+                ConfigureSingleProcess(silo);
             }
             else
             {
-                Join(silo, cluster);
+                ConfigureCluster(silo, cluster);
             }
 
             silo.UseSystemTextJsonGrainStorageSerializer();
             silo.AddAdoNetGrainStorage("Default", (OptionsBuilder<AdoNetGrainStorageOptions> options) =>
                 options.Configure<IDatabase>(
-                    (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)
+                    (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = ProviderConnection(database)
                 )
             );
             silo.Services.AddKeyedSingleton<IGrainStorage>("Default", (services, name) =>
@@ -81,7 +81,7 @@ internal static class OrleansHosting
             silo.UseAdoNetReminderService(
                 (OptionsBuilder<AdoNetReminderTableOptions> options) =>
                     options.Configure<IDatabase>(
-                        (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)
+                        (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = ProviderConnection(database)
                     )
             );
             silo.AddActivityPropagation();
@@ -90,11 +90,11 @@ internal static class OrleansHosting
         });
     }
 
-    public static void UseClient(IHostApplicationBuilder builder, ImmutableArray<SiloName> silos) =>
+    public static void UseClusterClient(IHostApplicationBuilder builder, ImmutableArray<SiloHostAndPort> silos) =>
         builder.UseOrleansClient(client =>
         {
             UseSystemClock(client.Services);
-            client.Services.Configure<ClusterOptions>(NameCluster);
+            client.Services.Configure<ClusterOptions>(SetClusterAndServiceId);
             client.Services.AddSingleton<IGatewayListProvider>(services => new RespondingSilos(
                 new NamedSilos(silos, Dns.GetHostAddressesAsync),
                 services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Messaging),
@@ -143,16 +143,16 @@ internal static class OrleansHosting
     /// crash of all silos, those without a heartbeat for nine seconds are considered dead, and a joining silo waits
     /// that long.
     /// </summary>
-    private static void Join(ISiloBuilder silo, ClusterSettings cluster)
+    private static void ConfigureCluster(ISiloBuilder silo, ClusterSettings cluster)
     {
-        silo.Configure<ClusterOptions>(NameCluster);
+        silo.Configure<ClusterOptions>(SetClusterAndServiceId);
         silo.ConfigureEndpoints(cluster.Address, cluster.SiloPort, cluster.GatewayPort);
         silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = GatewayDropTimeout);
         silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(RespondToProbes));
         silo.UseAdoNetClustering(
             (OptionsBuilder<AdoNetClusteringSiloOptions> options) =>
                 options.Configure<IDatabase>(
-                    (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)
+                    (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = ProviderConnection(database)
                 )
         );
         silo.Services.AddSingleton<IMembershipTable>(services => new MembershipByDatabaseClock(
@@ -180,7 +180,7 @@ internal static class OrleansHosting
             );
     }
 
-    private static void NameCluster(ClusterOptions options)
+    private static void SetClusterAndServiceId(ClusterOptions options)
     {
         options.ClusterId = Service;
         options.ServiceId = Service;
@@ -192,7 +192,7 @@ internal static class OrleansHosting
             .ApplicationServices.GetRequiredService<ILocalSiloDetails>()
             .SiloAddress.ToParsableString();
         var membership = connections.ApplicationServices.GetRequiredService<IClusterMembershipService>();
-        connections.Use(next => connection => ProbeResponder.Serve(connection, next, Report));
+        connections.Use(next => connection => ProbeResponder.ServeOrPassOn(connection, next, Report));
 
         ProbeResult.Responded Report() =>
             new(
@@ -209,11 +209,11 @@ internal static class OrleansHosting
     /// How an Orleans provider reaches the database: through the connection pool of the process, or by a connection string if there is none. Orleans refuses
     /// both.
     /// </summary>
-    private static (string Invariant, DbDataSource? Source, string? Connection) Reach(IDatabase database) =>
-        (database.OrleansInvariant, database.Pool, database.Pool is null ? database.ConnectionString : null);
+    private static (string Invariant, DbDataSource? Source, string? Connection) ProviderConnection(IDatabase database) =>
+        (database.OrleansInvariant, database.OrleansDataSource, database.OrleansDataSource is null ? database.ConnectionString : null);
 
     /// <summary>Configures a single process, which opens no silo port: such a port would accept calls without authentication.</summary>
-    private static void BeAlone(ISiloBuilder silo)
+    private static void ConfigureSingleProcess(ISiloBuilder silo)
     {
         silo.UseLocalhostClustering(gatewayPort: 0, serviceId: Service, clusterId: Service);
         foreach (

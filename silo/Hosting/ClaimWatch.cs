@@ -10,7 +10,7 @@ internal sealed class ClaimWatch(DatabaseClaim claim, IHostApplicationLifetime l
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        _registration = claim.Lost.Register(lifetime.StopApplication);
+        _registration = claim.LostToken.Register(lifetime.StopApplication);
         return Task.CompletedTask;
     }
 

@@ -22,22 +22,22 @@ internal sealed partial class ClockService(
     private DateTimeOffset last;
 
     /// <summary>The check at a start. The process before may have had any time.</summary>
-    public async Task Begin(CancellationToken cancellation)
+    public async Task CheckAtStart(CancellationToken cancellation)
     {
         last = clock.Now();
         metrics.IsClockDoubted = !await watch.VerifyClock(cancellation);
-        await store.Write(TimesAhead.Correct(last), last, cancellation);
+        await store.Write(FutureDatedTimes.CorrectionStatements(last), last, cancellation);
         begun.TrySetResult();
     }
 
     /// <summary>The check while the server runs.</summary>
-    public async Task Tick(CancellationToken cancellation)
+    public async Task CheckWhileRunning(CancellationToken cancellation)
     {
         var now = clock.Now();
         metrics.IsClockDoubted = !await watch.VerifyClock(cancellation);
         if (now < last - ClockWatch.Tolerance)
         {
-            await store.Write(TimesAhead.Correct(now), now, cancellation);
+            await store.Write(FutureDatedTimes.CorrectionStatements(now), now, cancellation);
 
             // Their reminders have a stored start, too.
             await Task.WhenAll(
@@ -63,7 +63,7 @@ internal sealed partial class ClockService(
         {
             try
             {
-                await Tick(stoppingToken);
+                await CheckWhileRunning(stoppingToken);
             }
             catch (Exception error) when (error is StorageException or TimeoutException or OrleansException)
             {

@@ -26,19 +26,19 @@ internal sealed class ClusterJoinDelay(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Waits nine seconds at most: not at all for a single process, about three seconds beside living silos.</summary>
-    public async Task Wait(CancellationToken cancellation)
+    public async Task WaitUntilSilosAreKnown(CancellationToken cancellation)
     {
         if (settings.Cluster is null)
         {
             return;
         }
 
-        await ForgetLaterSelf();
+        await DeleteFutureDatedOwnRow();
         var began = clock.GetTimestamp();
-        var first = (await Others(cancellation)).ToImmutableDictionary(it => it.Silo, it => it.Alive);
+        var first = (await ReadOtherHeartbeats(cancellation)).ToImmutableDictionary(it => it.Silo, it => it.Alive);
         while (
             clock.GetElapsedTime(began) <= Longest
-            && (await Others(cancellation)).Any(it => IsInDoubt(it.Silo, it.Alive, it.Now))
+            && (await ReadOtherHeartbeats(cancellation)).Any(it => IsInDoubt(it.Silo, it.Alive, it.Now))
         )
         {
             // Until each has written a new heartbeat or missed too many.
@@ -53,12 +53,12 @@ internal sealed class ClusterJoinDelay(
     /// Deletes the row of an earlier silo at this address whose clock was ahead. Orleans numbers the processes at an address by their start time, and stops one
     /// that finds a later number there. This silo could not start until its clock has reached that time.
     /// </summary>
-    private async Task ForgetLaterSelf()
+    private async Task DeleteFutureDatedOwnRow()
     {
         var address = settings.Cluster!.Address.ToString();
         var port = (long)settings.Cluster.SiloPort;
         var generation = (long)silo.SiloAddress.Generation;
-        await database.Write(async session =>
+        await database.RunInTransaction(async session =>
         {
             await session.Execute(
                 $"DELETE FROM membership WHERE address = {address} AND port = {port} AND generation > {generation}"
@@ -68,7 +68,7 @@ internal sealed class ClusterJoinDelay(
         });
     }
 
-    private async Task<ImmutableArray<(string Silo, DateTimeOffset Alive, DateTimeOffset Now)>> Others(
+    private async Task<ImmutableArray<(string Silo, DateTimeOffset Alive, DateTimeOffset Now)>> ReadOtherHeartbeats(
         CancellationToken cancellation
     )
     {

@@ -7,16 +7,16 @@ namespace NetworkBackend.Silo.Hosting;
 /// <summary>Describes a database without its password.</summary>
 internal static class DatabaseNames
 {
-    public static string Of(SiloSettings settings)
+    public static string Describe(SiloSettings settings)
     {
-        if (settings.Database is null)
+        if (settings.PostgresConnectionString is null)
         {
             return $"SQLite, {Path.Combine(Path.GetFullPath(settings.DataFolder), DataFiles.Sqlite)}";
         }
 
         try
         {
-            NpgsqlConnectionStringBuilder builder = new(settings.Database);
+            NpgsqlConnectionStringBuilder builder = new(settings.PostgresConnectionString);
             return string.Create(
                 CultureInfo.InvariantCulture,
                 $"PostgreSQL, {builder.Database ?? builder.Username} on {builder.Host}:{builder.Port}"

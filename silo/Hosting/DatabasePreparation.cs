@@ -20,18 +20,18 @@ internal static class DatabasePreparation
     {
         await using var services = new ServiceCollection()
             .AddLogging()
-            .AddNetworkStorage(options.WithPatience())
+            .AddNetworkStorage(options.WithLongStatementTimeout())
             .AddNetworkGrains()
             .BuildServiceProvider();
         var start = services.GetRequiredService<StorageStart>();
-        var (applied, rebuilt) = await start.PrepareAhead(new(say, progress), cancellation);
-        foreach (var sentence in Sentences(applied, rebuilt))
+        var (applied, rebuilt) = await start.PrepareBeforeStart(new(say, progress), cancellation);
+        foreach (var sentence in DescribeSteps(applied, rebuilt))
         {
             say(sentence);
         }
     }
 
-    private static IEnumerable<string> Sentences(ImmutableArray<Script> applied, bool rebuilt)
+    private static IEnumerable<string> DescribeSteps(ImmutableArray<MigrationScript> applied, bool rebuilt)
     {
         foreach (var script in applied)
         {

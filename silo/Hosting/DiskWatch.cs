@@ -20,7 +20,7 @@ internal sealed partial class DiskWatch(
         using PeriodicTimer timer = new(between, clock);
         do
         {
-            if (upkeep.DiskStatus() is { State: not DiskState.Sufficient, Free: { } free })
+            if (upkeep.ReadDiskStatus() is { State: not DiskState.Sufficient, Free: { } free })
             {
                 AlmostFull(settings.DataFolder, free / (1024 * 1024));
             }

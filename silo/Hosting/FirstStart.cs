@@ -9,7 +9,7 @@ namespace NetworkBackend.Silo.Hosting;
 /// </summary>
 internal sealed class FirstStart(
     IGrainFactory grains,
-    FirstOperator firstOperator,
+    FirstOperatorKey firstOperator,
     DemoNetwork demo,
     SetUpLock setUpLock,
     Identities identities,
@@ -23,35 +23,35 @@ internal sealed class FirstStart(
 {
     /// <summary>Delivers the outbox and missed deadlines of an earlier process.</summary>
     /// <returns>True if the demo network has to be loaded.</returns>
-    public async Task<bool> Resume(CancellationToken cancellation)
+    public async Task<bool> ResumePendingWork(CancellationToken cancellation)
     {
-        await Run(
+        await RunStepsWithRetry(
             [
                 identities.RehashPlainIdentities,
-                erasures.Record,
-                removals.Record,
-                clock.Begin,
+                erasures.RecordInJournal,
+                removals.RepeatDueRemovals,
+                clock.CheckAtStart,
                 grains.Courier.Start,
                 grains.Alarm.Start,
             ],
             cancellation
         );
-        return settings.DemoFile is not null && !await retry.Run(firstOperator.IsIssued, cancellation);
+        return settings.DemoFile is not null && !await retry.RunWithRetry(firstOperator.HasBeenIssued, cancellation);
     }
 
     /// <summary>Loads the demo network if needed, and starts the grains that call other servers.</summary>
-    public async Task<SiloStarted> Finish(bool loadDemo, CancellationToken cancellation)
+    public async Task<SiloStarted> FinishStart(bool loadDemo, CancellationToken cancellation)
     {
         await (
-            await retry.Run(firstOperator.IsIssued, cancellation)
-                ? retry.Run(firstOperator.Ensure, cancellation)
-                : SetUp(loadDemo, cancellation)
+            await retry.RunWithRetry(firstOperator.HasBeenIssued, cancellation)
+                ? retry.RunWithRetry(firstOperator.EnsureIssued, cancellation)
+                : SetUpInstallation(loadDemo, cancellation)
         );
 
-        await retry.Run(grains.HouseWatch.Start, cancellation);
+        await retry.RunWithRetry(grains.HouseWatch.Start, cancellation);
 
         // Last: a start that may still be refused must not call other servers.
-        await Run(
+        await RunStepsWithRetry(
             [
                 grains.Poller.Start,
                 grains.Mailer.Start,
@@ -62,32 +62,32 @@ internal sealed class FirstStart(
             cancellation
         );
         return new(
-            firstOperator.File,
+            firstOperator.KeyFilePath,
             loadDemo,
-            SignInKey: settings.SignInLink ? await retry.Run(firstOperator.Link, cancellation) : null,
-            DemoCodes: settings is { SignInLink: true, DemoFile: not null }
-                ? await retry.Run(demoLeader.Link, cancellation)
+            SignInKey: settings.SignInLink ? await retry.RunWithRetry(firstOperator.IssueSignInLink, cancellation) : null,
+            DemoLinkSecret: settings is { SignInLink: true, DemoFile: not null }
+                ? await retry.RunWithRetry(demoLeader.IssueSignInLink, cancellation)
                 : null
         );
     }
 
     /// <summary>The key is issued under the lock: only one silo may have its file, and it tells those that have waited that nothing is left to load.</summary>
-    private async Task SetUp(bool loadDemo, CancellationToken cancellation)
+    private async Task SetUpInstallation(bool loadDemo, CancellationToken cancellation)
     {
-        await using var held = await retry.Run(setUpLock.Take, cancellation);
-        if (loadDemo && !await retry.Run(firstOperator.IsIssued, cancellation))
+        await using var held = await retry.RunWithRetry(setUpLock.Acquire, cancellation);
+        if (loadDemo && !await retry.RunWithRetry(firstOperator.HasBeenIssued, cancellation))
         {
-            await retry.Run(token => demo.Load(settings.DemoFile!, token), cancellation);
+            await retry.RunWithRetry(token => demo.Load(settings.DemoFile!, token), cancellation);
         }
 
-        await retry.Run(firstOperator.Ensure, cancellation);
+        await retry.RunWithRetry(firstOperator.EnsureIssued, cancellation);
     }
 
-    private async Task Run(Func<CancellationToken, Task>[] steps, CancellationToken cancellation)
+    private async Task RunStepsWithRetry(Func<CancellationToken, Task>[] steps, CancellationToken cancellation)
     {
         foreach (var step in steps)
         {
-            await retry.Run(step, cancellation);
+            await retry.RunWithRetry(step, cancellation);
         }
     }
 }

@@ -10,20 +10,20 @@ internal static class JournalKeyReset
 {
     /// <returns>True if the event log is intact with the new key.</returns>
     /// <exception cref="StartRefusedException">The key cannot be replaced.</exception>
-    public static async Task<bool> Run(
+    public static async Task<bool> ReplaceKeyAndVerify(
         StorageOptions options,
         Action<string> say,
         Action<long, long> progress,
         CancellationToken cancellation
     )
     {
-        options.DemandDatabase();
+        options.EnsureDatabaseExists();
         try
         {
             // Needs an exclusive lock, also in a cluster: running silos would continue with the old key.
             await using var services = new ServiceCollection()
                 .AddLogging()
-                .AddNetworkStorage(options.WithPatience() with { Alone = true })
+                .AddNetworkStorage(options.WithLongStatementTimeout() with { IsSingleProcess = true })
                 .BuildServiceProvider();
             await services.GetRequiredService<JournalKeyReplacement>().Run(progress, cancellation);
         }
@@ -39,15 +39,15 @@ internal static class JournalKeyReset
     }
 
     /// <summary>True if the key is missing, or does not belong to the event log.</summary>
-    public static async Task<bool> IsLost(StorageOptions options)
+    public static async Task<bool> IsKeyLost(StorageOptions options)
     {
         await using var services = new ServiceCollection()
             .AddLogging()
-            .AddNetworkStorage(options with { ReadOnly = true })
+            .AddNetworkStorage(options with { IsReadOnly = true })
             .BuildServiceProvider();
         try
         {
-            await services.GetRequiredService<JournalKey>().Find();
+            await services.GetRequiredService<JournalKey>().LoadExisting();
             return false;
         }
         catch (StartRefusedException)

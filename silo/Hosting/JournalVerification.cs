@@ -17,14 +17,14 @@ internal static class JournalVerification
     /// <exception cref="StartRefusedException">There is no event log, or no key to verify it.</exception>
     public static async Task<bool> Run(StorageOptions options, Action<string> say, CancellationToken cancellation)
     {
-        options.DemandDatabase();
+        options.EnsureDatabaseExists();
         await using var services = new ServiceCollection()
             .AddLogging()
-            .AddNetworkStorage(options.WithPatience() with { ReadOnly = true })
+            .AddNetworkStorage(options.WithLongStatementTimeout() with { IsReadOnly = true })
             .BuildServiceProvider();
         try
         {
-            await services.GetRequiredService<JournalKey>().Find();
+            await services.GetRequiredService<JournalKey>().LoadExisting();
             var found = await services
                 .GetRequiredService<JournalVerifier>()
                 .Verify(cancellation, events =>
@@ -34,7 +34,7 @@ internal static class JournalVerification
                         say(string.Create(CultureInfo.InvariantCulture, $"{events} events verified"));
                     }
                 });
-            say(Sentence(found));
+            say(DescribeResult(found));
             return found.Break is null;
         }
         catch (DbException e)
@@ -47,19 +47,19 @@ internal static class JournalVerification
         }
     }
 
-    private static string Sentence(Verification found) =>
+    private static string DescribeResult(JournalVerificationResult found) =>
         found.Break switch
         {
             null => string.Create(
                 CultureInfo.InvariantCulture,
-                $"The event log is intact: {found.Events} events in {found.Streams} streams, {found.Texts} texts."
+                $"The event log is intact: {found.EventCount} events in {found.StreamCount} streams, {found.TextCount} texts."
             ),
-            { Stream: { } stream, Version: { } version, What: var defect } => string.Create(
+            { Stream: { } stream, Version: { } version, Problem: var defect } => string.Create(
                 CultureInfo.InvariantCulture,
                 $"The event log is not intact in {stream} at version {version}: {defect}"
             ),
-            { Stream: { } stream, What: var defect } => $"The event log is not intact in {stream}: {defect}",
-            { Position: var position, What: var defect } => string.Create(
+            { Stream: { } stream, Problem: var defect } => $"The event log is not intact in {stream}: {defect}",
+            { Position: var position, Problem: var defect } => string.Create(
                 CultureInfo.InvariantCulture,
                 $"The event log is not intact at position {position}: {defect}"
             ),

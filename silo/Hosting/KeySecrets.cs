@@ -26,46 +26,46 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
 {
     private const string Letters = "abcdefghijklmnopqrstuvwxyz234567";
 
-    private readonly ProvenSecret _kept = Kept(
+    private readonly VerifiedSecret _kept = DefineMasterSecret(
         Path.Combine(settings.DataFolder, DataFiles.KeysSecret),
         settings.KeysSecret
     );
     private byte[]? _secret;
 
     /// <summary>Reads the master secret, or creates one if no keys were ever issued.</summary>
-    public async Task Prepare() => _secret = await _kept.FindOrMake(database);
+    public async Task LoadOrCreate() => _secret = await _kept.FindOrCreate(database);
 
-    /// <inheritdoc cref="ProvenSecret.Keep"/>
-    public KeptSecret Keep() => _kept.Keep(Secret);
+    /// <inheritdoc cref="VerifiedSecret.VerifyOrRestoreFile"/>
+    public SecretFileState EnsureSecretFile() => _kept.VerifyOrRestoreFile(MasterSecret);
 
     /// <summary>Each purpose has its own derived key.</summary>
-    public byte[] Bytes => HMACSHA256.HashData(Secret, "findings of personal data"u8);
+    public byte[] Bytes => HMACSHA256.HashData(MasterSecret, "findings of personal data"u8);
 
-    public byte[] RegistrationsSecret => HMACSHA256.HashData(Secret, "whose registrations are"u8);
+    public byte[] RegistrationsSecret => HMACSHA256.HashData(MasterSecret, "whose registrations are"u8);
 
     /// <summary>Stored digests were made with the key of registrations.</summary>
     public byte[] ErasuresKey => RegistrationsSecret;
 
-    public byte[] SecretsKey => HMACSHA256.HashData(Secret, "secrets shared with others"u8);
+    public byte[] SecretsKey => HMACSHA256.HashData(MasterSecret, "secrets shared with others"u8);
 
     public string DeriveSecret(WebhookId id, string made) =>
-        $"whsec_{Convert.ToBase64String(HMACSHA256.HashData(HMACSHA256.HashData(Secret, "what is told to webhooks"u8), Encoding.UTF8.GetBytes($"{id}\n{made}")))}";
+        $"whsec_{Convert.ToBase64String(HMACSHA256.HashData(HMACSHA256.HashData(MasterSecret, "what is told to webhooks"u8), Encoding.UTF8.GetBytes($"{id}\n{made}")))}";
 
-    private byte[] Secret => _secret ?? throw new InvalidOperationException("the silo has not been prepared");
+    private byte[] MasterSecret => _secret ?? throw new InvalidOperationException("the silo has not been prepared");
 
-    private static ProvenSecret Kept(string file, string? given) =>
+    private static VerifiedSecret DefineMasterSecret(string file, string? given) =>
         new("keys-secret", file, given)
         {
-            Missing =
+            MissingMessage =
                 $"The database has API keys, but the secret that they are derived from is missing: put it into '{file}'.",
-            Wrong =
+            WrongSecretMessage =
                 $"The API keys in this database were not derived from the secret in '{file}': restore the right secret.",
-            Malformed = "The secret of the API keys must be 64 hex digits.",
+            MalformedMessage = "The secret of the API keys must be 64 hex digits.",
         };
 
     public string DeriveKeySecret(KeyId id, string command)
     {
-        var hash = HMACSHA256.HashData(Secret, Encoding.UTF8.GetBytes($"{id}\n{command}"));
+        var hash = HMACSHA256.HashData(MasterSecret, Encoding.UTF8.GetBytes($"{id}\n{command}"));
         return $"rbs_{id.Value["key-".Length..]}_{string.Concat(hash.Select(it => Letters[it & 31]))}";
     }
 }

@@ -17,22 +17,22 @@ public static class NetworkClient
     /// <summary>Adds an Orleans client, which connects and reconnects in the background.</summary>
     /// <param name="builder">The host's builder.</param>
     /// <param name="silos">Names or IP addresses of silos with their gateway ports. A name can stand for several silos.</param>
-    public static void AddNetworkClient(this IHostApplicationBuilder builder, ImmutableArray<SiloName> silos)
+    public static void AddNetworkClient(this IHostApplicationBuilder builder, ImmutableArray<SiloHostAndPort> silos)
     {
         builder.Services.TryAddSingleton(ProcessClock.Current);
-        OrleansHosting.UseClient(builder, silos);
+        OrleansHosting.UseClusterClient(builder, silos);
     }
 }
 
 /// <summary>The host name and port of one or several silos.</summary>
 /// <param name="Host">A name or an IP address.</param>
-/// <param name="Port">Their gateway port.</param>
-public readonly record struct SiloName(string Host, int Port)
+/// <param name="GatewayPort">Their gateway port.</param>
+public readonly record struct SiloHostAndPort(string Host, int GatewayPort)
 {
     /// <summary>Parses a comma-separated list of names with ports; null if it is invalid.</summary>
-    public static ImmutableArray<SiloName>? Read(string text)
+    public static ImmutableArray<SiloHostAndPort>? ParseList(string text)
     {
-        var names = ImmutableArray.CreateBuilder<SiloName>();
+        var names = ImmutableArray.CreateBuilder<SiloHostAndPort>();
         foreach (var one in text.Split(',', StringSplitOptions.TrimEntries))
         {
             var colon = one.LastIndexOf(':');

@@ -24,7 +24,7 @@ public sealed record SiloSettings
     public required string DataFolder { get; init; }
 
     /// <summary>A PostgreSQL connection string; null for SQLite in the data folder.</summary>
-    public string? Database { get; init; }
+    public string? PostgresConnectionString { get; init; }
 
     /// <summary>The journal key as 64 hex digits; null for a file in the data folder.</summary>
     public string? JournalKey { get; init; }
@@ -39,7 +39,7 @@ public sealed record SiloSettings
     public bool SignInLink { get; init; }
 
     /// <summary>True if an older copy of the database was restored. A new epoch begins, and followers of changes have to resync.</summary>
-    public bool Restored { get; init; }
+    public bool WasRestored { get; init; }
 
     /// <summary>The settings of a cluster; null for a single process.</summary>
     public ClusterSettings? Cluster { get; init; }
@@ -51,66 +51,66 @@ public sealed record SiloSettings
     public bool SourcesAllowLoopback { get; init; }
 
     /// <summary>True to call no URLs of others: sources, webhooks and subscribers.</summary>
-    public bool Offline { get; init; }
+    public bool IsOffline { get; init; }
 
-    /// <summary>True to call servers on this machine also when <see cref="Offline"/>.</summary>
-    public bool CallsItself { get; init; }
+    /// <summary>True to call servers on this machine also when <see cref="IsOffline"/>.</summary>
+    public bool AllowsLocalCallsWhenOffline { get; init; }
 
     /// <summary>A URL with information about this installation, sent to the servers of sources.</summary>
-    public Uri? SourcesContact { get; init; }
+    public Uri? ContactUrlForSources { get; init; }
 
     /// <summary>The public URL of this installation; null to subscribe to no hubs.</summary>
     public Uri? PublicAddress { get; init; }
 
-    /// <summary>Lists of public hearings that are searched for new ones.</summary>
-    public IReadOnlyList<Uri> Hearings { get; init; } = [];
+    /// <summary>Lists of public consultations that are searched for new ones.</summary>
+    public IReadOnlyList<Uri> ConsultationListUrls { get; init; } = [];
 
     /// <summary>The value of the option <c>--smtp</c>; null for no e-mail.</summary>
-    public string? Smtp { get; init; }
+    public string? SmtpSetting { get; init; }
 
     /// <summary>True if staff cannot sign in by e-mail, even with a mail server.</summary>
     public bool NoMailSignIn { get; init; }
 
     /// <summary>A description of the database without its password.</summary>
-    /// <exception cref="SiloRefusedException"><see cref="Database"/> is not a connection string.</exception>
-    public string DatabaseName => DatabaseNames.Of(this);
+    /// <exception cref="SiloRefusedException"><see cref="PostgresConnectionString"/> is not a connection string.</exception>
+    public string DatabaseDescription => DatabaseNames.Describe(this);
 
-    internal OutboundOptions Fetching
+    internal OutboundOptions OutboundSettings
     {
         get
         {
             OutboundOptions options = new()
             {
                 AllowLoopback = SourcesAllowLoopback,
-                IsOffline = Offline,
-                AllowsLoopbackOffline = CallsItself,
+                IsOffline = IsOffline,
+                AllowsLoopbackOffline = AllowsLocalCallsWhenOffline,
                 InstallationUrl = PublicAddress,
             };
-            return SourcesContact is { } contact ? options with { ContactUrl = contact.AbsoluteUri } : options;
+            return ContactUrlForSources is { } contact ? options with { ContactUrl = contact.AbsoluteUri } : options;
         }
     }
 
     internal StorageOptions Storage =>
         new()
         {
-            Database = Database,
+            PostgresConnectionString = PostgresConnectionString,
             DataFolder = DataFolder,
             JournalKey = JournalKey,
-            Restored = Restored,
-            Alone = Cluster is null,
+            WasRestored = WasRestored,
+            IsSingleProcess = Cluster is null,
         };
 }
 
 /// <summary>What the start banner shows about the silo.</summary>
 /// <param name="OperatorKeyFile">The file with the first operator key.</param>
-/// <param name="Loaded">True if this start loaded the demo network, or waited for another silo that did.</param>
+/// <param name="HasLoadedDemo">True if this start loaded the demo network, or waited for another silo that did.</param>
 /// <param name="SignInKey">The secret of the operator's sign-in link; null if none was requested.</param>
-/// <param name="DemoCodes">The secret of the link to the example centres; null if none was requested, or the demo created none.</param>
+/// <param name="DemoLinkSecret">The secret of the link to the example centres; null if none was requested, or the demo created none.</param>
 public sealed record SiloStarted(
     string OperatorKeyFile,
-    bool Loaded,
+    bool HasLoadedDemo,
     string? SignInKey = null,
-    string? DemoCodes = null
+    string? DemoLinkSecret = null
 );
 
 /// <summary>The server cannot start. The message is one sentence for the person who starts it.</summary>
@@ -119,11 +119,11 @@ public class SiloRefusedException(string sentence, Exception? inner = null) : Ex
 /// <summary>Adds a silo to a host: storage, grains, Orleans.</summary>
 public static class NetworkSilo
 {
-    /// <summary>Registers the silo's services. <see cref="Run"/> runs the host; call <see cref="Begin"/> after it has started.</summary>
+    /// <summary>Registers the silo's services. Run runs the host; call RunStartSteps after it has started.</summary>
     public static void AddNetworkSilo(this IHostApplicationBuilder builder, SiloSettings settings)
     {
         builder.Services.TryAddSingleton(ProcessClock.Current);
-        builder.Services.AddSingleton(settings).AddSingleton(settings.Fetching);
+        builder.Services.AddSingleton(settings).AddSingleton(settings.OutboundSettings);
         builder.Services.AddNetworkStorage(settings.Storage).AddNetworkGrains();
         builder
             .Services.AddSingleton<KeySecrets>()
@@ -133,12 +133,12 @@ public static class NetworkSilo
             .AddSingleton<IRegistrationsSecret>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
-        builder.Services.AddSingleton(new HearingLists([.. settings.Offline ? [] : settings.Hearings]));
+        builder.Services.AddSingleton(new HearingLists([.. settings.IsOffline ? [] : settings.ConsultationListUrls]));
         builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.NoMailSignIn));
-        builder.Services.AddSingleton(MailServer.Of(settings.Offline ? null : settings.Smtp, settings.PublicAddress));
+        builder.Services.AddSingleton(MailServer.CreateSender(settings.IsOffline ? null : settings.SmtpSetting, settings.PublicAddress));
         builder
             .Services.AddSingleton<ClusterJoinDelay>()
-            .AddSingleton<FirstOperator>()
+            .AddSingleton<FirstOperatorKey>()
             .AddSingleton<DemoNetwork>()
             .AddSingleton<DemoPictures>()
             .AddSingleton<DemoFiles>()
@@ -155,52 +155,52 @@ public static class NetworkSilo
         builder
             .Services.AddHostedService<ClaimWatch>()
             .AddHostedService<SecretsWatch>()
-            .AddSingleton<FormerColleagues>()
-            .AddHostedService(it => it.GetRequiredService<FormerColleagues>())
+            .AddSingleton<FormerStaffErasure>()
+            .AddHostedService(it => it.GetRequiredService<FormerStaffErasure>())
             .AddHostedService<DiskWatch>()
-            .AddSingleton<ForgottenTexts>()
-            .AddHostedService(it => it.GetRequiredService<ForgottenTexts>());
+            .AddSingleton<AbandonedContentCleanup>()
+            .AddHostedService(it => it.GetRequiredService<AbandonedContentCleanup>());
         builder.Services.AddSingleton<ClockService>().AddHostedService(it => it.GetRequiredService<ClockService>());
-        OrleansHosting.Use(builder, settings.Cluster);
+        OrleansHosting.UseSilo(builder, settings.Cluster);
     }
 
     /// <summary>Locks the database, migrates its schema and reads the secrets.</summary>
     /// <exception cref="SiloRefusedException">The database cannot be used in its current state.</exception>
-    public static Task Prepare(IServiceProvider services, CancellationToken cancellation) =>
-        Prepare(services, progress: null, cancellation);
+    public static Task PrepareStorage(IServiceProvider services, CancellationToken cancellation) =>
+        PrepareStorage(services, progress: null, cancellation);
 
-    private static async Task Prepare(
+    private static async Task PrepareStorage(
         IServiceProvider services,
         PreparationProgress? progress,
         CancellationToken cancellation
     )
     {
         await services.GetRequiredService<StorageStart>().Prepare(cancellation, progress);
-        await services.GetRequiredService<KeySecrets>().Prepare();
-        await services.GetRequiredService<ClusterJoinDelay>().Wait(cancellation);
+        await services.GetRequiredService<KeySecrets>().LoadOrCreate();
+        await services.GetRequiredService<ClusterJoinDelay>().WaitUntilSilosAreKnown(cancellation);
     }
 
     /// <summary>Prepares the database and runs the host until it is stopped.</summary>
     /// <param name="say">Called before each slow step of an upgrade.</param>
     /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
     /// <exception cref="SiloRefusedException">The database cannot be used, another process has taken it, or it was replaced by an older copy.</exception>
-    public static async Task Run(IHost host, Action<string> say, Action<long, long> progress)
+    public static async Task PrepareAndRunHost(IHost host, Action<string> say, Action<long, long> progress)
     {
         var claim = host.Services.GetRequiredService<DatabaseClaim>();
         var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
         // Orleans' services must not exist yet: a silo that has not joined five minutes after that is declared dead.
-        await Prepare(host.Services, new(say, progress), stopping);
+        await PrepareStorage(host.Services, new(say, progress), stopping);
         try
         {
-            await Serve(host);
+            await StartAndWaitForShutdown(host);
         }
-        catch (OperationCanceledException) when (claim.Lost.IsCancellationRequested)
+        catch (OperationCanceledException) when (claim.LostToken.IsCancellationRequested)
         {
             // The process has lost the database, and some requests did not end in time.
         }
 
-        if (claim.WhyLost is { } sentence)
+        if (claim.LossReason is { } sentence)
         {
             throw new SiloRefusedException(sentence);
         }
@@ -210,7 +210,7 @@ public static class NetworkSilo
     /// Starts the host and waits until it is stopped. If a service cannot start, the others stop before they are disposed: otherwise the gateway, which
     /// may already be listening, would respond to every request with an error until the process ends.
     /// </summary>
-    internal static async Task Serve(IHost host)
+    internal static async Task StartAndWaitForShutdown(IHost host)
     {
         try
         {
@@ -231,7 +231,7 @@ public static class NetworkSilo
     /// <param name="say">Called with each line of output.</param>
     /// <param name="progress">Called with the number of replayed events, and of all events, during a rebuild.</param>
     /// <exception cref="SiloRefusedException">The database cannot be prepared in its current state.</exception>
-    public static Task PrepareAhead(SiloSettings settings, Action<string> say, Action<long, long> progress) =>
+    public static Task PrepareDatabaseWithoutSilo(SiloSettings settings, Action<string> say, Action<long, long> progress) =>
         DatabasePreparation.Run(settings.Storage, say, progress, CancellationToken.None);
 
     /// <summary>Verifies the event log without changing anything, also while servers run on the database.</summary>
@@ -239,7 +239,7 @@ public static class NetworkSilo
     /// <param name="say">Called with each line of output, the result last.</param>
     /// <returns>True if everything is intact.</returns>
     /// <exception cref="SiloRefusedException">There is no event log, or no key to verify it.</exception>
-    public static Task<bool> Verify(SiloSettings settings, Action<string> say) =>
+    public static Task<bool> VerifyJournal(SiloSettings settings, Action<string> say) =>
         JournalVerification.Run(settings.Storage, say, CancellationToken.None);
 
     /// <summary>Replaces a lost journal key, without starting a silo. No server may run on the database.</summary>
@@ -252,7 +252,7 @@ public static class NetworkSilo
         SiloSettings settings,
         Action<string> say,
         Action<long, long> progress
-    ) => JournalKeyReset.Run(settings.Storage, say, progress, CancellationToken.None);
+    ) => JournalKeyReset.ReplaceKeyAndVerify(settings.Storage, say, progress, CancellationToken.None);
 
     /// <summary>Replaces the journal key of a restored database, unless the right key is there after all.</summary>
     /// <returns>True if the event log is intact.</returns>
@@ -263,12 +263,12 @@ public static class NetworkSilo
         Action<long, long> progress
     )
     {
-        if (await JournalKeyReset.IsLost(settings.Storage))
+        if (await JournalKeyReset.IsKeyLost(settings.Storage))
         {
             return await ReplaceJournalKey(settings, say, progress);
         }
 
-        return await Verify(settings, say);
+        return await VerifyJournal(settings, say);
     }
 
     /// <summary>Imports posts, pages and pictures of a WordPress site.</summary>
@@ -280,24 +280,24 @@ public static class NetworkSilo
         CancellationToken cancellation
     )
     {
-        var pictures = ActivatorUtilities.CreateInstance<WordPressPictures>(services);
-        var documents = ActivatorUtilities.CreateInstance<WordPressDocuments>(services);
-        var written = ActivatorUtilities.CreateInstance<WrittenHere>(services);
+        var pictures = ActivatorUtilities.CreateInstance<PictureImporter>(services);
+        var documents = ActivatorUtilities.CreateInstance<DocumentImporter>(services);
+        var written = ActivatorUtilities.CreateInstance<ImportHistory>(services);
         return await ActivatorUtilities
             .CreateInstance<WordPressImport>(services, written, pictures, documents)
             .Run(site, progress, cancellation);
     }
 
     /// <summary>Resumes the work of an earlier process, and loads the demo network into an empty database.</summary>
-    public static async Task<SiloStarted> Begin(IServiceProvider services, CancellationToken cancellation) =>
-        await Finish(services, await Resume(services, cancellation), cancellation);
+    public static async Task<SiloStarted> RunStartSteps(IServiceProvider services, CancellationToken cancellation) =>
+        await FinishStart(services, await ResumePendingWork(services, cancellation), cancellation);
 
-    /// <summary>The first half of <see cref="Begin"/>. Afterwards the server can accept requests.</summary>
+    /// <summary>The first half of RunStartSteps. Afterwards the server can accept requests.</summary>
     /// <returns>True if the second half has to load the demo network.</returns>
-    public static Task<bool> Resume(IServiceProvider services, CancellationToken cancellation) =>
-        services.GetRequiredService<FirstStart>().Resume(cancellation);
+    public static Task<bool> ResumePendingWork(IServiceProvider services, CancellationToken cancellation) =>
+        services.GetRequiredService<FirstStart>().ResumePendingWork(cancellation);
 
-    /// <summary>The second half of <see cref="Begin"/>.</summary>
-    public static Task<SiloStarted> Finish(IServiceProvider services, bool loadDemo, CancellationToken cancellation) =>
-        services.GetRequiredService<FirstStart>().Finish(loadDemo, cancellation);
+    /// <summary>The second half of RunStartSteps.</summary>
+    public static Task<SiloStarted> FinishStart(IServiceProvider services, bool loadDemo, CancellationToken cancellation) =>
+        services.GetRequiredService<FirstStart>().FinishStart(loadDemo, cancellation);
 }

@@ -12,14 +12,14 @@ internal static class ProcessClock
 {
 #if FAILURE_POINTS
     public static TimeProvider Current { get; } =
-        (Variable("NETWORK_CLOCK_STARTS"), Variable("NETWORK_CLOCK_SHIFT")) switch
+        (ReadEnvironmentVariable("NETWORK_CLOCK_STARTS"), ReadEnvironmentVariable("NETWORK_CLOCK_SHIFT")) switch
         {
             ({ Length: > 0 } instant, _) => StartingAt(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture)),
             (_, { Length: > 0 } shift) => ShiftedBy(TimeSpan.Parse(shift, CultureInfo.InvariantCulture)),
             _ => TimeProvider.System,
         };
 
-    private static string? Variable(string name) => Environment.GetEnvironmentVariable(name);
+    private static string? ReadEnvironmentVariable(string name) => Environment.GetEnvironmentVariable(name);
 #else
     public static TimeProvider Current => TimeProvider.System;
 #endif
@@ -29,9 +29,9 @@ internal static class ProcessClock
         ShiftedBy(instant - TimeProvider.System.GetUtcNow());
 
     /// <summary>A running clock that is this much ahead of the system's.</summary>
-    public static TimeProvider ShiftedBy(TimeSpan shift) => new Shifted(shift);
+    public static TimeProvider ShiftedBy(TimeSpan shift) => new ShiftedSystemClock(shift);
 
-    private sealed class Shifted(TimeSpan by) : TimeProvider
+    private sealed class ShiftedSystemClock(TimeSpan by) : TimeProvider
     {
         public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + by;
     }

@@ -17,7 +17,7 @@ namespace NetworkBackend.Silo.Hosting;
 internal sealed partial class RepeatedErasures(
     IGrainFactory grains,
     IDatabase database,
-    ErasedBytes erasedBytes,
+    SqliteErasurePurger erasedBytes,
     ILogger<RepeatedErasures> log
 )
 {
@@ -25,28 +25,28 @@ internal sealed partial class RepeatedErasures(
     private const string Reason = "Slettet på nytt etter at en sikkerhetskopi ble tatt i bruk.";
 
     /// <summary>Does nothing except after a restore. Continues where an earlier process was interrupted.</summary>
-    public async Task Record(CancellationToken cancellation)
+    public async Task RecordInJournal(CancellationToken cancellation)
     {
-        while (await Due(cancellation) is { IsEmpty: false } some)
+        while (await ReadDueErasures(cancellation) is { IsEmpty: false } some)
         {
             foreach (var erasure in some.Where(it => it.Kind is not (Erasure.Text or Erasure.Replaced)))
             {
-                await Record(erasure, cancellation);
-                await Done([erasure]);
+                await RecordInJournal(erasure, cancellation);
+                await MarkRecorded([erasure]);
             }
 
-            foreach (var texts in some.Where(it => it.Kind == Erasure.Text).GroupBy(it => it.Owner))
+            foreach (var texts in some.Where(it => it.Kind == Erasure.Text).GroupBy(it => it.ActivityOrStream))
             {
-                await Record(texts.Key, [.. texts], cancellation);
-                await Done([.. texts]);
+                await RecordInJournal(texts.Key, [.. texts], cancellation);
+                await MarkRecorded([.. texts]);
             }
 
-            foreach (var texts in some.Where(it => it.Kind == Erasure.Replaced).GroupBy(it => it.Owner))
+            foreach (var texts in some.Where(it => it.Kind == Erasure.Replaced).GroupBy(it => it.ActivityOrStream))
             {
                 ImmutableArray<Erasure> replaced = [.. texts];
                 await GrainOf(texts.Key).ReplaceMissingTexts(CommandFor(replaced[0]), cancellation);
                 Recorded(replaced.Length, texts.Key);
-                await Done(replaced);
+                await MarkRecorded(replaced);
             }
 
             // These events delete the texts' search terms, after the purge at the start has run.
@@ -54,63 +54,63 @@ internal sealed partial class RepeatedErasures(
         }
     }
 
-    private async Task<ImmutableArray<Erasure>> Due(CancellationToken cancellation) =>
+    private async Task<ImmutableArray<Erasure>> ReadDueErasures(CancellationToken cancellation) =>
         await database.Read(
             Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE due ORDER BY number LIMIT {(long)Page}"),
             Erasure.Of,
             cancellation
         );
 
-    private async Task Done(ImmutableArray<Erasure> recorded) =>
-        await database.Write(async session =>
+    private async Task MarkRecorded(ImmutableArray<Erasure> recorded) =>
+        await database.RunInTransaction(async session =>
         {
             await session.Execute([
-                .. recorded.Select(it => Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.Number}")),
+                .. recorded.Select(it => Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.SequenceNumber}")),
             ]);
-            await session.Execute([.. recorded.Select(Listed)]);
+            await session.Execute([.. recorded.Select(ListErasureStatement)]);
             await session.Commit();
             return true;
         });
 
-    private Statement Listed(Erasure erasure)
+    private Statement ListErasureStatement(Erasure erasure)
     {
         var stream = erasure.Kind switch
         {
-            Erasure.Text or Erasure.Replaced => erasure.Owner,
-            Erasure.Person => $"{grains.Person(new(erasure.Id)).GetGrainId()}",
-            Erasure.Picture => $"{grains.Picture(new(erasure.Id)).GetGrainId()}",
-            Erasure.File => $"{grains.File(new(erasure.Id)).GetGrainId()}",
-            _ => $"{grains.Activity(new(erasure.Owner)).GetGrainId()}",
+            Erasure.Text or Erasure.Replaced => erasure.ActivityOrStream,
+            Erasure.Person => $"{grains.Person(new(erasure.ErasedId)).GetGrainId()}",
+            Erasure.Picture => $"{grains.Picture(new(erasure.ErasedId)).GetGrainId()}",
+            Erasure.File => $"{grains.File(new(erasure.ErasedId)).GetGrainId()}",
+            _ => $"{grains.Activity(new(erasure.ActivityOrStream)).GetGrainId()}",
         };
         Removal step = erasure.Kind switch
         {
             Erasure.Text or Erasure.Replaced => new("text-erased"),
-            _ when Erasure.Notes.Contains(erasure.Kind) => new("note-erased", erasure.Id),
-            _ => new($"{erasure.Kind}-erased", erasure.Id),
+            _ when Erasure.NoteKinds.Contains(erasure.Kind) => new("note-erased", erasure.ErasedId),
+            _ => new($"{erasure.Kind}-erased", erasure.ErasedId),
         };
         return RemovalRows.AddToErasureList(stream, step);
     }
 
-    private Task Record(Erasure erasure, CancellationToken cancellation) =>
+    private Task RecordInJournal(Erasure erasure, CancellationToken cancellation) =>
         erasure.Kind switch
         {
-            Erasure.Person => grains.Person(new(erasure.Id)).Erase(CommandFor(erasure), cancellation),
+            Erasure.Person => grains.Person(new(erasure.ErasedId)).Erase(CommandFor(erasure), cancellation),
             Erasure.Registration => grains
-                .Activity(new(erasure.Owner))
-                .EraseEntry(CommandFor(erasure), new(erasure.Id), cancellation),
-            Erasure.Picture => grains.Picture(new(erasure.Id)).Remove(CommandFor(erasure), cancellation),
-            Erasure.File => grains.File(new(erasure.Id)).Remove(CommandFor(erasure), cancellation),
+                .Activity(new(erasure.ActivityOrStream))
+                .EraseEntry(CommandFor(erasure), new(erasure.ErasedId), cancellation),
+            Erasure.Picture => grains.Picture(new(erasure.ErasedId)).Remove(CommandFor(erasure), cancellation),
+            Erasure.File => grains.File(new(erasure.ErasedId)).Remove(CommandFor(erasure), cancellation),
             _ => Task.CompletedTask,
         };
 
     /// <summary>One event can list all texts of a stream, whatever the stream is about.</summary>
-    private async Task Record(string stream, ImmutableArray<Erasure> texts, CancellationToken cancellation)
+    private async Task RecordInJournal(string stream, ImmutableArray<Erasure> texts, CancellationToken cancellation)
     {
-        ImmutableArray<string> hashes = [.. texts.Select(it => it.Id)];
+        ImmutableArray<string> hashes = [.. texts.Select(it => it.ErasedId)];
         await GrainOf(stream).EraseAgain(CommandFor(texts[0]), hashes, Reason, cancellation);
         if ((await new TextVerifier(database).Verify(stream, hashes, cancellation)).Break is { } wrong)
         {
-            NotRecorded(stream, wrong.What);
+            NotRecorded(stream, wrong.Problem);
         }
         else
         {
@@ -122,7 +122,7 @@ internal sealed partial class RepeatedErasures(
         grains.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
 
     private static Command CommandFor(Erasure erasure) =>
-        new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{erasure.Number}"), "");
+        new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{erasure.SequenceNumber}"), "");
 
     [LoggerMessage(
         LogLevel.Warning,

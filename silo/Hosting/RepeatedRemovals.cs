@@ -14,7 +14,7 @@ using NetworkBackend.Webhooks;
 
 namespace NetworkBackend.Silo.Hosting;
 
-/// <summary>Completes a restore before the first request: repeats the steps that are due, and tells people and programs.</summary>
+/// <summary>Completes a restore before the first request: repeats the steps that are due, and notifies people and programs.</summary>
 internal sealed partial class RepeatedRemovals(
     IGrainFactory grains,
     IReadModel readModel,
@@ -28,18 +28,18 @@ internal sealed partial class RepeatedRemovals(
     private const int MostLogged = 100;
 
     /// <summary>Does nothing except after a restore. Continues where an earlier process was interrupted.</summary>
-    public async Task Record(CancellationToken cancellation)
+    public async Task RepeatDueRemovals(CancellationToken cancellation)
     {
         if (restore is not { IsUnfinished: true, PeriodLost: { } lost })
         {
             return;
         }
 
-        while (await Due(cancellation) is { IsEmpty: false } due)
+        while (await ReadDueRemovals(cancellation) is { IsEmpty: false } due)
         {
             foreach (var removal in due)
             {
-                await Repeat(removal, lost.Until, cancellation);
+                await RepeatRemoval(removal, lost.Until, cancellation);
             }
         }
 
@@ -60,17 +60,17 @@ internal sealed partial class RepeatedRemovals(
         Restored(lost.From, repeated.Length, string.Join("; ", first));
     }
 
-    private Task<ImmutableArray<LoggedRemoval>> Due(CancellationToken cancellation) =>
+    private Task<ImmutableArray<LoggedRemoval>> ReadDueRemovals(CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT number, stream, step, reversed FROM removal WHERE due ORDER BY number LIMIT {Page}",
             LoggedRemoval.Of,
             cancellation
         );
 
-    private async Task Repeat(LoggedRemoval removal, DateTimeOffset at, CancellationToken cancellation)
+    private async Task RepeatRemoval(LoggedRemoval removal, DateTimeOffset at, CancellationToken cancellation)
     {
         var grain = grains.GetGrain<IErasesAgain>(GrainId.Parse(removal.Stream, CultureInfo.InvariantCulture));
-        Command command = new(Caller.System, $"removed-again/{removal.Stream}/{removal.Number}", "");
+        Command command = new(Caller.System, $"removed-again/{removal.Stream}/{removal.SequenceNumber}", "");
         var isRepeated = await grain.RemoveAgain(command, removal.Step, cancellation);
         if (!(await store.ReadOutbox(removal.Stream, cancellation)).IsEmpty)
         {

@@ -27,22 +27,22 @@ internal sealed partial class SecretsWatch(
         using PeriodicTimer timer = new(between, clock);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            Check(DataFiles.JournalKey, journal.Keep);
-            Check(DataFiles.KeysSecret, keys.Keep);
+            CheckSecretFile(DataFiles.JournalKey, journal.EnsureKeyFile);
+            CheckSecretFile(DataFiles.KeysSecret, keys.EnsureSecretFile);
         }
     }
 
-    private void Check(string name, Func<KeptSecret> keep)
+    private void CheckSecretFile(string name, Func<SecretFileState> keep)
     {
         var file = Path.Combine(settings.DataFolder, name);
         try
         {
             switch (keep())
             {
-                case KeptSecret.WrittenAgain:
+                case SecretFileState.WrittenAgain:
                     WrittenAgain(file);
                     break;
-                case KeptSecret.Another:
+                case SecretFileState.Another:
                     Another(file);
                     break;
                 default:

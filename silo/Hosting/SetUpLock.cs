@@ -12,7 +12,7 @@ internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, T
 
     /// <summary>Waits until no other silo sets up. Disposing the result releases the lock; null for a single process, which needs none.</summary>
     /// <exception cref="Journals.StorageException">The database is unavailable.</exception>
-    public async Task<IAsyncDisposable?> Take(CancellationToken cancellation)
+    public async Task<IAsyncDisposable?> Acquire(CancellationToken cancellation)
     {
         if (settings.Cluster is null)
         {
@@ -20,10 +20,10 @@ internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, T
         }
 
         var pool = PostgresPool.ForLocks(options);
-        Held held = new(pool, pool.Source.CreateConnection());
+        HeldSetUpLock held = new(pool, pool.DataSource.CreateConnection());
         try
         {
-            await Wait(held.Connection, cancellation);
+            await WaitForAdvisoryLock(held.Connection, cancellation);
             return held;
         }
         catch (Exception error)
@@ -31,14 +31,14 @@ internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, T
             await held.DisposeAsync();
             if (error is NpgsqlException or TimeoutException)
             {
-                throw Fault.Unavailable.ToException();
+                throw DatabaseFault.Unavailable.ToException();
             }
 
             throw;
         }
     }
 
-    private async Task Wait(NpgsqlConnection connection, CancellationToken cancellation)
+    private async Task WaitForAdvisoryLock(NpgsqlConnection connection, CancellationToken cancellation)
     {
         await connection.OpenAsync(cancellation);
         await using NpgsqlCommand command = new("SELECT pg_try_advisory_lock($1)", connection);
@@ -50,7 +50,7 @@ internal sealed class SetUpLock(SiloSettings settings, StorageOptions options, T
         }
     }
 
-    private sealed record Held(PostgresPool Pool, NpgsqlConnection Connection) : IAsyncDisposable
+    private sealed record HeldSetUpLock(PostgresPool Pool, NpgsqlConnection Connection) : IAsyncDisposable
     {
         public async ValueTask DisposeAsync()
         {

@@ -16,9 +16,9 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
 
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
 
-    /// <inheritdoc cref="Run{T}"/>
-    public Task Run(Func<CancellationToken, Task> step, CancellationToken cancellation) =>
-        Run(
+    /// <inheritdoc cref="RunWithRetry{T}"/>
+    public Task RunWithRetry(Func<CancellationToken, Task> step, CancellationToken cancellation) =>
+        RunWithRetry(
             async token =>
             {
                 await step(token);
@@ -30,7 +30,7 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
     /// <param name="step">Must be safe to repeat, also if it was carried out although it failed.</param>
     /// <param name="cancellation">Ends the attempts.</param>
     /// <exception cref="SiloRefusedException">The step has failed for too long.</exception>
-    public async Task<T> Run<T>(Func<CancellationToken, Task<T>> step, CancellationToken cancellation)
+    public async Task<T> RunWithRetry<T>(Func<CancellationToken, Task<T>> step, CancellationToken cancellation)
     {
         for (long? firstFailure = null; ; )
         {

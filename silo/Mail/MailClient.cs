@@ -16,11 +16,11 @@ internal sealed class MailClient : SmtpClient
     public MailClient(MailServer server)
     {
         Timeout = commandTimeout;
-        LocalDomain = server.Name;
+        LocalDomain = server.ClientHostName;
 
         // Like other mail programs: the lists of revoked certificates are often out of reach, and certificates of a municipality's own authority have none.
         CheckCertificateRevocation = false;
-        if (server.IsHere)
+        if (server.IsOnThisMachine)
         {
 #pragma warning disable CA5359 // Debian's mail servers have a certificate that they issued themselves, and nobody is between two programs on one machine.
             ServerCertificateValidationCallback = (_, _, _, _) => true;
@@ -29,19 +29,19 @@ internal sealed class MailClient : SmtpClient
     }
 
     /// <summary>True from the moment when the mail server has accepted the recipient of the last message.</summary>
-    public bool HasRecipient { get; private set; }
+    public bool HasAcceptedRecipient { get; private set; }
 
     /// <summary>Sends a message to its recipient.</summary>
     public Task SendToOne(MimeMessage message, CancellationToken cancellation)
     {
-        HasRecipient = false;
+        HasAcceptedRecipient = false;
         Timeout = commandTimeout;
         return SendAsync(message, cancellation);
     }
 
     protected override void OnRecipientAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
     {
-        HasRecipient = true;
+        HasAcceptedRecipient = true;
         Timeout = messageTimeout;
         base.OnRecipientAccepted(message, mailbox, response);
     }

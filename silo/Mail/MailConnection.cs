@@ -20,7 +20,7 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
 
     private MailClient? _client;
 
-    public Task Probe(CancellationToken cancellation) => Open(cancellation);
+    public Task Probe(CancellationToken cancellation) => Reconnect(cancellation);
 
     public async Task Send(MailMessage message, CancellationToken cancellation)
     {
@@ -31,23 +31,23 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
 
         // Spam filters think less of text in Base64, which is the default for some servers.
         TextPart text = new("plain") { Text = message.Text, ContentTransferEncoding = ContentEncoding.QuotedPrintable };
-        using MimeMessage mime = new([server.From], [to], message.Subject, text);
+        using MimeMessage mime = new([server.SenderAddress], [to], message.Subject, text);
         mime.MessageId =
-            $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.RecipientAddress}")))[..40]}@{server.Name}";
+            $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.RecipientAddress}")))[..40]}@{server.ClientHostName}";
         mime.Headers.Add("Auto-Submitted", "auto-generated");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(longest);
         var isUsed = _client is { IsConnected: true };
-        var client = isUsed ? _client! : await Open(limit.Token);
+        var client = isUsed ? _client! : await Reconnect(limit.Token);
         try
         {
             await client.SendToOne(mime, limit.Token);
         }
         catch (Exception e) when (e is not OutOfMemoryException && !cancellation.IsCancellationRequested)
         {
-            if (!isUsed || client.HasRecipient || MailFailures.IsOfRecipient(e))
+            if (!isUsed || client.HasAcceptedRecipient || MailFailures.IsRecipientRefused(e))
             {
-                throw MailFailures.OfMessage(e);
+                throw MailFailures.ToMessageFailure(e);
             }
 
             // Many mail servers end a connection after a while or some messages. They have nothing of this one yet.
@@ -58,21 +58,21 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
 
     public async ValueTask DisposeAsync() => await Close();
 
-    private async Task<MailClient> Open(CancellationToken cancellation)
+    private async Task<MailClient> Reconnect(CancellationToken cancellation)
     {
         await Close();
         _client = new(server);
         try
         {
-            var (security, defaultPort) = server.Address.Scheme switch
+            var (security, defaultPort) = server.SmtpUrl.Scheme switch
             {
                 "smtps" => (SecureSocketOptions.SslOnConnect, WithTls),
-                _ when server.IsHere => (SecureSocketOptions.StartTlsWhenAvailable, Submission),
+                _ when server.IsOnThisMachine => (SecureSocketOptions.StartTlsWhenAvailable, Submission),
                 _ => (SecureSocketOptions.StartTls, Submission),
             };
-            var port = server.Address.Port > 0 ? server.Address.Port : defaultPort;
-            await _client.ConnectAsync(server.Address.Host, port, security, cancellation);
-            if (server.User is [var name, var password])
+            var port = server.SmtpUrl.Port > 0 ? server.SmtpUrl.Port : defaultPort;
+            await _client.ConnectAsync(server.SmtpUrl.Host, port, security, cancellation);
+            if (server.Credentials is [var name, var password])
             {
                 await _client.AuthenticateAsync(name, password, cancellation);
             }
@@ -81,7 +81,7 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            throw MailFailures.OfServer(e);
+            throw MailFailures.ToServerFailure(e);
         }
     }
 

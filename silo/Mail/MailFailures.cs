@@ -8,29 +8,26 @@ using NetworkBackend.Attention;
 
 namespace NetworkBackend.Silo.Mail;
 
-/// <summary>
-/// Says why the mail server did not accept a message, for the log. Mail servers repeat the recipient's address in their answers, so that of answers about a
-/// message only the codes are reported.
-/// </summary>
+/// <summary>Describes why the mail server did not accept a message, for the log. Mail servers repeat the recipient's address in their answers, so that of answers about a message only the codes are reported.</summary>
 internal static partial class MailFailures
 {
     private const int Longest = 300;
 
     /// <summary>The reason why nothing can be sent: no connection, or no sign-in.</summary>
-    public static MailException OfServer(Exception e) =>
+    public static MailException ToServerFailure(Exception e) =>
         new(
             MailFault.Server,
             e switch
             {
-                AuthenticationException => $"the mail server refused the sign-in: {Answer(e.Message)}",
+                AuthenticationException => $"the mail server refused the sign-in: {RedactReply(e.Message)}",
                 SslHandshakeException =>
-                    $"the certificate of the mail server was not accepted: {Answer((e.InnerException ?? e).Message)}",
-                NotSupportedException => $"the mail server does not offer what --smtp needs: {Answer(e.Message)}",
+                    $"the certificate of the mail server was not accepted: {RedactReply((e.InnerException ?? e).Message)}",
+                NotSupportedException => $"the mail server does not offer what --smtp needs: {RedactReply(e.Message)}",
                 SmtpCommandException command =>
-                    $"the mail server refused the connection: {(int)command.StatusCode} {Answer(e.Message)}",
-                SocketException => $"the mail server cannot be reached: {Answer(e.Message)}",
+                    $"the mail server refused the connection: {(int)command.StatusCode} {RedactReply(e.Message)}",
+                SocketException => $"the mail server cannot be reached: {RedactReply(e.Message)}",
                 TimeoutException or OperationCanceledException => "the mail server did not answer in time",
-                _ => $"the connection to the mail server failed: {Answer(e.Message)}",
+                _ => $"the connection to the mail server failed: {RedactReply(e.Message)}",
             },
             e
         )
@@ -39,27 +36,27 @@ internal static partial class MailFailures
         };
 
     /// <summary>The reason why a message was not accepted. Before the recipient is named, it concerns all messages.</summary>
-    public static MailException OfMessage(Exception e) =>
+    public static MailException ToMessageFailure(Exception e) =>
         e switch
         {
             SmtpCommandException { ErrorCode: SmtpErrorCode.SenderNotAccepted } sender => new(
                 MailFault.Server,
-                $"the mail server refused the sender: {(int)sender.StatusCode} {Answer(e.Message)}",
+                $"the mail server refused the sender: {(int)sender.StatusCode} {RedactReply(e.Message)}",
                 e
             ),
             ServiceNotAuthenticatedException => new(
                 MailFault.Server,
-                $"the mail server wants a user and password in --smtp: {Answer(e.Message)}",
+                $"the mail server wants a user and password in --smtp: {RedactReply(e.Message)}",
                 e
             ),
-            SmtpCommandException command when IsOfSender(command) => new(
+            SmtpCommandException command when IsSenderRefused(command) => new(
                 MailFault.Server,
-                $"the mail server refused the sender ({Codes(command)})",
+                $"the mail server refused the sender ({FormatStatusCodes(command)})",
                 e
             ),
             SmtpCommandException command => new(
-                IsFinal(command) ? MailFault.Refused : MailFault.Message,
-                $"the mail server refused the {(IsOfRecipient(e) ? "recipient's address" : "message")} ({Codes(command)})",
+                IsPermanent(command) ? MailFault.Refused : MailFault.Message,
+                $"the mail server refused the {(IsRecipientRefused(e) ? "recipient's address" : "message")} ({FormatStatusCodes(command)})",
                 e
             ),
             TimeoutException or OperationCanceledException => new(
@@ -75,7 +72,7 @@ internal static partial class MailFailures
         };
 
     /// <summary>True if the mail server refused the recipient, and not the whole connection.</summary>
-    public static bool IsOfRecipient(Exception e) =>
+    public static bool IsRecipientRefused(Exception e) =>
         e
             is SmtpCommandException
             {
@@ -87,40 +84,40 @@ internal static partial class MailFailures
     /// True if the answer says that the recipient does not exist, has moved or is disabled (RFC 3463, RFC 7505). Any other can come from a wrong setting, which
     /// the operator can correct, and many servers give no such code at all. Some use the same codes for the sender's mailbox.
     /// </summary>
-    private static bool IsFinal(SmtpCommandException e) =>
-        Code(e) switch
+    private static bool IsPermanent(SmtpCommandException e) =>
+        EnhancedStatusCode(e) switch
         {
-            _ when (int)e.StatusCode < 500 || OtherCause().IsMatch(Answer(e.Message)) => false,
+            _ when (int)e.StatusCode < 500 || SenderProblemPattern().IsMatch(RedactReply(e.Message)) => false,
             "5.1.1" or "5.1.2" or "5.1.3" or "5.1.4" or "5.1.6" or "5.1.10" => true,
-            "5.2.1" => IsOfRecipient(e),
+            "5.2.1" => IsRecipientRefused(e),
             _ => false,
         };
 
     /// <summary>Many servers check the sender only when they have the recipient, or the whole message. The last two codes are Microsoft's.</summary>
-    private static bool IsOfSender(SmtpCommandException e) => Code(e) is "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60";
+    private static bool IsSenderRefused(SmtpCommandException e) => EnhancedStatusCode(e) is "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60";
 
-    private static string Code(SmtpCommandException e) => Enhanced().Match(e.Message).Value.Trim();
+    private static string EnhancedStatusCode(SmtpCommandException e) => EnhancedStatusPattern().Match(e.Message).Value.Trim();
 
-    private static string Codes(SmtpCommandException e) =>
-        string.Create(CultureInfo.InvariantCulture, $"{(int)e.StatusCode} {Code(e)}").TrimEnd();
+    private static string FormatStatusCodes(SmtpCommandException e) =>
+        string.Create(CultureInfo.InvariantCulture, $"{(int)e.StatusCode} {EnhancedStatusCode(e)}").TrimEnd();
 
     /// <summary>An answer in one line, without e-mail addresses.</summary>
-    private static string Answer(string text)
+    private static string RedactReply(string text)
     {
-        var line = Address()
+        var line = EmailAddressPattern()
             .Replace(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), "…");
         return new([.. line.Where(it => !char.IsControl(it)).Take(Longest)]);
     }
 
     [GeneratedRegex(@"^\s*[45]\.\d{1,3}\.\d{1,3}\b")]
-    private static partial Regex Enhanced();
+    private static partial Regex EnhancedStatusPattern();
 
     [GeneratedRegex(
         @"\b(?:sender|from address|relaying|relay (?:access|not)|authenticat)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
-    private static partial Regex OtherCause();
+    private static partial Regex SenderProblemPattern();
 
     [GeneratedRegex(@"[^\s<>]+@[^\s<>]+")]
-    private static partial Regex Address();
+    private static partial Regex EmailAddressPattern();
 }

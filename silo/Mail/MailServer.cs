@@ -6,37 +6,37 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Silo.Mail;
 
 /// <summary>The installation's mail server.</summary>
-/// <param name="Address"><c>smtp://</c> with STARTTLS or <c>smtps://</c> with implicit TLS, including user and password.</param>
-/// <param name="From">The sender.</param>
-/// <param name="Public">The public URL of the installation.</param>
-internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) : IMailSender
+/// <param name="SmtpUrl"><c>smtp://</c> with STARTTLS or <c>smtps://</c> with implicit TLS, including user and password.</param>
+/// <param name="SenderAddress">The sender.</param>
+/// <param name="PublicAddress">The public URL of the installation.</param>
+internal sealed record MailServer(Uri SmtpUrl, MailboxAddress SenderAddress, Uri PublicAddress) : IMailSender
 {
     public bool IsConfigured => true;
 
-    public string SiteUrl { get; } = Public.AbsoluteUri.TrimEnd('/');
+    public string SiteUrl { get; } = PublicAddress.AbsoluteUri.TrimEnd('/');
 
     /// <summary>
     /// The name under which this server introduces itself, also in message ids. Mail servers refuse names without a domain, such as those of containers
     /// (RFC 5321, section 4.1.1.1).
     /// </summary>
-    public string Name { get; } =
-        Public.HostNameType == UriHostNameType.Dns && Public.IdnHost.Contains('.', StringComparison.Ordinal)
-            ? Public.IdnHost
-            : MailboxAddress.EncodeAddrspec(From.Address).Split('@')[^1];
+    public string ClientHostName { get; } =
+        PublicAddress.HostNameType == UriHostNameType.Dns && PublicAddress.IdnHost.Contains('.', StringComparison.Ordinal)
+            ? PublicAddress.IdnHost
+            : MailboxAddress.EncodeAddrspec(SenderAddress.Address).Split('@')[^1];
 
     /// <summary>User and password; empty to send without signing in.</summary>
-    public string[] User =>
-        [.. Address.UserInfo.Split(':', 2, StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString)];
+    public string[] Credentials =>
+        [.. SmtpUrl.UserInfo.Split(':', 2, StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString)];
 
     /// <summary>True if the mail server runs on this machine, so that nobody is in between.</summary>
-    public bool IsHere =>
-        IPAddress.TryParse(Address.Host.Trim('[', ']'), out var ip)
+    public bool IsOnThisMachine =>
+        IPAddress.TryParse(SmtpUrl.Host.Trim('[', ']'), out var ip)
             ? IPAddress.IsLoopback(ip)
-            : Address.Host == "localhost";
+            : SmtpUrl.Host == "localhost";
 
     /// <summary>Parses the option <c>--smtp</c>.</summary>
     /// <exception cref="SiloRefusedException">It is incomplete.</exception>
-    public static IMailSender Of(string? setting, Uri? publicAddress)
+    public static IMailSender CreateSender(string? setting, Uri? publicAddress)
     {
         if (setting is null)
         {

@@ -10,29 +10,29 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
 {
     /// <summary>Reports the number of rows and the hash of each table, which are the same in both databases.</summary>
     /// <exception cref="StartRefusedException">A row differs.</exception>
-    public async Task Run(IEnumerable<MovedTable> tables, Action<string> say, CancellationToken cancellation)
+    public async Task Compare(IEnumerable<MovedTable> tables, Action<string> say, CancellationToken cancellation)
     {
         foreach (var table in tables)
         {
-            var (rows, hash) = await Run(table, cancellation);
+            var (rows, hash) = await Compare(table, cancellation);
             say(FormattableString.Invariant($"{table.Name, -20} {rows, 10} rows  {hash}"));
         }
     }
 
-    private async Task<(long Rows, string Hash)> Run(MovedTable table, CancellationToken cancellation)
+    private async Task<(long Rows, string Hash)> Compare(MovedTable table, CancellationToken cancellation)
     {
         using var all = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         ImmutableArray<object?> after = [];
         for (long rows = 0; ; )
         {
-            var here = await table.Next(source, after, cancellation);
-            var there = await table.Next(target, after, cancellation);
+            var here = await table.ReadPageAfter(source, after, cancellation);
+            var there = await table.ReadPageAfter(target, after, cancellation);
             for (var i = 0; i < Math.Max(here.Length, there.Length); i++)
             {
-                var row = Hash(here.ElementAtOrDefault(i));
-                if (!row.AsSpan().SequenceEqual(Hash(there.ElementAtOrDefault(i))))
+                var row = HashRow(here.ElementAtOrDefault(i));
+                if (!row.AsSpan().SequenceEqual(HashRow(there.ElementAtOrDefault(i))))
                 {
-                    throw Another(table, here.ElementAtOrDefault(i) ?? there[i]);
+                    throw RowDiffersError(table, here.ElementAtOrDefault(i) ?? there[i]);
                 }
 
                 all.AppendData(row);
@@ -48,7 +48,7 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
         }
     }
 
-    private static byte[] Hash(MovedRow? row)
+    private static byte[] HashRow(MovedRow? row)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (var value in row?.Values ?? [])
@@ -59,8 +59,8 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
         return hash.GetHashAndReset();
     }
 
-    private static StartRefusedException Another(MovedTable table, MovedRow row) =>
+    private static StartRefusedException RowDiffersError(MovedTable table, MovedRow row) =>
         new(
-            $"The row {MovedValue.ToText(table.KeyOf(row))} of the table {table.Name} differs between the two databases: drop the PostgreSQL database, and migrate into a new one."
+            $"The row {MovedValue.SerialiseKey(table.KeyOf(row))} of the table {table.Name} differs between the two databases: drop the PostgreSQL database, and migrate into a new one."
         );
 }

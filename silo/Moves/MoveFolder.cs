@@ -24,7 +24,7 @@ internal sealed class MoveFolder
         _to = to;
         if (
             Directory.Exists(to)
-            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !IsOurs(Path.GetFileName(it))) is { } unexpected
+            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !BelongsToThisMove(Path.GetFileName(it))) is { } unexpected
         )
         {
             throw new StartRefusedException(
@@ -34,25 +34,25 @@ internal sealed class MoveFolder
     }
 
     /// <summary>Copies the files. Safe to repeat.</summary>
-    public void Settle()
+    public void CopyFiles()
     {
         PrivateFolder.Create(_to);
         foreach (
             var name in files.Where(it => File.Exists(Path.Combine(_from, it)) && !File.Exists(Path.Combine(_to, it)))
         )
         {
-            var part = PrivateFile.Part(Path.Combine(_to, name));
+            var part = PrivateFile.PartialFileName(Path.Combine(_to, name));
             var whole = Path.Combine(_to, name);
             File.Copy(Path.Combine(_from, name), part, overwrite: true);
-            PrivateFile.Close(part);
-            Durable.Flush(part);
-            Durable.Move(part, whole);
+            PrivateFile.RestrictToOwner(part);
+            DurableFiles.SyncToDisk(part);
+            DurableFiles.Move(part, whole);
         }
     }
 
-    private bool IsOurs(string name) =>
+    private bool BelongsToThisMove(string name) =>
         name == DataFiles.Lock
-        || files.Any(it => name == PrivateFile.Part(it))
+        || files.Any(it => name == PrivateFile.PartialFileName(it))
         || files.Contains(name)
             && File.Exists(Path.Combine(_from, name))
             && File.ReadAllBytes(Path.Combine(_from, name))

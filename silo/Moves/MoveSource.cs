@@ -8,10 +8,10 @@ namespace NetworkBackend.Silo.Moves;
 internal static class MoveSource
 {
     /// <summary>Names a migration that begins. An earlier incomplete target has another name and can never be completed.</summary>
-    public static Task<string> Mark(IDatabase source) =>
-        source.Write(async session =>
+    public static Task<string> MarkBegun(IDatabase source) =>
+        source.RunInTransaction(async session =>
         {
-            await session.Script(
+            await session.RunScript(
                 $"CREATE TABLE IF NOT EXISTS {StartObstacle.Moved} (one INTEGER NOT NULL PRIMARY KEY CHECK (one = 1), name TEXT NOT NULL, whole INTEGER NOT NULL)"
             );
             var name = Guid.NewGuid().ToString("N");
@@ -26,12 +26,12 @@ internal static class MoveSource
         });
 
     /// <summary>Records that every row was copied. The target is marked as complete afterwards; until then the migration can be run again.</summary>
-    public static Task MarkWhole(IDatabase source) => source.Run($"UPDATE {StartObstacle.Moved} SET whole = 1");
+    public static Task MarkFullyCopied(IDatabase source) => source.RunScript($"UPDATE {StartObstacle.Moved} SET whole = 1");
 
     /// <summary>The name of the migration, and whether every row was copied; null if none was begun.</summary>
-    public static async Task<(string Name, bool IsWhole)?> Known(IDatabase source, CancellationToken cancellation)
+    public static async Task<(string Name, bool IsWhole)?> ReadMoveState(IDatabase source, CancellationToken cancellation)
     {
-        var tables = await Tables.Of(source, cancellation);
+        var tables = await Tables.ListNames(source, cancellation);
         if (!tables.Contains(StartObstacle.Moved))
         {
             return null;
@@ -48,23 +48,23 @@ internal static class MoveSource
     /// <summary>Makes the source usable again. After a complete migration it begins a new epoch, because the target may have continued.</summary>
     /// <returns>True if the migration was complete.</returns>
     /// <exception cref="StartRefusedException">The installation was not migrated.</exception>
-    public static async Task<bool> TakeBack(IDatabase source, string folder, CancellationToken cancellation)
+    public static async Task<bool> UndoMove(IDatabase source, string folder, CancellationToken cancellation)
     {
-        var move = await Known(source, cancellation)
+        var move = await ReadMoveState(source, cancellation)
             ?? throw new StartRefusedException("This installation was not migrated, so --take-back has nothing to do.");
         if (!move.IsWhole)
         {
             // An incomplete target can never start: no later migration has its name.
-            await source.Run($"DROP TABLE {StartObstacle.Moved}");
+            await source.RunScript($"DROP TABLE {StartObstacle.Moved}");
             return false;
         }
 
         var name = Guid.NewGuid().ToString("N");
-        RestoreDue.Write(folder, name);
-        return await source.Write(async session =>
+        RestoreDueFile.Write(folder, name);
+        return await source.RunInTransaction(async session =>
         {
-            await session.Execute([RestoreDue.Named(name)]);
-            await session.Script($"DROP TABLE {StartObstacle.Moved}");
+            await session.Execute([RestoreDueFile.WriteNameStatement(name)]);
+            await session.RunScript($"DROP TABLE {StartObstacle.Moved}");
             await session.Commit();
             return true;
         });

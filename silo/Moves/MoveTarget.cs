@@ -17,9 +17,9 @@ internal sealed class MoveTarget(IDatabase database)
     /// <param name="cancellation">Interrupts the check.</param>
     /// <returns>True if the migration was begun in this database.</returns>
     /// <exception cref="StartRefusedException">It contains something else.</exception>
-    public async Task<bool> Demand((string Name, bool IsWhole)? move, CancellationToken cancellation)
+    public async Task<bool> DemandEmptyOrSameMove((string Name, bool IsWhole)? move, CancellationToken cancellation)
     {
-        var tables = await Tables.Of(database, cancellation);
+        var tables = await Tables.ListNames(database, cancellation);
         var known = tables.Contains(Table)
             ? await database.Read(new($"SELECT source FROM {Table}", []), row => row.Text("source"), cancellation)
             : [];
@@ -34,20 +34,20 @@ internal sealed class MoveTarget(IDatabase database)
                 "The PostgreSQL database has tables, and a migration overwrites nothing: choose an empty database, or the name of a new one, with --to.",
             _ => null,
         };
-        StartRefusedException.ThrowIf(sentence);
+        StartRefusedException.ThrowIfReasonGiven(sentence);
 
         return known is [_];
     }
 
-    /// <summary>Tries what <see cref="Begin"/> does and rolls it back, to detect missing permissions before the source is marked.</summary>
+    /// <summary>Tries what <see cref="MarkBegun"/> does and rolls it back, to detect missing permissions before the source is marked.</summary>
     /// <exception cref="StartRefusedException">The user cannot create tables.</exception>
-    public async Task Try()
+    public async Task TestPermissions()
     {
         try
         {
-            await database.Write(async session =>
+            await database.RunInTransaction(async session =>
             {
-                await session.Script(Creation);
+                await session.RunScript(Creation);
                 return true;
             });
         }
@@ -61,10 +61,10 @@ internal sealed class MoveTarget(IDatabase database)
     }
 
     /// <summary>Called before the schema is created, so that an incomplete target never looks like an empty installation.</summary>
-    public Task Begin(string name) =>
-        database.Write(async session =>
+    public Task MarkBegun(string name) =>
+        database.RunInTransaction(async session =>
         {
-            await session.Script(Creation);
+            await session.RunScript(Creation);
             await session.Execute([
                 new($"INSERT INTO {Table} (one, source, done) VALUES (1, @p0, 0) ON CONFLICT (one) DO NOTHING", [name]),
             ]);
@@ -73,7 +73,7 @@ internal sealed class MoveTarget(IDatabase database)
         });
 
     /// <summary>The table that is being copied, its last copied key, and the number of copied rows.</summary>
-    public async Task<(string? Table, string? Key, long Done)> Place(CancellationToken cancellation)
+    public async Task<(string? Table, string? Key, long Done)> ReadProgress(CancellationToken cancellation)
     {
         var rows = await database.Read(
             new($"SELECT at, key, done FROM {Table}", []),
@@ -84,11 +84,11 @@ internal sealed class MoveTarget(IDatabase database)
     }
 
     /// <summary>Begins a table, and deletes rows that schema migrations may have inserted.</summary>
-    public Task Enter(MovedTable table, long done) =>
-        database.Write(
+    public Task BeginTable(MovedTable table, long done) =>
+        database.RunInTransaction(
             async session =>
             {
-                await session.Script($"DELETE FROM {table.Name}");
+                await session.RunScript($"DELETE FROM {table.Name}");
                 await session.Execute([
                     new($"UPDATE {Table} SET at = @p0, key = NULL, done = @p1", [table.Name, done]),
                 ]);
@@ -100,12 +100,12 @@ internal sealed class MoveTarget(IDatabase database)
 
     /// <summary>Writes rows and the progress in one transaction.</summary>
     public Task Add(MovedTable table, ImmutableArray<MovedRow> rows, long done) =>
-        database.Write(
+        database.RunInTransaction(
             async session =>
             {
                 await session.Execute([
-                    .. rows.Select(table.Insertion),
-                    new($"UPDATE {Table} SET key = @p0, done = @p1", [MovedValue.ToText(table.KeyOf(rows[^1])), done]),
+                    .. rows.Select(table.InsertStatement),
+                    new($"UPDATE {Table} SET key = @p0, done = @p1", [MovedValue.SerialiseKey(table.KeyOf(rows[^1])), done]),
                 ]);
                 await session.Commit();
                 return true;
@@ -116,12 +116,12 @@ internal sealed class MoveTarget(IDatabase database)
     /// <summary>Prevents further starts on the target, so that it cannot run beside the source. Safe to repeat.</summary>
     /// <param name="source">The database that was migrated.</param>
     /// <exception cref="StartRefusedException">The target belongs to another installation, or a server runs on it.</exception>
-    public async Task TakeBack(IDatabase source, CancellationToken cancellation)
+    public async Task BlockStarts(IDatabase source, CancellationToken cancellation)
     {
-        var tables = await Tables.Of(database, cancellation);
+        var tables = await Tables.ListNames(database, cancellation);
         if (
             !tables.Contains("installation")
-            || !(await Proof(source, cancellation)).SequenceEqual(await Proof(database, cancellation))
+            || !(await ReadKeyCheckValue(source, cancellation)).SequenceEqual(await ReadKeyCheckValue(database, cancellation))
         )
         {
             throw new StartRefusedException(
@@ -133,18 +133,18 @@ internal sealed class MoveTarget(IDatabase database)
             ?? throw new StartRefusedException(
                 "A server uses the PostgreSQL database: stop it, and run --take-back again."
             );
-        await database.Run($"CREATE TABLE IF NOT EXISTS {StartObstacle.TakenBack} (one integer)");
+        await database.RunScript($"CREATE TABLE IF NOT EXISTS {StartObstacle.TakenBack} (one integer)");
     }
 
     /// <summary>Completes the migration. From now on servers can start on the target.</summary>
-    public async Task End()
+    public async Task MarkComplete()
     {
-        await database.Run("ANALYZE");
-        await database.Run($"DROP TABLE {Table}");
+        await database.RunScript("ANALYZE");
+        await database.RunScript($"DROP TABLE {Table}");
     }
 
     /// <summary>Identifies an installation by the check value of its journal key, which a migration keeps.</summary>
-    private static async Task<ImmutableArray<string>> Proof(IDatabase database, CancellationToken cancellation) =>
+    private static async Task<ImmutableArray<string>> ReadKeyCheckValue(IDatabase database, CancellationToken cancellation) =>
         await database.Read(
             new("SELECT value FROM installation WHERE name = 'journal-key-check'", []),
             row => row.Text("value"),

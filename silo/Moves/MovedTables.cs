@@ -12,15 +12,15 @@ internal static class MovedTables
 
     /// <summary>The tables in order, with PostgreSQL's columns and keys.</summary>
     /// <exception cref="StartRefusedException">The two databases have different tables or columns.</exception>
-    public static async Task<ImmutableArray<MovedTable>> Of(
+    public static async Task<ImmutableArray<MovedTable>> Discover(
         IDatabase source,
         IDatabase target,
         CancellationToken cancellation
     )
     {
-        var names = await Names(target, cancellation);
+        var names = await ReadTableNames(target, cancellation);
         var strange = names.ToHashSet(StringComparer.Ordinal);
-        strange.SymmetricExceptWith(await Names(source, cancellation));
+        strange.SymmetricExceptWith(await ReadTableNames(source, cancellation));
         if (strange.Count > 0)
         {
             throw new StartRefusedException(
@@ -33,24 +33,24 @@ internal static class MovedTables
         {
             var table = new MovedTable(
                 name,
-                await Columns(target, name, cancellation),
-                await Key(target, name, cancellation)
+                await ReadColumns(target, name, cancellation),
+                await ReadPrimaryKey(target, name, cancellation)
             );
-            await Compare(source, table, cancellation);
+            await DemandSameColumns(source, table, cancellation);
             tables.Add(table);
         }
 
         return tables.ToImmutable();
     }
 
-    private static async Task<ImmutableArray<string>> Names(IDatabase database, CancellationToken cancellation) =>
+    private static async Task<ImmutableArray<string>> ReadTableNames(IDatabase database, CancellationToken cancellation) =>
         [
-            .. (await Tables.Of(database, cancellation)).Where(it =>
-                !made.Contains(it.ToLowerInvariant()) && !StartObstacle.Names.Contains(it)
+            .. (await Tables.ListNames(database, cancellation)).Where(it =>
+                !made.Contains(it.ToLowerInvariant()) && !StartObstacle.TableNames.Contains(it)
             ),
         ];
 
-    private static async Task<ImmutableArray<MovedColumn>> Columns(
+    private static async Task<ImmutableArray<MovedColumn>> ReadColumns(
         IDatabase target,
         string table,
         CancellationToken cancellation
@@ -66,7 +66,7 @@ internal static class MovedTables
             cancellation
         );
 
-    private static async Task<ImmutableArray<string>> Key(
+    private static async Task<ImmutableArray<string>> ReadPrimaryKey(
         IDatabase target,
         string table,
         CancellationToken cancellation
@@ -86,7 +86,7 @@ internal static class MovedTables
         return key.IsEmpty ? throw new InvalidOperationException($"the table {table} has no primary key") : key;
     }
 
-    private static async Task Compare(IDatabase source, MovedTable table, CancellationToken cancellation)
+    private static async Task DemandSameColumns(IDatabase source, MovedTable table, CancellationToken cancellation)
     {
         var known = await source.Read(
             Statement.Of($"SELECT name FROM pragma_table_info({table.Name})"),

@@ -10,7 +10,7 @@ internal static class MovedValue
 {
     /// <param name="value">The driver's value.</param>
     /// <param name="type">PostgreSQL's name of the column type.</param>
-    public static object? Of(object value, string type) =>
+    public static object? Normalise(object value, string type) =>
         (value, type) switch
         {
             (DBNull, _) => null,
@@ -19,8 +19,8 @@ internal static class MovedValue
             (bool flag, "boolean") => flag,
             (long number, "boolean") => number != 0,
             (byte[] bytes, "bytea") => bytes,
-            (DateTime time, "timestamp with time zone") => Micro(time),
-            (string text, "timestamp with time zone") => Micro(
+            (DateTime time, "timestamp with time zone") => TruncateToMicroseconds(time),
+            (string text, "timestamp with time zone") => TruncateToMicroseconds(
                 DateTime.Parse(
                     text,
                     CultureInfo.InvariantCulture,
@@ -46,12 +46,12 @@ internal static class MovedValue
         hash.AppendData(bytes);
     }
 
-    /// <summary>Serialises a key; <see cref="Key"/> reads it again.</summary>
-    public static string ToText(IEnumerable<object?> key) => JsonSerializer.Serialize(key);
+    /// <summary>Serialises a key; ParseKey reads it again.</summary>
+    public static string SerialiseKey(IEnumerable<object?> key) => JsonSerializer.Serialize(key);
 
-    /// <param name="text">The result of <see cref="ToText"/>.</param>
+    /// <param name="text">The result of <see cref="SerialiseKey"/>.</param>
     /// <param name="types">The types of the key's columns.</param>
-    public static IEnumerable<object?> Key(string text, IEnumerable<string> types) =>
+    public static IEnumerable<object?> ParseKey(string text, IEnumerable<string> types) =>
         JsonSerializer
             .Deserialize<JsonElement[]>(text)!
             .Zip(types, (json, type) => type switch
@@ -64,6 +64,6 @@ internal static class MovedValue
                 });
 
     // PostgreSQL stores microseconds. Times that Orleans writes to SQLite are more precise.
-    private static DateTimeOffset Micro(DateTime time) =>
+    private static DateTimeOffset TruncateToMicroseconds(DateTime time) =>
         new(time.Ticks - (time.Ticks % TimeSpan.TicksPerMicrosecond), TimeSpan.Zero);
 }

@@ -22,31 +22,31 @@ internal sealed class BacklogMetrics(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         await start.Ready.WaitAsync(stoppingToken);
-        await TellOfBackups(stoppingToken);
+        await ReportBackups(stoppingToken);
         using var timer = new PeriodicTimer(between, clock);
         do
         {
             if (signals.HasBacklogListener)
             {
-                await Report(stoppingToken);
-                await TellOfBackups(stoppingToken);
+                await ReportBacklogs(stoppingToken);
+                await ReportBackups(stoppingToken);
             }
         } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    private async Task Report(CancellationToken cancellation)
+    private async Task ReportBacklogs(CancellationToken cancellation)
     {
         try
         {
-            var (untold, oldest) = await DatabaseProbe.Outbox(database, cancellation);
-            signals.ReportOutboxBacklog(untold, Since(oldest));
-            var next = anchors.Last() + 1;
+            var (untold, oldest) = await DatabaseProbe.ReadOutboxBacklog(database, cancellation);
+            signals.ReportOutboxBacklog(untold, ElapsedSince(oldest));
+            var next = anchors.LastPosition() + 1;
             var unanchored = await database.Read(
                 Statement.Of($"SELECT at FROM journal WHERE position = {next}"),
                 row => row.TimeOrNull("at"),
                 cancellation
             );
-            signals.ReportOldestUnanchoredEvent(Since(unanchored.FirstOrDefault()));
+            signals.ReportOldestUnanchoredEvent(ElapsedSince(unanchored.FirstOrDefault()));
             var unheard = await database.Read(
                 Statement.Of(
                     $"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}) ORDER BY seq LIMIT 1"
@@ -54,7 +54,7 @@ internal sealed class BacklogMetrics(
                 row => row.TimeOrNull("at"),
                 cancellation
             );
-            signals.ReportWebhookBacklog(Since(unheard.FirstOrDefault()));
+            signals.ReportWebhookBacklog(ElapsedSince(unheard.FirstOrDefault()));
         }
         catch (Exception error) when (error is StorageException or IOException)
         {
@@ -62,13 +62,13 @@ internal sealed class BacklogMetrics(
         }
     }
 
-    private async Task TellOfBackups(CancellationToken cancellation)
+    private async Task ReportBackups(CancellationToken cancellation)
     {
         try
         {
-            upkeep.Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation);
-            upkeep.LastBackup = await BackupNote.Made.Read(database, cancellation);
-            upkeep.BackupShortfall = await BackupShortfall.Read(database, cancellation);
+            upkeep.Backups = await BackupTimestamp.ReadBackupState(database, clock.GetUtcNow(), cancellation);
+            upkeep.LastBackupStarted = await BackupTimestamp.LastBackup.ReadTime(database, cancellation);
+            upkeep.BackupShortfallBytes = await BackupShortfall.ReadMissingBytes(database, cancellation);
         }
         catch (StorageException)
         {
@@ -77,6 +77,6 @@ internal sealed class BacklogMetrics(
     }
 
     /// <summary>Never negative, although the clock of another process may be ahead.</summary>
-    private TimeSpan Since(DateTimeOffset? time) =>
+    private TimeSpan ElapsedSince(DateTimeOffset? time) =>
         time is { } since && clock.GetUtcNow() > since ? clock.GetUtcNow() - since : TimeSpan.Zero;
 }

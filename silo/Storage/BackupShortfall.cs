@@ -15,13 +15,13 @@ internal static class BackupShortfall
     private const string Latest = "latest-backup-shortfall";
 
     /// <summary>Stores what a regular backup measured, in place of all earlier figures.</summary>
-    public static Task Write(IDatabase database, long bytes) => Set(database, [Regular, Latest], bytes);
+    public static Task WriteAfterRegularBackup(IDatabase database, long bytes) => WriteValues(database, [Regular, Latest], bytes);
 
     /// <summary>Keeps the regular backups' figure: a single backup knows neither their disk nor their number.</summary>
-    public static Task WriteSingle(IDatabase database, long bytes) => Set(database, [Latest], bytes);
+    public static Task WriteAfterSingleBackup(IDatabase database, long bytes) => WriteValues(database, [Latest], bytes);
 
     /// <summary>0 if there is room, and while other programs make the backups.</summary>
-    public static async Task<long> Read(IDatabase database, CancellationToken cancellation)
+    public static async Task<long> ReadMissingBytes(IDatabase database, CancellationToken cancellation)
     {
         var query = Statement.Of(
             $"""
@@ -33,8 +33,8 @@ internal static class BackupShortfall
         return stored.DefaultIfEmpty().Max();
     }
 
-    private static Task<bool> Set(IDatabase database, string[] names, long bytes) =>
-        database.Write(async session =>
+    private static Task<bool> WriteValues(IDatabase database, string[] names, long bytes) =>
+        database.RunInTransaction(async session =>
         {
             var value = bytes.ToString(CultureInfo.InvariantCulture);
             foreach (var name in names)

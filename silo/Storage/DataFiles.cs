@@ -39,6 +39,6 @@ public static class DataFiles
     public const string WordPressReport = "wordpress-import.txt";
 
     /// <summary>Files that nobody else on the machine may read, besides the database.</summary>
-    public static ImmutableArray<string> Private { get; } =
+    public static ImmutableArray<string> PrivateFileNames { get; } =
     [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Epoch, Erased, RestoreDue, WordPressReport];
 }

@@ -35,49 +35,49 @@ internal sealed partial class DatabaseClaim(
 
     private readonly CancellationTokenSource lost = new();
     private readonly CancellationTokenSource ending = new();
-    private readonly string name = options.Alone ? Guid.NewGuid().ToString("N") : Sharing;
+    private readonly string name = options.IsSingleProcess ? Guid.NewGuid().ToString("N") : Sharing;
     private Task? keeping;
     private Task? stoppingOthers;
     private string? whyLost;
 
     /// <summary>Cancelled when another process has taken the database, or it was replaced by an older copy. This process must then exit.</summary>
-    public CancellationToken Lost => lost.Token;
+    public CancellationToken LostToken => lost.Token;
 
     /// <summary>Why the database was lost, as a sentence; null while it is not.</summary>
-    public string? WhyLost => whyLost;
+    public string? LossReason => whyLost;
 
     /// <summary>The owner in <c>journal_head</c> for as long as this process may write.</summary>
-    public string Name => name;
+    public string HolderName => name;
 
     /// <summary>What this process knows about the event log.</summary>
-    public KnownJournal Known => known;
+    public KnownJournal KnownJournalState => known;
 
     /// <summary>
     /// Opens the database, takes the lock and keeps it, and checks that no restore or migration is in progress. Does nothing if the lock is already held.
     /// </summary>
     /// <exception cref="StartRefusedException">The database cannot be used, or another process runs on it.</exception>
-    public async Task Take(CancellationToken cancellation)
+    public async Task Acquire(CancellationToken cancellation)
     {
         await database.Open(cancellation);
         if (keeping is null)
         {
-            var held = await Try(cancellation)
+            var held = await TryLockWithRetry(cancellation)
                 ?? throw new StartRefusedException(
-                    options.Alone
+                    options.IsSingleProcess
                         ? "Another server uses this PostgreSQL database, and a server without --advertise must be the only one: stop the other server first."
                         : "A server without --advertise uses this PostgreSQL database and must be the only one: stop it first."
                 );
-            keeping = Keep(held);
+            keeping = KeepLockHeld(held);
         }
 
-        StartRefusedException.ThrowIf(await StartObstacle.Find(database, cancellation, options.IsTrial));
+        StartRefusedException.ThrowIfReasonGiven(await StartObstacle.FindRefusalReason(database, cancellation, options.IsTrialRestore));
     }
 
     /// <summary>
     /// Replaces the owner in <c>journal_head</c>, which stops appends of an earlier process. Must precede everything that is read and cached.
     /// </summary>
-    public Task Enter() =>
-        database.Write(async session =>
+    public Task RegisterAsHolder() =>
+        database.RunInTransaction(async session =>
         {
             await session.Execute($"UPDATE journal_head SET holder = {name} WHERE holder <> {CommitLoss.Holder}");
             await session.Commit();
@@ -86,19 +86,19 @@ internal sealed partial class DatabaseClaim(
 
     /// <summary>Checks the end of the event log that an append has seen under its lock.</summary>
     /// <exception cref="StorageException">This process has lost the database.</exception>
-    public void Demand(JournalEnd end)
+    public void DemandValidJournalEnd(JournalEnd end)
     {
-        var sentence = known.Contradiction(end) ?? ObjectionTo(end.Holder);
+        var sentence = known.FindContradiction(end) ?? DescribeHolderConflict(end.HolderName);
         if (sentence is not null)
         {
-            if (end.Doubt is not null && !options.Alone)
+            if (end.Mismatch is not null && !options.IsSingleProcess)
             {
                 // Not awaited: it needs the lock that this append holds.
-                stoppingOthers ??= Task.Run(StopOthers);
+                stoppingOthers ??= Task.Run(StopOtherSilos);
             }
 
-            Lose(sentence);
-            throw Fault.Unavailable.ToException();
+            DeclareLost(sentence);
+            throw DatabaseFault.Unavailable.ToException();
         }
     }
 
@@ -111,7 +111,7 @@ internal sealed partial class DatabaseClaim(
     }
 
     /// <summary>Another silo can mark lost commits just after this one has compared its events.</summary>
-    private string? ObjectionTo(string? holder) =>
+    private string? DescribeHolderConflict(string? holder) =>
         holder switch
         {
             CommitLoss.Holder => CommitLoss.Sentence,
@@ -119,11 +119,11 @@ internal sealed partial class DatabaseClaim(
             _ => Taken,
         };
 
-    private async Task StopOthers()
+    private async Task StopOtherSilos()
     {
         try
         {
-            await known.Contradiction(CancellationToken.None);
+            await known.FindContradiction(CancellationToken.None);
         }
         catch (StorageException error)
         {
@@ -131,21 +131,21 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    private async Task Keep(IProcessLock held)
+    private async Task KeepLockHeld(IProcessLock held)
     {
         try
         {
-            for (IProcessLock? current = held; current is not null; current = await Again())
+            for (IProcessLock? current = held; current is not null; current = await ReacquireLock())
             {
                 await using (current)
                 {
-                    await current.Broken(ending.Token);
+                    await current.WaitUntilBroken(ending.Token);
                 }
 
                 Broken();
 
                 // Immediately: the process may be killed before the database responds again, and the next start must still notice an older copy.
-                known.Keep();
+                known.SaveNewestToFile();
             }
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
@@ -156,26 +156,26 @@ internal sealed partial class DatabaseClaim(
         {
             // Without the lock, the process must not continue.
             NotTaken(error);
-            Lose(
+            DeclareLost(
                 $"The lock on the database was lost and could not be acquired again, so this server has stopped: {error.Message}"
             );
         }
     }
 
     /// <summary>Takes the lock again, however long the database is unreachable; null if the database is lost.</summary>
-    private async Task<IProcessLock?> Again()
+    private async Task<IProcessLock?> ReacquireLock()
     {
         while (true)
         {
             try
             {
-                var again = await Try(ending.Token);
-                if (await Objection(again) is not { } sentence)
+                var again = await TryLockWithRetry(ending.Token);
+                if (await FindReasonForLoss(again) is not { } sentence)
                 {
                     return again;
                 }
 
-                Lose(sentence);
+                DeclareLost(sentence);
                 return null;
             }
             catch (StorageException)
@@ -187,14 +187,14 @@ internal sealed partial class DatabaseClaim(
     }
 
     /// <summary>Why the database is lost although the lock may be free; null if it is not. Releases the lock if it is lost or cannot be checked.</summary>
-    private async Task<string?> Objection(IProcessLock? again)
+    private async Task<string?> FindReasonForLoss(IProcessLock? again)
     {
         var sentence = Taken;
         try
         {
             if (again is not null)
             {
-                sentence = await known.Contradiction(ending.Token) ?? ObjectionTo(await ReadHolder());
+                sentence = await known.FindContradiction(ending.Token) ?? DescribeHolderConflict(await ReadHolderName());
             }
 
             return sentence;
@@ -208,7 +208,7 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    private async Task<string?> ReadHolder()
+    private async Task<string?> ReadHolderName()
     {
         var query = Statement.Of($"SELECT holder FROM journal_head");
         var holders = await database.Read(query, row => row.Text("holder"), ending.Token);
@@ -216,16 +216,16 @@ internal sealed partial class DatabaseClaim(
     }
 
     /// <summary>Retries for a while, because PostgreSQL needs a moment to notice that a process has ended.</summary>
-    private async Task<IProcessLock?> Try(CancellationToken cancellation)
+    private async Task<IProcessLock?> TryLockWithRetry(CancellationToken cancellation)
     {
         for (var began = clock.GetTimestamp(); ; )
         {
-            if (await database.TryLock(options.Alone, cancellation) is { } held)
+            if (await database.TryLock(options.IsSingleProcess, cancellation) is { } held)
             {
                 return held;
             }
 
-            if (clock.GetElapsedTime(began) > options.ClaimPatience)
+            if (clock.GetElapsedTime(began) > options.ProcessLockTimeout)
             {
                 return null;
             }
@@ -235,12 +235,12 @@ internal sealed partial class DatabaseClaim(
         }
     }
 
-    private void Lose(string sentence)
+    private void DeclareLost(string sentence)
     {
         if (Interlocked.CompareExchange(ref whyLost, sentence, null) is null)
         {
             Ends(sentence);
-            known.Keep();
+            known.SaveNewestToFile();
 
             // Not awaited: the callbacks must not run under the lock of an append.
             _ = lost.CancelAsync();

@@ -9,10 +9,10 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
 {
     public DatabaseEngine Engine => database.Dialect == "sqlite" ? DatabaseEngine.Sqlite : DatabaseEngine.Postgres;
 
-    public DiskStatus Disk => upkeep.DiskStatus();
+    public DiskStatus Disk => upkeep.ReadDiskStatus();
 
     /// <summary>Distributions append their own name to PostgreSQL's version.</summary>
-    private Statement VersionAndSize =>
+    private Statement VersionAndSizeQuery =>
         Engine == DatabaseEngine.Sqlite
             ? Statement.Of(
                 $"SELECT sqlite_version() AS version, page_count * page_size AS bytes FROM pragma_page_count(), pragma_page_size()"
@@ -21,7 +21,7 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
                 $"SELECT split_part(current_setting('server_version'), ' ', 1) AS version, pg_database_size(current_database()) AS bytes"
             );
 
-    public static async Task<OutboxBacklog> Outbox(IDatabase database, CancellationToken cancellation)
+    public static async Task<OutboxBacklog> ReadOutboxBacklog(IDatabase database, CancellationToken cancellation)
     {
         var rows = await database.Read(
             Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"),
@@ -33,24 +33,24 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
 
     public async Task<DatabaseFacts> ReadDatabaseFacts(CancellationToken cancellation)
     {
-        var rows = await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation);
+        var rows = await database.Read(VersionAndSizeQuery, row => (row.Text("version"), row.Long("bytes")), cancellation);
         var (version, bytes) = rows[0];
 
         // The second query is timed, because the first may have had to open a connection.
         var began = clock.GetTimestamp();
-        var lastBackup = await BackupNote.Made.Read(database, cancellation);
+        var lastBackup = await BackupTimestamp.LastBackup.ReadTime(database, cancellation);
         var roundTrip = clock.GetElapsedTime(began);
-        var lastTrial = await BackupNote.Tried.Read(database, cancellation);
-        var erasures = Engine == DatabaseEngine.Postgres ? await ErasureProgress.Backlog(database, cancellation) : null;
-        return new(version, bytes, roundTrip, await Outbox(database, cancellation), lastBackup, lastTrial, erasures)
+        var lastTrial = await BackupTimestamp.LastTrialRestore.ReadTime(database, cancellation);
+        var erasures = Engine == DatabaseEngine.Postgres ? await ErasureProgress.ReadBacklog(database, cancellation) : null;
+        return new(version, bytes, roundTrip, await ReadOutboxBacklog(database, cancellation), lastBackup, lastTrial, erasures)
         {
-            Backups = await BackupNote.State(database, clock.GetUtcNow(), cancellation),
-            BackupShortfall = await BackupShortfall.Read(database, cancellation),
-            FirstEvent = await FirstEvent(cancellation),
+            Backups = await BackupTimestamp.ReadBackupState(database, clock.GetUtcNow(), cancellation),
+            BackupShortfall = await BackupShortfall.ReadMissingBytes(database, cancellation),
+            FirstEvent = await ReadFirstEventTime(cancellation),
         };
     }
 
-    private async Task<DateTimeOffset?> FirstEvent(CancellationToken cancellation)
+    private async Task<DateTimeOffset?> ReadFirstEventTime(CancellationToken cancellation)
     {
         var query = Statement.Of($"SELECT at FROM journal ORDER BY position LIMIT 1");
         var times = await database.Read(query, row => row.TimeOrNull("at"), cancellation);

@@ -1,10 +1,10 @@
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>The free space and the size of a disk, in bytes.</summary>
-internal sealed record DiskSpace(long Free, long Size)
+internal sealed record DiskSpace(long FreeBytes, long TotalBytes)
 {
-    /// <summary>Measures the disk with a folder; null if its file system does not tell.</summary>
-    public static DiskSpace? Of(string folder)
+    /// <summary>Measures the disk that holds a folder; null if its file system does not report its size.</summary>
+    public static DiskSpace? Measure(string folder)
     {
         try
         {

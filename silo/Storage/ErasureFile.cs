@@ -9,16 +9,16 @@ namespace NetworkBackend.Silo.Storage;
 /// </summary>
 internal sealed class ErasureFile(string file)
 {
-    public bool IsThere => File.Exists(file);
+    public bool Exists => File.Exists(file);
 
     /// <summary>All erasures in the file, oldest first.</summary>
-    public IEnumerable<Erasure> All() => Lines().Select(Parse).OfType<Erasure>();
+    public IEnumerable<Erasure> ReadErasures() => ReadLines().Select(Parse).OfType<Erasure>();
 
     /// <summary>All removals in the file, and their reversals.</summary>
-    public IEnumerable<LoggedRemoval> Removals() => Lines().Select(LoggedRemoval.Parse).OfType<LoggedRemoval>();
+    public IEnumerable<LoggedRemoval> ReadRemovals() => ReadLines().Select(LoggedRemoval.Parse).OfType<LoggedRemoval>();
 
     /// <summary>Adds lines and syncs them to disk. Creates the file, also without any lines.</summary>
-    public void Append(IEnumerable<string> lines)
+    public void AppendLines(IEnumerable<string> lines)
     {
         using var stream = PrivateFile.Open(file, FileMode.OpenOrCreate, FileShare.Read);
         var isNew = stream.Length == 0;
@@ -28,20 +28,20 @@ internal sealed class ErasureFile(string file)
         stream.Flush(flushToDisk: true);
         if (isNew)
         {
-            Durable.Flush(Path.GetDirectoryName(Path.GetFullPath(file))!);
+            DurableFiles.SyncToDisk(Path.GetDirectoryName(Path.GetFullPath(file))!);
         }
     }
 
     /// <summary>Copies the file to a new one, or does nothing if there is none.</summary>
     public void CopyTo(string other)
     {
-        if (IsThere)
+        if (Exists)
         {
-            new ErasureFile(other).Append(Lines());
+            new ErasureFile(other).AppendLines(ReadLines());
         }
     }
 
-    private IEnumerable<string> Lines() => IsThere ? File.ReadLines(file, Encoding.ASCII) : [];
+    private IEnumerable<string> ReadLines() => Exists ? File.ReadLines(file, Encoding.ASCII) : [];
 
     private static bool EndsWithinALine(FileStream stream)
     {

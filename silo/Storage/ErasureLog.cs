@@ -58,12 +58,12 @@ internal sealed partial class ErasureLog(
     public void RequestWrite() => due.Writer.TryWrite(true);
 
     /// <summary>Adds the erasures that the file lacks.</summary>
-    public async Task Write(CancellationToken cancellation)
+    public async Task WriteMissingEntries(CancellationToken cancellation)
     {
         await writing.WaitAsync(cancellation);
         try
         {
-            await AppendNew(cancellation);
+            await AppendNewEntries(cancellation);
         }
         finally
         {
@@ -71,28 +71,28 @@ internal sealed partial class ErasureLog(
         }
     }
 
-    private async Task AppendNew(CancellationToken cancellation)
+    private async Task AppendNewEntries(CancellationToken cancellation)
     {
         // Also without any erasure, so that a missing file shows that somebody has left it behind.
-        if (!file.IsThere)
+        if (!file.Exists)
         {
-            file.Append([]);
+            file.AppendLines([]);
             last = 0;
             lastRemoval = 0;
         }
 
-        last ??= file.All().Select(it => it.Number).DefaultIfEmpty().Max();
-        while (await Next(last.Value, cancellation) is [.., var newest] some)
+        last ??= file.ReadErasures().Select(it => it.SequenceNumber).DefaultIfEmpty().Max();
+        while (await ReadErasuresAfter(last.Value, cancellation) is [.., var newest] some)
         {
-            file.Append(some.Select(it => it.Line));
-            last = newest.Number;
+            file.AppendLines(some.Select(it => it.LogLine));
+            last = newest.SequenceNumber;
         }
 
-        lastRemoval ??= file.Removals().Select(it => it.Number).DefaultIfEmpty().Max();
-        while (await NextRemovals(lastRemoval.Value, cancellation) is [.., var newest] some)
+        lastRemoval ??= file.ReadRemovals().Select(it => it.SequenceNumber).DefaultIfEmpty().Max();
+        while (await ReadRemovalsAfter(lastRemoval.Value, cancellation) is [.., var newest] some)
         {
-            file.Append(some.Select(it => it.Line));
-            lastRemoval = newest.Number;
+            file.AppendLines(some.Select(it => it.LogLine));
+            lastRemoval = newest.SequenceNumber;
         }
     }
 
@@ -103,7 +103,7 @@ internal sealed partial class ErasureLog(
         {
             try
             {
-                await Write(stoppingToken);
+                await WriteMissingEntries(stoppingToken);
             }
             catch (Exception error) when (error is StorageException or IOException or UnauthorizedAccessException)
             {
@@ -112,11 +112,11 @@ internal sealed partial class ErasureLog(
                 NotWritten(error);
             }
 
-            await Signal(stoppingToken);
+            await WaitUntilDue(stoppingToken);
         }
     }
 
-    private async Task Signal(CancellationToken cancellation)
+    private async Task WaitUntilDue(CancellationToken cancellation)
     {
         await using var timer = clock.CreateTimer(
             _ => due.Writer.TryWrite(true),
@@ -127,7 +127,7 @@ internal sealed partial class ErasureLog(
         await due.Reader.ReadAsync(cancellation);
     }
 
-    private async Task<IReadOnlyList<Erasure>> Next(long after, CancellationToken cancellation) =>
+    private async Task<IReadOnlyList<Erasure>> ReadErasuresAfter(long after, CancellationToken cancellation) =>
         await database.Read(
             Statement.Of(
                 $"SELECT number, kind, owner, id FROM erasure WHERE number > {after} AND unlogged <> number ORDER BY number LIMIT {(long)Page}"
@@ -136,7 +136,7 @@ internal sealed partial class ErasureLog(
             cancellation
         );
 
-    private async Task<IReadOnlyList<LoggedRemoval>> NextRemovals(long after, CancellationToken cancellation) =>
+    private async Task<IReadOnlyList<LoggedRemoval>> ReadRemovalsAfter(long after, CancellationToken cancellation) =>
         await database.Read(
             Statement.Of(
                 $"SELECT number, stream, step, reversed FROM removal WHERE number > {after} ORDER BY number LIMIT {(long)Page}"

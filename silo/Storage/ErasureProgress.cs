@@ -29,15 +29,15 @@ internal static class ErasureProgress
     /// <summary>After this time a whole night has passed, also when the clocks go back.</summary>
     private static readonly TimeSpan overdueAfter = TimeSpan.FromHours(26);
 
-    private static readonly string[] tables = [.. ErasedTables.All];
+    private static readonly string[] tables = [.. PostgresErasurePurger.ErasableTables];
 
     /// <summary>Records that each rewrite that ends from now on removes the erasures up to this number.</summary>
     /// <returns>The files that have to be replaced for that.</returns>
-    public static Task<ImmutableArray<TableFile>> MarkRemovable(IDatabase database, long number) =>
-        database.Write(async session =>
+    public static Task<ImmutableArray<TableFile>> RecordRemovableUpTo(IDatabase database, long number) =>
+        database.RunInTransaction(async session =>
         {
             // Otherwise a slow silo could store an outdated file, which would look like a rewrite.
-            await session.Script("LOCK TABLE table_rewrite IN EXCLUSIVE MODE");
+            await session.RunScript("LOCK TABLE table_rewrite IN EXCLUSIVE MODE");
             Statement mark = new(
                 $"""
                 INSERT INTO table_rewrite (name, filenode, removed, removable)
@@ -53,11 +53,11 @@ internal static class ErasureProgress
             return files;
         });
 
-    public static ValueTask<ImmutableArray<TableFile>> Files(IDatabase database, CancellationToken cancellation) =>
+    public static ValueTask<ImmutableArray<TableFile>> ReadTableFiles(IDatabase database, CancellationToken cancellation) =>
         database.Read(new($"{Current} ORDER BY t.name", [tables]), TableFile.Of, cancellation);
 
     /// <summary>It goes by the database's clock, as the numbers do.</summary>
-    public static async Task<ErasureBacklog> Backlog(IDatabase database, CancellationToken cancellation)
+    public static async Task<ErasureBacklog> ReadBacklog(IDatabase database, CancellationToken cancellation)
     {
         var rows = await database.Read(
             new Statement(

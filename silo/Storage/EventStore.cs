@@ -10,7 +10,7 @@ namespace NetworkBackend.Silo.Storage;
 internal sealed class EventStore(
     IDatabase database,
     CommitQueue queue,
-    ErasedBytes erased,
+    SqliteErasurePurger erased,
     ErasureLog log,
     MaintenanceMetrics upkeep
 ) : IEventStore
@@ -49,7 +49,7 @@ internal sealed class EventStore(
             var result = await queue.Add(new AppendItem(request), cancellation);
             if (result is AppendResult.DuplicateCommand)
             {
-                await Confirm(cancellation);
+                await ConfirmReplication(cancellation);
             }
 
             return result;
@@ -75,11 +75,11 @@ internal sealed class EventStore(
 
     public async Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation)
     {
-        var commands = await database.Read(JournalSql.FindCommand(id), JournalSql.ToCommand, cancellation);
+        var commands = await database.Read(JournalSql.SelectCommandById(id), JournalSql.ToCommand, cancellation);
         var found = commands.FirstOrDefault();
         if (found is not null)
         {
-            await Confirm(cancellation);
+            await ConfirmReplication(cancellation);
         }
 
         return found;
@@ -128,14 +128,14 @@ internal sealed class EventStore(
         );
 
     public Task MarkDelivered(string stream, long version, CancellationToken cancellation) =>
-        queue.Add(new StatementItem(JournalSql.MarkDelivered(stream, version)), cancellation);
+        queue.Add(new StatementItem(JournalSql.DeleteOutboxMessages(stream, version)), cancellation);
 
     /// <summary>
     /// Makes sure that a standby has a recorded command: the response to its commit may have been lost before a standby had it. A later commit that waits for
     /// the standby proves that it has both.
     /// </summary>
-    private async Task Confirm(CancellationToken cancellation) =>
-        await queue.Add(new StatementItem(JournalSql.Confirm()), cancellation);
+    private async Task ConfirmReplication(CancellationToken cancellation) =>
+        await queue.Add(new StatementItem(JournalSql.TouchJournalHead()), cancellation);
 
     internal static RecordedEvent ToEvent(IRow row) =>
         new(

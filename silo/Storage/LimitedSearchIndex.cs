@@ -12,7 +12,7 @@ internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
     private readonly SearchIndex index = new(database);
 
     /// <summary>Lazy, because the pool gets its size when the database is opened.</summary>
-    private readonly Lazy<SemaphoreSlim> connections = new(() => new(Math.Max(1, database.ReadConnections / 2)));
+    private readonly Lazy<SemaphoreSlim> connections = new(() => new(Math.Max(1, database.MaxConcurrentReads / 2)));
 
     public Task<ImmutableArray<T>> Find<T>(
         Clause match,
@@ -20,16 +20,16 @@ internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
         int limit,
         Func<IRow, T> view,
         CancellationToken cancellation
-    ) => InTurn(() => index.Find(match, range, limit, view, cancellation), cancellation);
+    ) => RunThrottled(() => index.Find(match, range, limit, view, cancellation), cancellation);
 
     public Task<ImmutableArray<string>> MatchingIdsAmong(
         Clause match,
         ThingKind kind,
         IReadOnlyCollection<string> ids,
         CancellationToken cancellation
-    ) => InTurn(() => index.MatchingIdsAmong(match, kind, ids, cancellation), cancellation);
+    ) => RunThrottled(() => index.MatchingIdsAmong(match, kind, ids, cancellation), cancellation);
 
-    private async Task<T> InTurn<T>(Func<Task<T>> search, CancellationToken cancellation)
+    private async Task<T> RunThrottled<T>(Func<Task<T>> search, CancellationToken cancellation)
     {
         await connections.Value.WaitAsync(cancellation);
         try

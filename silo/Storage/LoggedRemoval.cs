@@ -4,7 +4,7 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>A row of the table <c>removal</c>, and its line in <c>erased.log</c>. Of several for one step, the highest number counts.</summary>
-internal sealed record LoggedRemoval(long Number, string Stream, string Step, bool IsReversed)
+internal sealed record LoggedRemoval(long SequenceNumber, string Stream, string Step, bool IsReversed)
 {
     /// <summary>The second word of its line.</summary>
     public const string Kind = "removal";
@@ -13,10 +13,10 @@ internal sealed record LoggedRemoval(long Number, string Stream, string Step, bo
     private const string Reversed = "reversed";
 
     /// <summary>The last word shows that the line is complete.</summary>
-    public string Line =>
+    public string LogLine =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Number} {Kind} {Stream} {Step} {(IsReversed ? Reversed : Taken)}"
+            $"{SequenceNumber} {Kind} {Stream} {Step} {(IsReversed ? Reversed : Taken)}"
         );
 
     public static LoggedRemoval Of(IRow row) =>

@@ -24,85 +24,85 @@ internal sealed class MaintenanceMetrics : IDisposable
         _clock = clock;
         _meter.CreateObservableGauge<long>(
             "network.disk.free",
-            () => Bytes(it => it.Free),
+            () => MeasureDiskBytes(it => it.FreeBytes),
             "By",
             "Free space on the disk with the data folder."
         );
         _meter.CreateObservableGauge<long>(
             "network.disk.size",
-            () => Bytes(it => it.Size),
+            () => MeasureDiskBytes(it => it.TotalBytes),
             "By",
             "The size of the disk with the data folder."
         );
         _meter.CreateObservableGauge<double>(
             "network.backup.age",
-            Age,
+            MeasureBackupAge,
             "s",
             "Time since the last backup of the database began."
         );
         _meter.CreateObservableGauge<int>(
             "network.backup.missing",
-            () => Backups is { } known ? Flag(known == BackupState.Missing) : [],
+            () => Backups is { } known ? MeasureFlag(known == BackupState.Missing) : [],
             "{flag}",
             "1 if there is no backup, and the operator has not declared that they are made elsewhere."
         );
         _meter.CreateObservableGauge(
             "network.backup.shortfall",
-            () => BackupShortfall,
+            () => BackupShortfallBytes,
             "By",
             "The disk space that was missing for future backups when the last backup ran."
         );
         _meter.CreateObservableGauge<int>(
             "network.disk.full",
-            () => Flag(DiskStatus().State == DiskState.Full),
+            () => MeasureFlag(ReadDiskStatus().State == DiskState.Full),
             "{flag}",
             "1 if there is no room to write."
         );
         _meter.CreateObservableGauge<int>(
             "network.clock.doubted",
-            () => Flag(IsClockDoubted),
+            () => MeasureFlag(IsClockDoubted),
             "{flag}",
             "1 while deadlines wait, because the clock has jumped ahead."
         );
     }
 
     /// <summary>When the last backup began; null if it is unknown.</summary>
-    public DateTimeOffset? LastBackup { get; set; }
+    public DateTimeOffset? LastBackupStarted { get; set; }
 
     /// <summary>Null until it is known.</summary>
     public BackupState? Backups { get; set; }
 
     /// <summary>The bytes that the disk with the backups lacks.</summary>
-    public long BackupShortfall { get; set; }
+    public long BackupShortfallBytes { get; set; }
 
     public bool IsClockDoubted { get; set; }
 
     /// <summary>Called when the database refuses a write for lack of room. PostgreSQL's disk can be seen in no other way.</summary>
     public void NoteFullDisk() => _refused = _clock.GetTimestamp();
 
-    public DiskStatus DiskStatus()
+    public DiskStatus ReadDiskStatus()
     {
-        var disk = DiskSpace.Of(_folder);
+        var disk = DiskSpace.Measure(_folder);
         var state = disk switch
         {
             _ when _refused is { } refused && _clock.GetElapsedTime(refused) < fullFor => DiskState.Full,
-            { Free: < Nothing } => DiskState.Full,
-            { Free: < Little and var free, Size: var size } when free < LittleOfAll * size => DiskState.Low,
+            { FreeBytes: < Nothing } => DiskState.Full,
+            { FreeBytes: < Little and var free, TotalBytes: var size } when free < LittleOfAll * size => DiskState.Low,
             _ => DiskState.Sufficient,
         };
-        return new(state, disk?.Free);
+        return new(state, disk?.FreeBytes);
     }
 
     public void Dispose() => _meter.Dispose();
 
-    private IEnumerable<Measurement<long>> Bytes(Func<DiskSpace, long> selectBytes) =>
-        DiskSpace.Of(_folder) is { } disk ? [new(selectBytes(disk))] : [];
+    private IEnumerable<Measurement<long>> MeasureDiskBytes(Func<DiskSpace, long> selectBytes) =>
+        DiskSpace.Measure(_folder) is { } disk ? [new(selectBytes(disk))] : [];
 
-    private static IEnumerable<Measurement<int>> Flag(bool isSet) => [new(isSet ? 1 : 0)];
+    private static IEnumerable<Measurement<int>> MeasureFlag(bool isSet) => [new(isSet ? 1 : 0)];
 
     /// <summary>A time from a wrong clock must not look recent until it has come.</summary>
-    private IEnumerable<Measurement<double>> Age() =>
-        LastBackup is { } last && Backups != BackupState.Elsewhere
+    private IEnumerable<Measurement<double>> MeasureBackupAge() =>
+        LastBackupStarted is { } last && Backups != BackupState.Elsewhere
             ? [new((_clock.GetUtcNow() - last).Duration().TotalSeconds)]
             : [];
 }

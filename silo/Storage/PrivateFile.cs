@@ -6,12 +6,12 @@ public static class PrivateFile
     private const UnixFileMode OwnersAlone = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>The name of a file until it is complete. A crash can leave it behind.</summary>
-    public static string Part(string file) => $"{file}.part";
+    public static string PartialFileName(string file) => $"{file}.part";
 
     /// <summary>Writes a line durably. The file appears completely or not at all.</summary>
     public static void Write(string file, string line)
     {
-        var partial = Part(file);
+        var partial = PartialFileName(file);
         using (var stream = Open(partial, FileMode.Create))
         {
             using StreamWriter writer = new(stream);
@@ -23,7 +23,7 @@ public static class PrivateFile
         File.Move(partial, file, overwrite: true);
 
         // Otherwise, after a power cut, data that depends on the file could exist without it.
-        Durable.Flush(Path.GetDirectoryName(Path.GetFullPath(file))!);
+        DurableFiles.SyncToDisk(Path.GetDirectoryName(Path.GetFullPath(file))!);
     }
 
     /// <summary>Opens a file for reading and writing. If it creates the file, only the owner can read it.</summary>
@@ -44,7 +44,7 @@ public static class PrivateFile
     }
 
     /// <summary>Restricts an existing file to its owner.</summary>
-    public static void Close(string file)
+    public static void RestrictToOwner(string file)
     {
         if (!OperatingSystem.IsWindows() && File.Exists(file) && File.GetUnixFileMode(file) != OwnersAlone)
         {

@@ -22,61 +22,61 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     /// <param name="progress">Hears of the last event only after the commit.</param>
     /// <returns>1 if it was rebuilt, otherwise 0.</returns>
     public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null) =>
-        await database.Write(IsDue, hasNoTimeLimit: true)
-        && await Run(onlyIfDue: true, progress, cancellation) is not null
+        await database.RunInTransaction(IsDue, hasNoTimeLimit: true)
+        && await Rebuild(onlyIfDue: true, progress, cancellation) is not null
             ? 1
             : 0;
 
     /// <summary>Empties the tables and replays all events in the order of their positions, in one transaction.</summary>
     /// <returns>The number of events.</returns>
     /// <exception cref="InvalidDataException">A row violates a rule that the events should guarantee.</exception>
-    public async Task<long> Run(CancellationToken cancellation) =>
-        (await Run(onlyIfDue: false, null, cancellation))!.Value;
+    public async Task<long> Rebuild(CancellationToken cancellation) =>
+        (await Rebuild(onlyIfDue: false, null, cancellation))!.Value;
 
     /// <summary>Returns null if the rebuild was no longer due when this process got the lock of the event log.</summary>
-    private Task<long?> Run(bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation) =>
-        database.Write(session => Run(session, onlyIfDue, progress, cancellation), hasNoTimeLimit: true);
+    private Task<long?> Rebuild(bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation) =>
+        database.RunInTransaction(session => Rebuild(session, onlyIfDue, progress, cancellation), hasNoTimeLimit: true);
 
-    private async ValueTask<long?> Run(
+    private async ValueTask<long?> Rebuild(
         ISession session,
         bool onlyIfDue,
         PreparationProgress? progress,
         CancellationToken cancellation
     )
     {
-        var head = (await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")))[0];
+        var head = (await session.Query([JournalSql.LockAndReadEnd(KnownEvent.None)], row => row.Long("position")))[0];
         if (onlyIfDue && !await IsDue(session))
         {
             return null;
         }
 
-        progress?.Step("Rebuilding the read model and the search index.");
+        progress?.OnStep("Rebuilding the read model and the search index.");
         var tables = replays.SelectMany(replay => replay.Tables).Distinct().ToList();
         SqliteSearchIndex? suspended = null;
         if (database is SqliteDatabase && tables.Contains(SearchDocument.Table))
         {
-            suspended = await SqliteSearchIndex.Suspend(session);
+            suspended = await SqliteSearchIndex.DropTriggersAndClear(session);
         }
 
         foreach (var table in tables)
         {
-            await session.Script($"DELETE FROM {table}");
+            await session.RunScript($"DELETE FROM {table}");
         }
 
-        await Replay(session, head, progress, cancellation);
+        await ReplayEvents(session, head, progress, cancellation);
         if (suspended is not null)
         {
-            await suspended.Resume();
+            await suspended.RebuildAndRestoreTriggers();
         }
 
         await session.Execute($"DELETE FROM installation WHERE name = {Due}");
         FailurePoint.TriggerIfSelected("rebuild-indexed");
         await session.Commit();
-        progress?.Replayed(head, head);
+        progress?.OnReplayed(head, head);
         return head;
     }
 
-    private async ValueTask Replay(
+    private async ValueTask ReplayEvents(
         ISession session,
         long head,
         PreparationProgress? progress,
@@ -86,18 +86,18 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
         var lastPositions = await session.Query($"SELECT max(position) AS position FROM journal GROUP BY stream", row =>
             row.Long("position")
         );
-        OpenStreams streams = new(replays.ToDictionary(it => it.GrainTypeName, StringComparer.Ordinal), [.. lastPositions]);
+        StreamReplays streams = new(replays.ToDictionary(it => it.GrainTypeName, StringComparer.Ordinal), [.. lastPositions]);
         for (long after = 0; after < head; after += Page)
         {
             cancellation.ThrowIfCancellationRequested();
-            progress?.Replayed(after, head);
+            progress?.OnReplayed(after, head);
             var found = await session.Query([new Statement(events, [after, after + Page])], row =>
                 (Stream: row.Text("stream"), Event: EventStore.ToEvent(row))
             );
 
             // PostgreSQL keeps each version of a feed's counter until the commit, and reads them all at each write.
-            var rows = Increments.Summed([.. found.SelectMany(it => streams.Rows(it.Stream, it.Event))]);
-            await Write(session, [.. rows.Select(it => it.Statement)]);
+            var rows = Increments.MergeByRow([.. found.SelectMany(it => streams.ProjectEvent(it.Stream, it.Event))]);
+            await WriteRows(session, [.. rows.Select(it => it.Statement)]);
             FailurePoint.TriggerIfSelected("rebuild-replayed");
         }
     }
@@ -105,7 +105,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     private static async ValueTask<bool> IsDue(ISession session) =>
         !(await session.Query($"SELECT value FROM installation WHERE name = {Due}", row => row.Text("value"))).IsEmpty;
 
-    private static async ValueTask Write(ISession session, IReadOnlyList<Statement> rows)
+    private static async ValueTask WriteRows(ISession session, IReadOnlyList<Statement> rows)
     {
         var affected = await session.Execute(rows);
         for (var i = 0; i < affected.Length; i++)
@@ -118,11 +118,11 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     }
 
     /// <summary>Keeps the state of a stream only until its last event, so that years of news fit in memory.</summary>
-    private sealed class OpenStreams(Dictionary<string, IReplay> concepts, HashSet<long> lastPositions)
+    private sealed class StreamReplays(Dictionary<string, IReplay> concepts, HashSet<long> lastPositions)
     {
         private readonly Dictionary<string, IStreamReplay> open = new(StringComparer.Ordinal);
 
-        public IEnumerable<BatchStatement> Rows(string stream, RecordedEvent recorded)
+        public IEnumerable<BatchStatement> ProjectEvent(string stream, RecordedEvent recorded)
         {
             if (!concepts.TryGetValue(stream.Split('/')[0], out var concept))
             {
@@ -139,7 +139,7 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
                 open.Add(stream, replay);
             }
 
-            return replay.RowsForNextEvent(recorded).Select(row => BatchStatement.Of(work: 0, row, recorded.Position));
+            return replay.RowsForNextEvent(recorded).Select(row => BatchStatement.ForEventRow(work: 0, row, recorded.Position));
         }
     }
 }

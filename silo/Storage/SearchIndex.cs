@@ -53,7 +53,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             : "search_find(CAST(@p0 AS tsquery), @p1, @p2, @p3) AS i (number) JOIN search_document d ON d.number = i.number WHERE TRUE";
         Statement query = new(
             $"SELECT {Columns} FROM {found} ORDER BY {(_isSqlite ? "i.rowid" : "d.number")} DESC LIMIT @p3",
-            [_isSqlite ? Sqlite(match) : Postgres(match), low, below, (long)limit]
+            [_isSqlite ? ToFts5Query(match) : ToTsQuery(match), low, below, (long)limit]
         );
         return await database.Read(query, view, cancellation);
     }
@@ -70,7 +70,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             return [];
         }
 
-        var query = AmongQuery(match, kind, ids);
+        var query = MatchAmongIdsQuery(match, kind, ids);
         return await database.Read(query, row => row.Text("id"), cancellation);
     }
 
@@ -78,11 +78,11 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     /// Looks up each id in a subquery. With <c>IN</c>, a planner without statistics reads all documents of the kind.
     /// As a column, the condition cannot tempt it to read the index of words.
     /// </summary>
-    public Statement AmongQuery(Clause match, ThingKind kind, IReadOnlyCollection<string> ids)
+    public Statement MatchAmongIdsQuery(Clause match, ThingKind kind, IReadOnlyCollection<string> ids)
     {
         List<object?> values = [kind.LowerCaseName(), .. ids];
         var rows = Enumerable.Range(1, ids.Count).Select(it => FormattableString.Invariant($"(@p{it})"));
-        var fits = _isSqlite ? InTerms(match, values) : Fits(match, values);
+        var fits = _isSqlite ? ToSqliteCondition(match, values) : ToPostgresCondition(match, values);
         var sql = $"""
             SELECT wanted.column1 AS id FROM (VALUES {string.Join(", ", rows)}) wanted
             WHERE (SELECT {fits} FROM search_document d WHERE d.kind = @p0 AND d.id = wanted.column1)
@@ -108,13 +108,13 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         {
             List<object?> values =
             [
-                Postgres(Candidates(match)),
+                ToTsQuery(WithoutPhrases(match)),
                 low,
                 below,
                 maxCandidates,
                 (long)(limit - found.Count),
             ];
-            var fits = Fits(match, values);
+            var fits = ToPostgresCondition(match, values);
             var rows = await database.Read(
                 new(
                     $"""
@@ -157,21 +157,21 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         };
 
     /// <summary>A clause without phrases that matches at least the same documents.</summary>
-    private static Clause Candidates(Clause clause) =>
+    private static Clause WithoutPhrases(Clause clause) =>
         clause switch
         {
             Clause.Phrase phrase => new Clause.All([.. phrase.Terms.Select(term => new Clause.Term(term))]),
-            Clause.All all => new Clause.All([.. all.Clauses.Select(Candidates)]),
-            Clause.Any any => new Clause.Any([.. any.Clauses.Select(Candidates)]),
+            Clause.All all => new Clause.All([.. all.Clauses.Select(WithoutPhrases)]),
+            Clause.Any any => new Clause.Any([.. any.Clauses.Select(WithoutPhrases)]),
             Clause.Except except => HasPhrase(except.Excluded)
-                ? Candidates(except.Included)
-                : new Clause.Except(Candidates(except.Included), except.Excluded),
+                ? WithoutPhrases(except.Included)
+                : new Clause.Except(WithoutPhrases(except.Included), except.Excluded),
             _ => clause,
         };
 
     /// <summary>Renders the clause as an SQL condition for a row <c>d</c>.</summary>
     /// <param name="values">The values of the statement. Those of the condition are added.</param>
-    private static string Fits(Clause clause, List<object?> values)
+    private static string ToPostgresCondition(Clause clause, List<object?> values)
     {
         string Value(string value)
         {
@@ -179,22 +179,22 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             return string.Create(CultureInfo.InvariantCulture, $"@p{values.Count - 1}");
         }
 
-        string HasWords(Clause words) => $"d.vector @@ CAST({Value(Postgres(words))} AS tsquery)";
+        string HasWords(Clause words) => $"d.vector @@ CAST({Value(ToTsQuery(words))} AS tsquery)";
 
         return clause switch
         {
             _ when !HasPhrase(clause) => HasWords(clause),
             Clause.Phrase phrase =>
                 $"({HasWords(phrase)} OR (octet_length(d.terms) > {AllPlaces.ToString(CultureInfo.InvariantCulture)} AND strpos(' ' || d.terms || ' ', {Value($" {string.Join(' ', phrase.Terms)} ")}) > 0))",
-            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => Fits(part, values)))})",
-            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => Fits(part, values)))})",
-            Clause.Except except => $"({Fits(except.Included, values)} AND NOT {Fits(except.Excluded, values)})",
+            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => ToPostgresCondition(part, values)))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => ToPostgresCondition(part, values)))})",
+            Clause.Except except => $"({ToPostgresCondition(except.Included, values)} AND NOT {ToPostgresCondition(except.Excluded, values)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
 
     /// <summary>The same for SQLite, whose rows have only the text of their terms. It never begins with a word.</summary>
-    private static string InTerms(Clause clause, List<object?> values)
+    private static string ToSqliteCondition(Clause clause, List<object?> values)
     {
         string Has(string text)
         {
@@ -207,33 +207,33 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             Clause.Term term => Has($"{term.Text} "),
             Clause.TermPrefix beginning => Has(beginning.Text),
             Clause.Phrase phrase => Has($"{string.Join(' ', phrase.Terms)} "),
-            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => InTerms(part, values)))})",
-            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => InTerms(part, values)))})",
+            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(part => ToSqliteCondition(part, values)))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(part => ToSqliteCondition(part, values)))})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
     }
 
-    private static string Postgres(Clause clause) =>
+    private static string ToTsQuery(Clause clause) =>
         clause switch
         {
             Clause.Term term => term.Text,
             Clause.TermPrefix beginning => $"{beginning.Text}:*",
             Clause.Phrase phrase => $"({string.Join(" <-> ", phrase.Terms)})",
-            Clause.All all => $"({string.Join(" & ", all.Clauses.Select(Postgres))})",
-            Clause.Any any => $"({string.Join(" | ", any.Clauses.Select(Postgres))})",
-            Clause.Except except => $"({Postgres(except.Included)} & !{Postgres(except.Excluded)})",
+            Clause.All all => $"({string.Join(" & ", all.Clauses.Select(ToTsQuery))})",
+            Clause.Any any => $"({string.Join(" | ", any.Clauses.Select(ToTsQuery))})",
+            Clause.Except except => $"({ToTsQuery(except.Included)} & !{ToTsQuery(except.Excluded)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 
-    private static string Sqlite(Clause clause) =>
+    private static string ToFts5Query(Clause clause) =>
         clause switch
         {
             Clause.Term term => $"\"{term.Text}\"",
             Clause.TermPrefix beginning => $"\"{beginning.Text}\" *",
             Clause.Phrase phrase => $"\"{string.Join(' ', phrase.Terms)}\"",
-            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(KeptTogether))})",
-            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(Sqlite))})",
-            Clause.Except except => $"({Sqlite(except.Included)} NOT {Sqlite(except.Excluded)})",
+            Clause.All all => $"({string.Join(" AND ", all.Clauses.Select(ToUnflattenedFts5Query))})",
+            Clause.Any any => $"({string.Join(" OR ", any.Clauses.Select(ToFts5Query))})",
+            Clause.Except except => $"({ToFts5Query(except.Included)} NOT {ToFts5Query(except.Excluded)})",
             _ => throw new ArgumentOutOfRangeException(nameof(clause)),
         };
 
@@ -241,6 +241,6 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     /// FTS5 flattens nested conjunctions, and then looks up every match of one word in the long list of public
     /// documents. Excluding a term that no document has makes it compare the words with each other first.
     /// </summary>
-    private static string KeptTogether(Clause clause) =>
-        clause is Clause.All ? $"({Sqlite(clause)} NOT \"0\")" : Sqlite(clause);
+    private static string ToUnflattenedFts5Query(Clause clause) =>
+        clause is Clause.All ? $"({ToFts5Query(clause)} NOT \"0\")" : ToFts5Query(clause);
 }

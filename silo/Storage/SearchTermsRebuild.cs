@@ -22,12 +22,12 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     /// <returns>The number of analysed texts.</returns>
     public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null)
     {
-        if (!await database.Write(IsDue, hasNoTimeLimit: true))
+        if (!await database.RunInTransaction(IsDue, hasNoTimeLimit: true))
         {
             return 0;
         }
 
-        return await database.Write(session => Run(session, progress, cancellation), hasNoTimeLimit: true);
+        return await database.RunInTransaction(session => RecomputeTerms(session, progress, cancellation), hasNoTimeLimit: true);
     }
 
     private static async ValueTask<bool> IsDue(ISession session)
@@ -38,13 +38,13 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         return forms.IsEmpty || forms[0] < SearchTerms.Form;
     }
 
-    private static async ValueTask<int> Run(
+    private static async ValueTask<int> RecomputeTerms(
         ISession session,
         PreparationProgress? progress,
         CancellationToken cancellation
     )
     {
-        await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")); // prevents other writes until the end
+        await session.Query([JournalSql.LockAndReadEnd(KnownEvent.None)], row => row.Long("position")); // prevents other writes until the end
         if (!await IsDue(session))
         {
             return 0;
@@ -76,12 +76,12 @@ internal sealed class SearchTermsRebuild(IDatabase database)
 
             if (count % TextsPerReport == 0)
             {
-                progress?.Step(FormattableString.Invariant($"Analysing texts for the search: {count} are done."));
+                progress?.OnStep(FormattableString.Invariant($"Analysing texts for the search: {count} are done."));
             }
 
             await session.Execute([
                 .. texts
-                    .Select(it => (it.Hash, it.Stream, Text: Analyse(it.Title, it.Body)))
+                    .Select(it => (it.Hash, it.Stream, Text: ComputeTermsAndSummary(it.Title, it.Body)))
                     .Select(row =>
                         Statement.Of(
                             $"UPDATE content SET terms = {row.Text.Terms}, summary = {row.Text.Summary} WHERE hash = {row.Hash} AND stream = {row.Stream}"
@@ -92,7 +92,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
             last = (texts[^1].Hash, texts[^1].Stream);
         }
 
-        count += await OfFiles(session, cancellation);
+        count += await RecomputeFileTerms(session, cancellation);
         var form = SearchTerms.Form.ToString(CultureInfo.InvariantCulture);
         await session.Execute(
             $"INSERT INTO installation (name, value) VALUES ({Form}, {form}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"
@@ -109,7 +109,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
     }
 
     /// <summary>Captions and bylines are stored as JSON, and have terms but no summary.</summary>
-    private static (string Terms, string Summary) Analyse(string title, string body)
+    private static (string Terms, string Summary) ComputeTermsAndSummary(string title, string body)
     {
         if (CaptionTerms.OfStoredText(body) is { } terms)
         {
@@ -120,7 +120,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         return (text.SearchIndexTerms, text.Summary);
     }
 
-    private static async ValueTask<int> OfFiles(ISession session, CancellationToken cancellation)
+    private static async ValueTask<int> RecomputeFileTerms(ISession session, CancellationToken cancellation)
     {
         var count = 0;
         for (var last = ""; ; count++)

@@ -7,7 +7,7 @@ internal sealed class StartRefusedException(string sentence, Exception? inner = 
     : SiloRefusedException(sentence, inner)
 {
     /// <param name="sentence">Why the server cannot start; null if it can.</param>
-    public static void ThrowIf(string? sentence)
+    public static void ThrowIfReasonGiven(string? sentence)
     {
         if (sentence is not null)
         {

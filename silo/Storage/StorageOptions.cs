@@ -4,7 +4,7 @@ namespace NetworkBackend.Silo.Storage;
 internal sealed record StorageOptions
 {
     /// <summary>The Npgsql connection string of a PostgreSQL database; null for an SQLite file in the data folder.</summary>
-    public string? Database { get; init; }
+    public string? PostgresConnectionString { get; init; }
 
     /// <summary>The folder of the SQLite file, the journal key and the anchors. It is created if it does not exist.</summary>
     public required string DataFolder { get; init; }
@@ -13,46 +13,46 @@ internal sealed record StorageOptions
     public string? JournalKey { get; init; }
 
     /// <summary>True for a single process, which must be alone on the database; false for a silo of a cluster.</summary>
-    public bool Alone { get; init; }
+    public bool IsSingleProcess { get; init; }
 
     /// <summary>True for the first start after an older copy of the database was restored.</summary>
-    public bool Restored { get; init; }
+    public bool WasRestored { get; init; }
 
     /// <summary>True to refuse all changes to the database.</summary>
-    public bool ReadOnly { get; init; }
+    public bool IsReadOnly { get; init; }
 
     /// <summary>True for a copy in a backup. Anchors that were written after it may be beyond its end.</summary>
-    public bool IsCopy { get; init; }
+    public bool IsBackupCopy { get; init; }
 
     /// <summary>True for the copy of a trial restore, which nothing else may open.</summary>
-    public bool IsTrial { get; init; }
+    public bool IsTrialRestore { get; init; }
 
     /// <summary>How long a start waits for another process that is about to end, and a process that has lost its lock tries to get it back.</summary>
-    public TimeSpan ClaimPatience { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan ProcessLockTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The number of events after which an anchor is written.</summary>
-    public long AnchorEvents { get; init; } = 10_000;
+    public long EventsPerAnchor { get; init; } = 10_000;
 
     /// <summary>The maximum time between an event and its anchor.</summary>
-    public TimeSpan AnchorDelay { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan MaxAnchorDelay { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The time after which an idle transaction is rolled back. Shorter than <see cref="LockTimeout"/>, so that waiting writes succeed.</summary>
-    public TimeSpan TransactionPatience { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan IdleTransactionTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a write waits for the lock.</summary>
     public TimeSpan LockTimeout { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The time limit for a statement.</summary>
-    public TimeSpan StatementPatience { get; init; } = TimeSpan.FromSeconds(30);
+    public TimeSpan StatementTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>How long a request for verification runs before it returns its partial result.</summary>
-    public TimeSpan SlicePatience { get; init; } = TimeSpan.FromSeconds(2);
+    public TimeSpan VerificationSliceTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Called by everything that needs an existing database. Opening a missing SQLite file would create one.</summary>
     /// <exception cref="StartRefusedException">There is no SQLite file in the data folder.</exception>
-    public void DemandDatabase()
+    public void EnsureDatabaseExists()
     {
-        if (Database is null && !File.Exists(Path.Combine(DataFolder, DataFiles.Sqlite)))
+        if (PostgresConnectionString is null && !File.Exists(Path.Combine(DataFolder, DataFiles.Sqlite)))
         {
             throw new StartRefusedException(
                 $"There is no {DataFiles.Sqlite} in '{DataFolder}': give the data folder of the installation with --data."
@@ -61,5 +61,5 @@ internal sealed record StorageOptions
     }
 
     /// <summary>The same settings for rare work that reads the whole database.</summary>
-    public StorageOptions WithPatience() => this with { StatementPatience = TimeSpan.FromHours(1) };
+    public StorageOptions WithLongStatementTimeout() => this with { StatementTimeout = TimeSpan.FromHours(1) };
 }

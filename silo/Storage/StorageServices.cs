@@ -20,7 +20,7 @@ internal static class StorageServices
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<Diagnostics>();
         services.AddSingleton(options);
-        if (options.Database is null)
+        if (options.PostgresConnectionString is null)
         {
             services.AddSingleton<IDatabase, SqliteDatabase>();
         }
@@ -31,16 +31,16 @@ internal static class StorageServices
 
         return services
             .AddSingleton<DatabaseClaim>()
-            .AddSingleton(Schema)
+            .AddSingleton(CreateMigrations)
             .AddSingleton<JournalKey>()
             .AddSingleton<JournalKeyReplacement>()
             .AddSingleton<MaintenanceMetrics>()
             .AddSingleton<IDatabaseProbe, DatabaseProbe>()
-            .AddSingleton<RestoreDue>()
+            .AddSingleton<RestoreDueFile>()
             .AddSingleton<RestoreErasures>()
             .AddSingleton<LastRestore>()
             .AddSingleton<RestoreRecord>()
-            .AddSingleton<Restore>()
+            .AddSingleton<RestoreDetector>()
             .AddSingleton<StorageStart>()
             .AddSingleton<CommitQueue>()
             .AddSingleton<IEventStore, EventStore>()
@@ -48,32 +48,32 @@ internal static class StorageServices
             .AddSingleton<ISearchIndex, LimitedSearchIndex>()
             .AddSingleton<SearchTermsRebuild>()
             .AddSingleton<ReadModelRebuild>()
-            .AddSingleton<UndeliveredFeedNews>()
-            .AddSingleton<EarlierJointFeed>()
+            .AddSingleton<LegacyFeedOutbox>()
+            .AddSingleton<LegacyJointFeedRepair>()
             .AddSingleton<Anchors>()
             .AddSingleton<SiloEpoch>()
             .AddSingleton<MissedErasures>()
             .AddSingleton<KnownJournal>()
             .AddSingleton<TextVerifier>()
-            .AddSingleton<ChainWalk>()
+            .AddSingleton<HashChainVerifier>()
             .AddSingleton<JournalVerifier>()
             .AddSingleton<IEventLogVerifier>(it => it.GetRequiredService<JournalVerifier>())
             .AddSingleton<ErasureLog>()
             .AddHostedService(it => it.GetRequiredService<ErasureLog>())
-            .AddSingleton<ErasedTables>()
-            .AddHostedService(it => it.GetRequiredService<ErasedTables>())
-            .AddSingleton<ErasedBytes>()
-            .AddHostedService(it => it.GetRequiredService<ErasedBytes>())
+            .AddSingleton<PostgresErasurePurger>()
+            .AddHostedService(it => it.GetRequiredService<PostgresErasurePurger>())
+            .AddSingleton<SqliteErasurePurger>()
+            .AddHostedService(it => it.GetRequiredService<SqliteErasurePurger>())
             .AddHostedService<AnchorService>()
             .AddHostedService<BacklogMetrics>();
     }
 
-    private static Migrations Schema(IServiceProvider services)
+    private static Migrations CreateMigrations(IServiceProvider services)
     {
         var database = services.GetRequiredService<IDatabase>();
-        return new(database, Script.Embedded(database.Dialect), services.GetRequiredService<TimeProvider>())
+        return new(database, MigrationScript.LoadEmbedded(database.Dialect), services.GetRequiredService<TimeProvider>())
         {
-            Patience = services.GetRequiredService<StorageOptions>().ClaimPatience,
+            ShutdownTimeout = services.GetRequiredService<StorageOptions>().ProcessLockTimeout,
         };
     }
 }

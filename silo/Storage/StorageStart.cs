@@ -7,8 +7,8 @@ namespace NetworkBackend.Silo.Storage;
 
 /// <summary>The state of the database at the start.</summary>
 /// <param name="SchemaVersion">The number of the last schema migration.</param>
-/// <param name="Fresh">True if the database was empty.</param>
-internal sealed record StorageFound(int SchemaVersion, bool Fresh);
+/// <param name="WasEmpty">True if the database was empty.</param>
+internal sealed record StorageStartResult(int SchemaVersion, bool WasEmpty);
 
 /// <summary>Prepares the storage. Everything else waits for <see cref="Ready"/>.</summary>
 internal sealed class StorageStart(
@@ -16,11 +16,11 @@ internal sealed class StorageStart(
     DatabaseClaim claim,
     Migrations migrations,
     JournalKey key,
-    Restore restore,
+    RestoreDetector restore,
     SearchTermsRebuild terms,
     ReadModelRebuild rebuild,
-    UndeliveredFeedNews news,
-    EarlierJointFeed joint
+    LegacyFeedOutbox news,
+    LegacyJointFeedRepair joint
 )
 {
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -32,55 +32,55 @@ internal sealed class StorageStart(
     /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its anchors, and rebuilds derived data if needed.
     /// </summary>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
-    public Task<StorageFound> Prepare(CancellationToken cancellation, PreparationProgress? progress = null) =>
-        Try(async () =>
+    public Task<StorageStartResult> Prepare(CancellationToken cancellation, PreparationProgress? progress = null) =>
+        RefuseStartOnFailure(async () =>
         {
-            var (version, fresh) = await Open(applied: null, progress, cancellation);
-            await restore.Prepare(cancellation);
+            var (version, fresh) = await OpenAndMigrate(applied: null, progress, cancellation);
+            await restore.BeginEpochOrVerify(cancellation);
             await terms.RunIfDue(cancellation, progress);
             await rebuild.RunIfDue(cancellation, progress);
-            await news.Deliver(cancellation);
-            await joint.Correct(cancellation);
+            await news.DeliverAll(cancellation);
+            await joint.RemoveUnsharedUpdates(cancellation);
             ready.TrySetResult();
-            return new StorageFound(version, fresh);
+            return new StorageStartResult(version, fresh);
         });
 
     /// <summary>Does the slow part before a start, which then has nothing left to do. Repeated or concurrent runs do it once.</summary>
     /// <param name="progress">Hears of the slow steps.</param>
     /// <returns>The applied migrations, and whether the read model was rebuilt.</returns>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
-    public Task<(ImmutableArray<Script> Applied, bool Rebuilt)> PrepareAhead(
+    public Task<(ImmutableArray<MigrationScript> Applied, bool Rebuilt)> PrepareBeforeStart(
         PreparationProgress progress,
         CancellationToken cancellation
     ) =>
-        Try(async () =>
+        RefuseStartOnFailure(async () =>
         {
-            List<Script> applied = [];
-            await Open(applied.Add, progress, cancellation);
+            List<MigrationScript> applied = [];
+            await OpenAndMigrate(applied.Add, progress, cancellation);
             await restore.CheckBeforePreparation(cancellation);
             await terms.RunIfDue(cancellation, progress);
             var rebuilt = await rebuild.RunIfDue(cancellation, progress) > 0;
-            await news.Deliver(cancellation);
-            await joint.Correct(cancellation);
+            await news.DeliverAll(cancellation);
+            await joint.RemoveUnsharedUpdates(cancellation);
             return (applied.ToImmutableArray(), rebuilt);
         });
 
-    private async Task<(int Version, bool Fresh)> Open(
-        Action<Script>? applied,
+    private async Task<(int Version, bool Fresh)> OpenAndMigrate(
+        Action<MigrationScript>? applied,
         PreparationProgress? progress,
         CancellationToken cancellation
     )
     {
-        TryFolder();
-        restore.DemandWhole();
-        await claim.Take(cancellation);
-        var found = await migrations.Apply(applied, progress);
-        await key.Prepare();
-        await claim.Enter();
+        EnsureDataFolderIsWritable();
+        restore.DemandNoInterruptedRestore();
+        await claim.Acquire(cancellation);
+        var found = await migrations.ApplyMissing(applied, progress);
+        await key.LoadOrCreate();
+        await claim.RegisterAsHolder();
         return found;
     }
 
-    private static async Task<T> Try<T>(Func<Task<T>> work)
+    private static async Task<T> RefuseStartOnFailure<T>(Func<Task<T>> work)
     {
         try
         {
@@ -92,7 +92,7 @@ internal sealed class StorageStart(
         }
     }
 
-    private void TryFolder()
+    private void EnsureDataFolderIsWritable()
     {
         try
         {
@@ -117,11 +117,11 @@ internal sealed class StorageStart(
             );
         }
 
-        foreach (var file in DataFiles.Private.Select(it => Path.Combine(options.DataFolder, it)))
+        foreach (var file in DataFiles.PrivateFileNames.Select(it => Path.Combine(options.DataFolder, it)))
         {
             try
             {
-                PrivateFile.Close(file);
+                PrivateFile.RestrictToOwner(file);
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {

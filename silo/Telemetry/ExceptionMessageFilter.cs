@@ -29,13 +29,13 @@ internal sealed class ExceptionMessageFilter : BaseProcessor<Activity>
         {
             if (spanEvent.Name == Exceptions)
             {
-                Empty(data);
+                RemoveEvents(data);
                 return;
             }
         }
     }
 
-    private static void Empty(Activity data)
+    private static void RemoveEvents(Activity data)
     {
         events?.SetValue(data, null);
         if (data.Events.Any())

@@ -31,26 +31,26 @@ public static class NetworkTelemetry
     /// <summary>Enables the export if an endpoint is configured.</summary>
     public static void AddNetworkTelemetry(this IHostApplicationBuilder builder, TelemetrySettings settings)
     {
-        if (!settings.IsOn)
+        if (!settings.IsEnabled)
         {
             return;
         }
 
         builder.Logging.AddOpenTelemetry(logs =>
         {
-            logs.SetResourceBuilder(Named(ResourceBuilder.CreateDefault()));
-            logs.AddOtlpExporter(exporter => To(exporter, settings, "v1/logs"));
+            logs.SetResourceBuilder(AddServiceName(ResourceBuilder.CreateDefault()));
+            logs.AddOtlpExporter(exporter => ConfigureExporter(exporter, settings, "v1/logs"));
         });
         builder
             .Services.AddOpenTelemetry()
-            .ConfigureResource(it => Named(it))
+            .ConfigureResource(it => AddServiceName(it))
             .WithTracing(traces =>
                 traces
                     .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql", SqliteSpans.Name)
                     .AddProcessor(new ExceptionMessageFilter())
                     .AddProcessor(new PersonIdFilter())
                     .AddProcessor(new PollingFilter())
-                    .AddOtlpExporter(exporter => To(exporter, settings, "v1/traces"))
+                    .AddOtlpExporter(exporter => ConfigureExporter(exporter, settings, "v1/traces"))
             )
             .WithMetrics(metrics =>
                 metrics
@@ -62,45 +62,45 @@ public static class NetworkTelemetry
                         "Npgsql",
                         "System.Runtime"
                     )
-                    .AddOtlpExporter(exporter => To(exporter, settings, "v1/metrics"))
+                    .AddOtlpExporter(exporter => ConfigureExporter(exporter, settings, "v1/metrics"))
             );
-        builder.Services.AddHostedService<LastExport>();
+        builder.Services.AddHostedService<FinalTelemetryExport>();
     }
 
-    private static ResourceBuilder Named(ResourceBuilder resource) =>
+    private static ResourceBuilder AddServiceName(ResourceBuilder resource) =>
         resource.AddService(
             "network-backend",
             serviceVersion: typeof(NetworkTelemetry).Assembly.GetName().Version?.ToString(3)
         );
 
     /// <summary>
-    /// Configures an exporter. Without <see cref="TelemetrySettings.Endpoint"/>, OpenTelemetry's environment variables apply, with our defaults for what they
+    /// Configures an exporter. Without <see cref="TelemetrySettings.CollectorUrl"/>, OpenTelemetry's environment variables apply, with our defaults for what they
     /// leave open.
     /// </summary>
-    internal static void To(OtlpExporterOptions exporter, TelemetrySettings settings, string signal)
+    internal static void ConfigureExporter(OtlpExporterOptions exporter, TelemetrySettings settings, string signal)
     {
-        if (!IsGiven("TIMEOUT", signal))
+        if (!IsSetInEnvironment("TIMEOUT", signal))
         {
             exporter.TimeoutMilliseconds = (int)Timeout.TotalMilliseconds;
         }
 
-        if (settings.Endpoint is { } endpoint)
+        if (settings.CollectorUrl is { } endpoint)
         {
-            exporter.Protocol = settings.Grpc ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf;
-            exporter.Endpoint = settings.Grpc ? endpoint : new($"{endpoint.ToString().TrimEnd('/')}/{signal}");
+            exporter.Protocol = settings.UsesGrpc ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf;
+            exporter.Endpoint = settings.UsesGrpc ? endpoint : new($"{endpoint.ToString().TrimEnd('/')}/{signal}");
         }
-        else if (!IsGiven("PROTOCOL", signal))
+        else if (!IsSetInEnvironment("PROTOCOL", signal))
         {
             // The library defaults to gRPC, which does not work on a collector's HTTP port. Port 4317 is the usual one for gRPC.
             exporter.Protocol =
-                settings.Grpc || exporter.Endpoint.Port == GrpcPort
+                settings.UsesGrpc || exporter.Endpoint.Port == GrpcPort
                     ? OtlpExportProtocol.Grpc
                     : OtlpExportProtocol.HttpProtobuf;
         }
     }
 
     /// <summary>True if an environment variable sets this for all signals or for this one.</summary>
-    private static bool IsGiven(string setting, string signal) =>
+    private static bool IsSetInEnvironment(string setting, string signal) =>
         new[]
         {
             $"OTEL_EXPORTER_OTLP_{setting}",

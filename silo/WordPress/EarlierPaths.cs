@@ -6,12 +6,12 @@ namespace NetworkBackend.Silo.WordPress;
 /// <summary>The paths that posts had before their slug or date was changed, which WordPress redirects.</summary>
 internal sealed partial class EarlierPaths(WordPressExport export)
 {
-    private readonly HashSet<string> current = [.. export.Items.Select(PathOf)];
+    private readonly HashSet<string> current = [.. export.Items.Select(CurrentPathOf)];
 
     /// <summary>Those of one item, except where something else has the path now.</summary>
     public IEnumerable<string> Of(WordPressItem item)
     {
-        var path = PathOf(item);
+        var path = CurrentPathOf(item);
         var renamed = item
             .OldSlugs.Select(it => WithSlug(path, OldAddresses.NormalisePath(item.Slug), OldAddresses.NormalisePath(it)))
             .Append(path);
@@ -21,8 +21,8 @@ internal sealed partial class EarlierPaths(WordPressExport export)
             .Distinct();
     }
 
-    private static string PathOf(WordPressItem item) =>
-        Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? OldAddresses.NormalisePath(link.AbsolutePath) : "";
+    private static string CurrentPathOf(WordPressItem item) =>
+        Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? OldAddresses.NormalisePath(link.AbsolutePath) : "";
 
     private static string WithSlug(string path, string slug, string earlier)
     {

@@ -43,20 +43,20 @@ internal sealed partial class Galleries
     };
 
     /// <summary>The ids of the uploads that are named, in order.</summary>
-    public List<long> Pictures { get; } = [];
+    public List<long> PictureIds { get; } = [];
 
-    /// <summary>True if a gallery shows the pictures uploaded for the text, except <see cref="Excluded"/>.</summary>
-    public bool ShowsAll { get; private set; }
+    /// <summary>True if a gallery shows the pictures uploaded for the text, except <see cref="ExcludedIds"/>.</summary>
+    public bool ShowsAllPictures { get; private set; }
 
-    public List<long> Excluded { get; } = [];
+    public List<long> ExcludedIds { get; } = [];
 
-    public static bool IsKnown(string name) => name == Gallery || builders.ContainsKey(name);
+    public static bool IsKnownShortcode(string name) => name == Gallery || builders.ContainsKey(name);
 
-    public static bool IsAboutUploads(string name, ILookup<string, string> values) =>
-        name == Gallery || numberKeys.SelectMany(it => values[it]).Any(Numbers().IsMatch);
+    public static bool RefersToUploads(string name, ILookup<string, string> values) =>
+        name == Gallery || numberKeys.SelectMany(it => values[it]).Any(IdListPattern().IsMatch);
 
     /// <summary>False if it is not certain what the shortcode showed.</summary>
-    public bool TryAdd(string name, ILookup<string, string> values)
+    public bool TryAddShortcode(string name, ILookup<string, string> values)
     {
         if (name == Gallery)
         {
@@ -65,19 +65,19 @@ internal sealed partial class Galleries
 
         // WPBakery keeps the number when somebody chooses another source.
         var isOfLibrary = values["source"].All(it => it == "media_library");
-        if (!isOfLibrary || !builders.TryGetValue(name, out var key) || NumbersIn(values[key]) is not { } numbers)
+        if (!isOfLibrary || !builders.TryGetValue(name, out var key) || ParseIds(values[key]) is not { } numbers)
         {
             return false;
         }
 
-        Pictures.AddRange(numbers);
+        PictureIds.AddRange(numbers);
         return true;
     }
 
     private bool TryAddGallery(ILookup<string, string> values)
     {
-        var named = NumbersIn(values.Contains("ids") ? values["ids"] : values["include"]);
-        var excluded = NumbersIn(values["exclude"]);
+        var named = ParseIds(values.Contains("ids") ? values["ids"] : values["include"]);
+        var excluded = ParseIds(values["exclude"]);
         if (named is null || excluded is null)
         {
             return false;
@@ -85,7 +85,7 @@ internal sealed partial class Galleries
 
         if (named.Length > 0)
         {
-            Pictures.AddRange(named.Except(excluded));
+            PictureIds.AddRange(named.Except(excluded));
             return true;
         }
 
@@ -94,17 +94,17 @@ internal sealed partial class Galleries
             return false;
         }
 
-        ShowsAll = true;
-        Excluded.AddRange(excluded);
+        ShowsAllPictures = true;
+        ExcludedIds.AddRange(excluded);
         return true;
     }
 
     /// <summary>Empty without a value; null unless there is one list of numbers.</summary>
-    private static long[]? NumbersIn(IEnumerable<string> values) =>
+    private static long[]? ParseIds(IEnumerable<string> values) =>
         values.ToArray() switch
         {
             [] => [],
-            [var list] when Numbers().IsMatch(list) =>
+            [var list] when IdListPattern().IsMatch(list) =>
             [
                 .. list.TrimEnd(',', ' ').Split(',').Select(it => long.Parse(it, CultureInfo.InvariantCulture)),
             ],
@@ -112,5 +112,5 @@ internal sealed partial class Galleries
         };
 
     [GeneratedRegex("^ *[0-9]{1,18}(?: *, *[0-9]{1,18})*[ ,]*$")]
-    private static partial Regex Numbers();
+    private static partial Regex IdListPattern();
 }

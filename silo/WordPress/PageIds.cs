@@ -19,10 +19,10 @@ internal static partial class PageIds
     /// <param name="path">The part of its URL to name it after: the last one, or the whole path where other pages end in the same.</param>
     /// <param name="centre">The centre that it belongs to; null for the whole network.</param>
     /// <param name="digest">A text that only this page has.</param>
-    public static IEnumerable<PageId> For(WordPressItem page, string path, OrganisationId? centre, string digest)
+    public static IEnumerable<PageId> Candidates(WordPressItem page, string path, OrganisationId? centre, string digest)
     {
         path = OldAddresses.NormalisePath(path);
-        var name = $"{(centre is null ? "" : $"{centre}-")}{Other().Replace(path, "-").Trim('-')}".Trim('-');
+        var name = $"{(centre is null ? "" : $"{centre}-")}{NonAlphanumericPattern().Replace(path, "-").Trim('-')}".Trim('-');
         string Ended(string end) =>
             $"{(name.Length + end.Length < Longest ? name : name[..(Longest - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart(
                 '-'
@@ -34,5 +34,5 @@ internal static partial class PageIds
     }
 
     [GeneratedRegex("[^a-z0-9]+")]
-    private static partial Regex Other();
+    private static partial Regex NonAlphanumericPattern();
 }

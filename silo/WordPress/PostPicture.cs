@@ -6,39 +6,39 @@ namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>A picture that a post showed.</summary>
 /// <param name="Upload">Its file.</param>
-/// <param name="Alt">Its alternative text.</param>
+/// <param name="AltText">Its alternative text.</param>
 /// <param name="Caption">What readers saw below it; null for nothing.</param>
-/// <param name="Figures">The places in the text that have this very caption.</param>
+/// <param name="FiguresWithSameCaption">The places in the text that have this very caption.</param>
 /// <param name="MayBeIcon">True unless it is featured, in a gallery or captioned.</param>
 internal sealed record PostPicture(
     WordPressItem Upload,
-    string Alt,
+    string AltText,
     string? Caption,
-    ImmutableArray<HtmlFigure> Figures,
+    ImmutableArray<HtmlFigure> FiguresWithSameCaption,
     bool MayBeIcon
 )
 {
     /// <summary>The featured picture, then those in the text, then those of shortcodes, each once.</summary>
-    public static IEnumerable<PostPicture> AllOf(ImportedText post, Uploads uploads)
+    public static IEnumerable<PostPicture> AllShownInPost(ImportedText post, Uploads uploads)
     {
-        var featured = post.Item.LeadPicture is { } number ? uploads.Find(number) : null;
-        var inGalleries = uploads.InGalleries(post.Item, post.Text).ToArray();
-        var figures = HtmlFigures.FindAllIn(post.Text.Html, post.At);
+        var featured = post.Item.FeaturedPictureId is { } number ? uploads.Find(number) : null;
+        var inGalleries = uploads.PicturesInShortcodes(post.Item, post.RenderedText).ToArray();
+        var figures = HtmlFigures.FindAllIn(post.RenderedText.Html, post.BaseUrl);
         var byUpload = uploads
-            .At(post.Text, figures.Select(it => it.Url))
+            .ResolveByUrl(post.RenderedText, figures.Select(it => it.Url))
             .Zip(figures)
-            .ToLookup(it => it.First.Upload!.Address, it => it.Second);
-        var shown = uploads.ShownIn(post.Item, post.Text, post.Clean.PictureUrls);
-        foreach (var upload in shown.Prepend(featured).OfType<WordPressItem>().DistinctBy(it => it.Upload!.Address))
+            .ToLookup(it => it.First.Upload!.Url, it => it.Second);
+        var shown = uploads.PicturesShownIn(post.Item, post.RenderedText, post.CleanedText.PictureUrls);
+        foreach (var upload in shown.Prepend(featured).OfType<WordPressItem>().DistinctBy(it => it.Upload!.Url))
         {
-            var own = byUpload[upload.Upload!.Address];
+            var own = byUpload[upload.Upload!.Url];
             var isInGallery = inGalleries.Contains(upload);
 
             // Only galleries show the caption from the media library. Elsewhere, it can be a note that nobody was meant to see.
-            var ofLibrary = isInGallery ? ImportedSite.Plain(upload.Excerpt) : null;
+            var ofLibrary = isInGallery ? ImportedSite.ToPlainText(upload.Excerpt) : null;
             var fitting = own.Select(it => it.Caption).Where(it => it?.Length <= UpdatePictureLimits.Caption);
-            var caption = FirstOf([ofLibrary, .. fitting]);
-            var alt = FirstOf([ImportedSite.Plain(upload.Upload.Alt ?? ""), .. own.Select(it => it.Alt)]);
+            var caption = FirstNonEmpty([ofLibrary, .. fitting]);
+            var alt = FirstNonEmpty([ImportedSite.ToPlainText(upload.Upload.AltText ?? ""), .. own.Select(it => it.Alt)]);
             yield return new(
                 upload,
                 alt ?? "",
@@ -49,5 +49,5 @@ internal sealed record PostPicture(
         }
     }
 
-    private static string? FirstOf(IEnumerable<string?> texts) => texts.FirstOrDefault(it => !string.IsNullOrEmpty(it));
+    private static string? FirstNonEmpty(IEnumerable<string?> texts) => texts.FirstOrDefault(it => !string.IsNullOrEmpty(it));
 }

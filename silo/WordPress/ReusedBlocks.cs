@@ -9,24 +9,24 @@ internal sealed class ReusedBlocks(WordPressExport export)
     public const string Type = "wp_block";
 
     private readonly ImmutableDictionary<long, WordPressItem> all = export
-        .Items.Where(it => it is { Type: Type, Status: "publish", HasPassword: false, Restriction: null })
+        .Items.Where(it => it is { Type: Type, Status: "publish", HasPassword: false, RestrictingField: null })
         .ToImmutableDictionary(it => it.Id);
 
     private readonly ConcurrentDictionary<long, bool> used = [];
 
     /// <summary>The stored text of a block; null if there is none.</summary>
-    public string? Use(long id)
+    public string? ReadAndMarkUsed(long id)
     {
         used[id] = true;
         return all.GetValueOrDefault(id)?.Content;
     }
 
     /// <summary>Reports the blocks that no text shows.</summary>
-    public void Report(LeftBehind left)
+    public void ReportUnused(SkippedItems left)
     {
         foreach (var block in all.Values.Where(it => !used.ContainsKey(it.Id)))
         {
-            left.Add(block, ImportedSite.Plain(block.Title), "no imported text uses this reusable block");
+            left.Add(block, ImportedSite.ToPlainText(block.TitleHtml), "no imported text uses this reusable block");
         }
     }
 }

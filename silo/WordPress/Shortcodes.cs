@@ -49,46 +49,46 @@ internal sealed partial class Shortcodes
     public Galleries Galleries { get; } = new();
 
     /// <summary>The names of commands that show something else, such as a form, a map or a list.</summary>
-    public SortedSet<string> Unknown { get; } = new(StringComparer.Ordinal);
+    public SortedSet<string> UnsupportedNames { get; } = new(StringComparer.Ordinal);
 
-    public string Replace(string text)
+    public string ExpandShortcodes(string text)
     {
-        text = Comment().Replace(text, "");
-        text = Encoded().Replace(text, it => Lost(it.Groups[1].Value));
-        text = Captioned().Replace(text, AsFigure);
+        text = HtmlCommentPattern().Replace(text, "");
+        text = RawCodePattern().Replace(text, it => DropUnsupported(it.Groups[1].Value));
+        text = CaptionedPicturePattern().Replace(text, CaptionToFigureHtml);
         text = WithoutHiddenGalleries(text);
-        return Command().Replace(text, Shown);
+        return ShortcodePattern().Replace(text, RenderShortcode);
     }
 
     /// <summary>A gallery was shown only if a word in its place would have been, which the HTML decides.</summary>
     private string WithoutHiddenGalleries(string text)
     {
-        if (!Command().Matches(text).Any(IsGallery))
+        if (!ShortcodePattern().Matches(text).Any(IsGallery))
         {
             return text;
         }
 
-        var visible = HtmlFigures.VisibleText(Command().Replace(text, MarkerOf));
-        return Command()
+        var visible = HtmlFigures.VisibleText(ShortcodePattern().Replace(text, MarkerOf));
+        return ShortcodePattern()
             .Replace(text, command =>
             {
                 var isHidden = IsGallery(command) && !visible.Contains(MarkerOf(command), StringComparison.Ordinal);
-                return isHidden ? Lost(command.Groups["name"].Value) : command.Value;
+                return isHidden ? DropUnsupported(command.Groups["name"].Value) : command.Value;
             });
 
-        static bool IsGallery(Match command) => Galleries.IsKnown(command.Groups["name"].Value);
+        static bool IsGallery(Match command) => Galleries.IsKnownShortcode(command.Groups["name"].Value);
 
         static string MarkerOf(Match command) => $"shortcode{command.Index}marker";
     }
 
     /// <summary>The caption follows the picture. Before WordPress 3.4, it was a value of the command.</summary>
-    private string AsFigure(Match captioned)
+    private string CaptionToFigureHtml(Match captioned)
     {
-        var caption = Command().Replace(captioned.Groups["command"].Value, Shown) + captioned.Groups["caption"].Value;
+        var caption = ShortcodePattern().Replace(captioned.Groups["command"].Value, RenderShortcode) + captioned.Groups["caption"].Value;
         return $"<figure>{captioned.Groups["picture"].Value}<figcaption>{caption.Trim()}</figcaption></figure>";
     }
 
-    private string Shown(Match command)
+    private string RenderShortcode(Match command)
     {
         var name = command.Groups["name"].Value;
         var given = command.Groups["given"].Value;
@@ -107,27 +107,27 @@ internal sealed partial class Shortcodes
             return command.Value;
         }
 
-        var values = Value()
+        var values = AttributePattern()
             .Matches(given)
             .ToLookup(it => it.Groups["key"].Value.ToLowerInvariant(), it => it.Groups["value"].Value.Trim('"', '\''));
         string? First(IEnumerable<string> keys) =>
             keys.SelectMany(it => values[it]).FirstOrDefault(it => it.Length > 0);
-        var namesUploads = Galleries.IsAboutUploads(name, values);
-        if (namesUploads && !Galleries.TryAdd(name, values))
+        var namesUploads = Galleries.RefersToUploads(name, values);
+        if (namesUploads && !Galleries.TryAddShortcode(name, values))
         {
-            Lost(name);
+            DropUnsupported(name);
         }
 
         var isLayout =
-            builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase)) && !Computed().IsMatch(name);
-        if (values.SelectMany(it => it).Select(AddressIn).FirstOrDefault(it => it is not null) is { } address)
+            builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase)) && !DynamicContentPattern().IsMatch(name);
+        if (values.SelectMany(it => it).Select(ExtractUrl).FirstOrDefault(it => it is not null) is { } address)
         {
-            if (!PictureFile().IsMatch(address))
+            if (!PictureFilePattern().IsMatch(address))
             {
                 return $"\n\n<a href=\"{address}\">{First(buttons) ?? address}</a>\n\n";
             }
 
-            return isLayout ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n" : Lost(name);
+            return isLayout ? $"\n\n<img src=\"{address}\" alt=\"{First(["alt"])}\">\n\n" : DropUnsupported(name);
         }
 
         if (name is "caption" or "wp_caption")
@@ -140,22 +140,22 @@ internal sealed partial class Shortcodes
             return First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n" : "";
         }
 
-        return name is "embed" || namesUploads ? "\n\n" : Lost(name);
+        return name is "embed" || namesUploads ? "\n\n" : DropUnsupported(name);
     }
 
-    private string Lost(string name)
+    private string DropUnsupported(string name)
     {
-        Unknown.Add(name);
+        UnsupportedNames.Add(name);
         return "";
     }
 
     /// <summary>The URL in a value; null if it has none. WPBakery writes <c>url:https%3A%2F%2F…|title:…</c>.</summary>
-    private static string? AddressIn(string value)
+    private static string? ExtractUrl(string value)
     {
         var plain = value.StartsWith("url:", StringComparison.Ordinal)
             ? WebUtility.UrlDecode(value[4..].Split('|')[0])
             : value;
-        return Address().IsMatch(plain) ? plain : null;
+        return UrlPattern().IsMatch(plain) ? plain : null;
     }
 
     /// <summary>
@@ -167,13 +167,13 @@ internal sealed partial class Shortcodes
             """,
         RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Command();
+    private static partial Regex ShortcodePattern();
 
     [GeneratedRegex(
         """(?:(?<key>[\w-]+)\s*=\s*)?(?<value>"[^"]*"|'[^']*'|[^\s"'=]\S*)""",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Value();
+    private static partial Regex AttributePattern();
 
     [GeneratedRegex(
         """
@@ -182,25 +182,25 @@ internal sealed partial class Shortcodes
             """,
         RegexOptions.Singleline | RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Captioned();
+    private static partial Regex CaptionedPicturePattern();
 
     /// <summary>Commands whose content is code, and no text.</summary>
     [GeneratedRegex(@"\[(vc_raw_html|vc_raw_js)[^\]]*\][^\[]*\[/\1\]", RegexOptions.CultureInvariant)]
-    private static partial Regex Encoded();
+    private static partial Regex RawCodePattern();
 
     /// <summary>Commands of page builders whose content is made when somebody reads the page.</summary>
     [GeneratedRegex("map|form|grid|posts|blog|portfolio|slider|code|widget|login|search", RegexOptions.IgnoreCase)]
-    private static partial Regex Computed();
+    private static partial Regex DynamicContentPattern();
 
     /// <summary>
     /// Browsers show nothing of a comment. Those of the block editor are kept, because they have settings.
     /// </summary>
     [GeneratedRegex(@"<!--(?!\s*/?wp:).*?-->", RegexOptions.Singleline)]
-    private static partial Regex Comment();
+    private static partial Regex HtmlCommentPattern();
 
     [GeneratedRegex(@"^https?://[^\s""<>]+$", RegexOptions.IgnoreCase)]
-    private static partial Regex Address();
+    private static partial Regex UrlPattern();
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp)(?:\?|$)", RegexOptions.IgnoreCase)]
-    private static partial Regex PictureFile();
+    private static partial Regex PictureFilePattern();
 }

@@ -6,17 +6,17 @@ namespace NetworkBackend.Silo.WordPress;
 internal static partial class SiteMenus
 {
     /// <summary>Names each menu with its entries, so that somebody can see what it led to.</summary>
-    public static void Report(WordPressExport export, LeftBehind left)
+    public static void ReportSkipped(WordPressExport export, SkippedItems left)
     {
-        var titles = export.Items.ToDictionary(it => it.Id, it => ImportedSite.Plain(it.Title));
+        var titles = export.Items.ToDictionary(it => it.Id, it => ImportedSite.ToPlainText(it.TitleHtml));
         var older =
             from entry in export.Items
             where entry is { Type: "nav_menu_item", Status: "publish" }
             from menu in entry.Terms
-            where menu.Kind == "nav_menu"
+            where menu.Taxonomy == "nav_menu"
             group titles[entry.Id] is { Length: > 0 } own
                 ? own
-                : titles.GetValueOrDefault(entry.LeadsTo ?? 0) ?? "" by menu.Name;
+                : titles.GetValueOrDefault(entry.MenuTargetId ?? 0) ?? "" by menu.NameHtml;
         foreach (var menu in older)
         {
             Add(menu.Key, menu);
@@ -26,7 +26,7 @@ internal static partial class SiteMenus
         {
             Add(
                 titles[menu.Id],
-                Label().Matches(menu.Content).Select(it => ImportedSite.Plain(Regex.Unescape(it.Groups[1].Value)))
+                LinkLabelPattern().Matches(menu.Content).Select(it => ImportedSite.ToPlainText(Regex.Unescape(it.Groups[1].Value)))
             );
         }
 
@@ -45,5 +45,5 @@ internal static partial class SiteMenus
             """,
         RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Label();
+    private static partial Regex LinkLabelPattern();
 }

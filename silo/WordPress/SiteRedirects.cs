@@ -21,30 +21,30 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     private readonly EarlierPaths earlier = new(site.Export);
 
     /// <summary>Redirects all URLs of a post or page.</summary>
-    public Task Lead(WordPressItem item, string there, CancellationToken cancellation)
+    public Task RedirectItem(WordPressItem item, string there, CancellationToken cancellation)
     {
         if (item.Id > 0)
         {
             targets[item.Id] = there;
         }
 
-        return Write(AddressesOf(item).Concat(earlier.Of(item)).Select(it => (site.Host, it, there)), cancellation);
+        return SaveRedirects(OldAddressesOf(item).Concat(earlier.Of(item)).Select(it => (site.Host, it, there)), cancellation);
     }
 
     /// <summary>
     /// Redirects uploads, and the page that WordPress has for each. A picture that was not imported leads to the text that it was uploaded for; another file
     /// does not, because a link in that text would seem to do nothing.
     /// </summary>
-    public async Task LeadUploads(Uploads uploads, CancellationToken cancellation)
+    public async Task RedirectUploads(Uploads uploads, CancellationToken cancellation)
     {
-        foreach (var upload in uploads.All.Concat(uploads.Taken.Select(it => it.Upload)).Distinct())
+        foreach (var upload in uploads.All.Concat(uploads.Imported.Select(it => it.Upload)).Distinct())
         {
-            var file = uploads.TargetOf(upload);
-            var there = targets.GetValueOrDefault(upload.Id) ?? targets.GetValueOrDefault(upload.Parent);
-            await Write(
+            var file = uploads.ImportedPathOf(upload);
+            var there = targets.GetValueOrDefault(upload.Id) ?? targets.GetValueOrDefault(upload.ParentId);
+            await SaveRedirects(
                 [
-                    .. ToIfAny(there ?? file, AddressesOf(upload)),
-                    .. ToIfAny(file ?? (Uploads.IsPicture(upload) ? there : null), Uploads.PathsOf(upload.Upload!)),
+                    .. RedirectsTo(there ?? file, OldAddressesOf(upload)),
+                    .. RedirectsTo(file ?? (Uploads.IsPicture(upload) ? there : null), Uploads.ComparablePaths(upload.Upload!)),
                 ],
                 cancellation
             );
@@ -52,15 +52,15 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     }
 
     /// <summary>Redirects lists, and the front page of a centre's site, unless the whole network has that host now.</summary>
-    public Task LeadLists(Uri? here, CancellationToken cancellation)
+    public Task RedirectLists(Uri? here, CancellationToken cancellation)
     {
         var isOfNetwork =
-            site.Owner is null || OldAddresses.NormaliseHost(here?.IdnHost ?? "") == OldAddresses.NormaliseHost(site.Host);
+            site.OwningCentre is null || OldAddresses.NormaliseHost(here?.IdnHost ?? "") == OldAddresses.NormaliseHost(site.Host);
         (string, string, string)[] front = isOfNetwork
             ? []
-            : [(site.Host, site.Folder.Length > 0 ? site.Folder : OldAddresses.Front, $"/sentre/{site.Owner}")];
-        var lists = ListAddresses.Of(site).ToArray();
-        return Write(
+            : [(site.Host, site.BasePath.Length > 0 ? site.BasePath : OldAddresses.Front, $"/sentre/{site.OwningCentre}")];
+        var lists = ListRedirects.ListOldAndNewPaths(site).ToArray();
+        return SaveRedirects(
             front
                 .Concat(lists.Select(it => (site.Host, it.From, it.To)))
                 .Concat(lists.Select(it => ("", it.From, it.ToOfAny))),
@@ -69,8 +69,8 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
     }
 
     /// <summary>True if an earlier import redirected the URL of an item to a path.</summary>
-    public async Task<bool> LedTo(WordPressItem item, string there, CancellationToken cancellation) =>
-        Uri.TryCreate(item.Link, UriKind.Absolute, out var link)
+    public async Task<bool> WasRedirectedTo(WordPressItem item, string there, CancellationToken cancellation) =>
+        Uri.TryCreate(item.Url, UriKind.Absolute, out var link)
         && await grains.PageQueries.MovedTo(
             OldAddresses.NormalisePath(link.AbsolutePath),
             link.IdnHost,
@@ -79,11 +79,11 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         ) == there;
 
     /// <summary>Reports texts that an earlier import published, and that somebody has deleted in WordPress since.</summary>
-    public async Task ReportDeleted(WrittenHere written, LeftBehind left, CancellationToken cancellation)
+    public async Task ReportDeletedInWordPress(ImportHistory written, SkippedItems left, CancellationToken cancellation)
     {
         var there = site.Export.Items.Select(it => it.Id).ToHashSet();
         var types = site.Export.Items.Select(it => it.Type).ToHashSet(); // an export can have posts only
-        var before = await written.Redirected(site.Host, site.Folder, cancellation);
+        var before = await written.ListRedirectedItems(site.Host, site.BasePath, cancellation);
         foreach (var text in before.GroupBy(it => it.There).Where(it => !it.Any(old => there.Contains(old.Id))))
         {
             var (type, title) = text.Key.Split('/') switch
@@ -102,7 +102,7 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
             };
             if (title is not null && types.Contains(type))
             {
-                left.AddPublic(
+                left.AddStillPublic(
                     type,
                     text.Min(it => it.Id),
                     title,
@@ -113,15 +113,15 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         }
     }
 
-    private IEnumerable<(string, string, string)> ToIfAny(string? there, IEnumerable<string> addresses) =>
+    private IEnumerable<(string, string, string)> RedirectsTo(string? there, IEnumerable<string> addresses) =>
         there is null ? [] : addresses.Select(it => (site.Host, it, there));
 
-    private IEnumerable<string> AddressesOf(WordPressItem item) =>
+    private IEnumerable<string> OldAddressesOf(WordPressItem item) =>
         ids.Where(_ => item.Id > 0)
-            .Select(it => string.Create(CultureInfo.InvariantCulture, $"{site.Folder}?{it}={item.Id}"))
-            .Prepend(Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? link.AbsolutePath : "");
+            .Select(it => string.Create(CultureInfo.InvariantCulture, $"{site.BasePath}?{it}={item.Id}"))
+            .Prepend(Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? link.AbsolutePath : "");
 
-    private async Task Write(
+    private async Task SaveRedirects(
         IEnumerable<(string Host, string From, string To)> addresses,
         CancellationToken cancellation
     )

@@ -26,22 +26,22 @@ internal sealed partial class Uploads
     {
         All = [.. export.Items.Where(it => it.Upload is not null)];
         _byId = All.ToFrozenDictionary(it => it.Id);
-        _byParent = All.ToLookup(it => it.Parent);
-        var addresses = All.Select(it => it.Upload!.Address).ToArray();
-        var home = export.Home?.AbsoluteUri ?? export.Items.FirstOrDefault()?.Link ?? "";
-        _hosts = [.. addresses.Append(home).Select(HostOf)];
+        _byParent = All.ToLookup(it => it.ParentId);
+        var addresses = All.Select(it => it.Upload!.Url).ToArray();
+        var home = export.HomeUrl?.AbsoluteUri ?? export.Items.FirstOrDefault()?.Url ?? "";
+        _hosts = [.. addresses.Append(home).Select(ComparableHostOf)];
         _files = [.. addresses.Select(FileNameOf)];
 
         // Before others, so that a file with the same name as an original is found by its own name.
         foreach (var item in All)
         {
-            _byPath.TryAdd(PathOf(item.Upload!.Address), item);
+            _byPath.TryAdd(ComparablePath(item.Upload!.Url), item);
         }
 
         // Telephones' photos are stored smaller, as foto-scaled.jpg, and their copies are named after the original.
-        foreach (var item in All.Where(it => Edited().IsMatch(it.Upload!.Address)))
+        foreach (var item in All.Where(it => EditedSuffixPattern().IsMatch(it.Upload!.Url)))
         {
-            _byPath.TryAdd(PathOf(Edited().Replace(item.Upload!.Address, "")), item);
+            _byPath.TryAdd(ComparablePath(EditedSuffixPattern().Replace(item.Upload!.Url, "")), item);
         }
 
         _folder = folder is null
@@ -53,54 +53,54 @@ internal sealed partial class Uploads
 
     public IReadOnlyList<WordPressItem> All { get; }
 
-    public bool HasFiles => _folder is not null;
+    public bool HasLocalFolder => _folder is not null;
 
     /// <summary>The imported uploads, each with its path on this site.</summary>
-    public IEnumerable<(WordPressItem Upload, string Target)> Taken => _taken.Values;
+    public IEnumerable<(WordPressItem Upload, string Target)> Imported => _taken.Values;
 
     /// <summary>Remembers where an imported upload is.</summary>
-    public void Take(WordPressItem upload, string target) => _taken[upload.Upload!.Address] = (upload, target);
+    public void MarkImported(WordPressItem upload, string target) => _taken[upload.Upload!.Url] = (upload, target);
 
     /// <summary>The path of an imported upload on this site; null if it was not imported.</summary>
-    public string? TargetOf(WordPressItem upload) => _taken.GetValueOrDefault(upload.Upload!.Address).Target;
+    public string? ImportedPathOf(WordPressItem upload) => _taken.GetValueOrDefault(upload.Upload!.Url).Target;
 
     public WordPressItem? Find(long id) => _byId.GetValueOrDefault(id);
 
     /// <summary>The uploads that a text shows as pictures, in their order, without repetitions. Also those that the export does not list.</summary>
     /// <param name="item">The post or page.</param>
     /// <param name="shown">The URLs of the pictures that are for readers, as opposed to emoji and trackers.</param>
-    public IEnumerable<WordPressItem> ShownIn(WordPressItem item, WordPressText text, IEnumerable<string> shown) =>
-        At(text, shown).Concat(InGalleries(item, text)).DistinctBy(it => it.Upload!.Address);
+    public IEnumerable<WordPressItem> PicturesShownIn(WordPressItem item, WordPressText text, IEnumerable<string> shown) =>
+        ResolveByUrl(text, shown).Concat(PicturesInShortcodes(item, text)).DistinctBy(it => it.Upload!.Url);
 
     /// <summary>The uploads that the shortcodes of a text show.</summary>
-    public IEnumerable<WordPressItem> InGalleries(WordPressItem item, WordPressText text)
+    public IEnumerable<WordPressItem> PicturesInShortcodes(WordPressItem item, WordPressText text)
     {
         var attached = text.ShowsAllPictures ? _byParent[item.Id].Where(IsPicture) : [];
-        return text.Pictures.Select(Find).OfType<WordPressItem>().Concat(attached.ExceptBy(text.Excluded, it => it.Id));
+        return text.PictureIds.Select(Find).OfType<WordPressItem>().Concat(attached.ExceptBy(text.ExcludedPictureIds, it => it.Id));
     }
 
     /// <summary>The upload for each URL of a picture in a text.</summary>
-    public IEnumerable<WordPressItem> At(WordPressText text, IEnumerable<string> shown)
+    public IEnumerable<WordPressItem> ResolveByUrl(WordPressText text, IEnumerable<string> shown)
     {
-        var ids = Picture()
+        var ids = ImgTagPattern()
             .Matches(text.Html)
-            .Select(it => (Source: Source().Match(it.Value), Id: IdOfPicture().Match(it.Value)))
+            .Select(it => (Source: SrcAttributePattern().Match(it.Value), Id: PictureIdPattern().Match(it.Value)))
             .Where(it => it is { Source.Success: true, Id.Success: true })
             .ToLookup(
-                it => PathOf(WebUtility.HtmlDecode(it.Source.Groups[1].Value)),
+                it => ComparablePath(WebUtility.HtmlDecode(it.Source.Groups[1].Value)),
                 it => long.Parse(it.Id.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
             );
 
         // The number alone proves nothing: it comes along when a picture is copied from another site.
         return shown.Select(address =>
-            ids[PathOf(address)].Select(Find).FirstOrDefault(it => HasFile(it, address)) ?? At(address)
+            ids[ComparablePath(address)].Select(Find).FirstOrDefault(it => HasSameFileName(it, address)) ?? ResolveByUrl(address)
         );
     }
 
     /// <summary>The uploads of the site that a text links to.</summary>
     public IEnumerable<WordPressItem> LinkedIn(WordPressText text, Uri? at) =>
         (
-            from link in Link().Matches(text.Html)
+            from link in LinkHrefPattern().Matches(text.Html)
             let address = Uri.TryCreate(at, WebUtility.HtmlDecode(link.Groups[1].Value), out var whole)
             && whole.IsAbsoluteUri
                 ? whole
@@ -108,17 +108,17 @@ internal sealed partial class Uploads
             where
                 address is not null
                 && (
-                    _byPath.ContainsKey(PathOf(address.AbsoluteUri))
-                    || (IsOfSite(address.AbsoluteUri) && Folder().IsMatch(address.AbsolutePath))
+                    _byPath.ContainsKey(ComparablePath(address.AbsoluteUri))
+                    || (IsOnSiteHost(address.AbsoluteUri) && UploadsFolderPattern().IsMatch(address.AbsolutePath))
                 )
-            select At(address.AbsoluteUri)
-        ).DistinctBy(it => it.Upload!.Address);
+            select ResolveByUrl(address.AbsoluteUri)
+        ).DistinctBy(it => it.Upload!.Url);
 
     /// <summary>True for pictures in formats that the site can show.</summary>
-    public static bool IsPicture(WordPressItem upload) => PictureFile().IsMatch(PathOf(upload.Upload!.Address));
+    public static bool IsPicture(WordPressItem upload) => PictureFilePattern().IsMatch(ComparablePath(upload.Upload!.Url));
 
     /// <summary>The copy of an upload, never a file outside of the folder; null if it is missing.</summary>
-    public string? FileOf(WordPressUpload upload)
+    public string? FindLocalFile(WordPressUpload upload)
     {
         if (_folder is null)
         {
@@ -126,15 +126,15 @@ internal sealed partial class Uploads
         }
 
         var path = Uri.UnescapeDataString(
-            Uri.TryCreate(upload.Address, UriKind.Absolute, out var address) ? address.AbsolutePath : upload.Address
+            Uri.TryCreate(upload.Url, UriKind.Absolute, out var address) ? address.AbsolutePath : upload.Url
         );
         var root = Path.GetFullPath(_folder);
-        var within = Folder().Match(path) is { Success: true } folder ? path[(folder.Index + folder.Length)..] : null;
+        var within = UploadsFolderPattern().Match(path) is { Success: true } folder ? path[(folder.Index + folder.Length)..] : null;
 
         // macOS decomposes the letter å in the names of files.
-        return new[] { upload.Path, within, Month().Match(path).Value }
+        return new[] { upload.PathInUploadsFolder, within, MonthAndFilePattern().Match(path).Value }
             .Where(it => !string.IsNullOrEmpty(it))
-            .SelectMany(it => new[] { it!, Edited().Replace(it!, "") })
+            .SelectMany(it => new[] { it!, EditedSuffixPattern().Replace(it!, "") })
             .Distinct()
             .SelectMany(it => new[] { it.Normalize(NormalizationForm.FormC), it.Normalize(NormalizationForm.FormD) })
             .Select(it => Path.GetFullPath(Path.Combine(root, it.TrimStart('/'))))
@@ -144,9 +144,9 @@ internal sealed partial class Uploads
     }
 
     /// <summary>Why an upload stays behind: not everybody could open it. Null without a sign of that.</summary>
-    public string? ReasonAgainst(WordPressItem upload)
+    public string? RestrictionReason(WordPressItem upload)
     {
-        if (upload.Restriction is { } field)
+        if (upload.RestrictingField is { } field)
         {
             return $"not everybody may have seen it ({field})";
         }
@@ -166,7 +166,7 @@ internal sealed partial class Uploads
             return $"it was not public ({upload.Status})";
         }
 
-        if (FileOf(upload.Upload!) is { } file && IsClosed(Path.GetDirectoryName(file)!))
+        if (FindLocalFile(upload.Upload!) is { } file && IsRestrictedFolder(Path.GetDirectoryName(file)!))
         {
             return "not everybody could open the files in its folder";
         }
@@ -175,33 +175,33 @@ internal sealed partial class Uploads
     }
 
     /// <summary>True for the folder of a plugin for members or sales, or one that the web server of the site kept closed.</summary>
-    private bool IsClosed(string folder)
+    private bool IsRestrictedFolder(string folder)
     {
         var root = Path.GetFullPath(_folder!);
         var rules = Path.Combine(folder, ".htaccess");
-        return ClosedFolder().IsMatch(Path.GetRelativePath(root, folder))
-            || (File.Exists(rules) && Denied().IsMatch(OfSomeFiles().Replace(File.ReadAllText(rules), "")))
-            || (folder.Length > root.Length && IsClosed(Path.GetDirectoryName(folder)!));
+        return RestrictedFolderPattern().IsMatch(Path.GetRelativePath(root, folder))
+            || (File.Exists(rules) && DenyAllRulePattern().IsMatch(FilesSectionPattern().Replace(File.ReadAllText(rules), "")))
+            || (folder.Length > root.Length && IsRestrictedFolder(Path.GetDirectoryName(folder)!));
     }
 
     /// <summary>The path of an upload for comparisons, without the host of a service that delivers its pictures.</summary>
-    public static string PathOf(string address) =>
+    public static string ComparablePath(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var whole)
             ? OldAddresses.NormalisePath(
-                Delivery().IsMatch(whole.IdnHost) ? FirstPart().Replace(whole.AbsolutePath, "") : whole.AbsolutePath
+                JetpackHostPattern().IsMatch(whole.IdnHost) ? FirstPathSegmentPattern().Replace(whole.AbsolutePath, "") : whole.AbsolutePath
             )
             : "";
 
     /// <summary>The paths of an upload, also that of the original of a photo that was stored smaller.</summary>
-    public static IEnumerable<string> PathsOf(WordPressUpload upload) =>
-        new[] { PathOf(upload.Address), PathOf(Edited().Replace(upload.Address, "")) }.Distinct();
+    public static IEnumerable<string> ComparablePaths(WordPressUpload upload) =>
+        new[] { ComparablePath(upload.Url), ComparablePath(EditedSuffixPattern().Replace(upload.Url, "")) }.Distinct();
 
     /// <summary>The upload with a URL, or that it is a smaller copy of: <c>bilde-300x200.jpg</c>. One that the export does not list has the id 0.</summary>
-    private WordPressItem At(string address)
+    private WordPressItem ResolveByUrl(string address)
     {
-        var path = PathOf(address);
-        var listed = _byPath.GetValueOrDefault(path) ?? _byPath.GetValueOrDefault(Size().Replace(path, ""));
-        return (IsOfSite(address) ? listed : null)
+        var path = ComparablePath(address);
+        var listed = _byPath.GetValueOrDefault(path) ?? _byPath.GetValueOrDefault(SizeSuffixPattern().Replace(path, ""));
+        return (IsOnSiteHost(address) ? listed : null)
             ?? new(
                 0,
                 "attachment",
@@ -210,43 +210,43 @@ internal sealed partial class Uploads
                 address,
                 "",
                 0,
-                Published: null,
+                PublishedAt: null,
                 "",
                 "",
                 Terms: [],
                 HasPassword: false,
                 0,
-                LeadPicture: null,
-                new(address, Path: null, Alt: null),
-                Fields: []
+                FeaturedPictureId: null,
+                new(address, PathInUploadsFolder: null, AltText: null),
+                CustomFieldNames: []
             );
     }
 
-    private bool IsOfSite(string address) => _hosts.Contains(HostOf(address));
+    private bool IsOnSiteHost(string address) => _hosts.Contains(ComparableHostOf(address));
 
     /// <summary>The uploads folder can have another file of that name. Sites in a network share their host.</summary>
     private bool MayBeForeign(WordPressItem upload) =>
-        upload is { Id: 0, Upload.Address: var address }
-        && (!IsOfSite(address) || _files.Contains(FileNameOf(address)));
+        upload is { Id: 0, Upload.Url: var address }
+        && (!IsOnSiteHost(address) || _files.Contains(FileNameOf(address)));
 
-    private static bool HasFile(WordPressItem? upload, string address) =>
-        upload is not null && FileNameOf(upload.Upload!.Address) == FileNameOf(address);
+    private static bool HasSameFileName(WordPressItem? upload, string address) =>
+        upload is not null && FileNameOf(upload.Upload!.Url) == FileNameOf(address);
 
     /// <summary>The month and name of the original, which stay when a site moves.</summary>
     private static string FileNameOf(string address)
     {
-        var path = Edited().Replace(Size().Replace(PathOf(address), ""), "");
-        return Month().Match(path) is { Success: true } month ? month.Value : path;
+        var path = EditedSuffixPattern().Replace(SizeSuffixPattern().Replace(ComparablePath(address), ""), "");
+        return MonthAndFilePattern().Match(path) is { Success: true } month ? month.Value : path;
     }
 
-    private static string HostOf(string address)
+    private static string ComparableHostOf(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var whole))
         {
             return "";
         }
 
-        var host = Delivery().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
+        var host = JetpackHostPattern().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
         return OldAddresses
             .NormaliseHost(host)
             .Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);
@@ -254,53 +254,53 @@ internal sealed partial class Uploads
 
     /// <summary>Jetpack delivers pictures from i0.wp.com/{host}/{path}.</summary>
     [GeneratedRegex(@"^i[0-9]\.wp\.com$")]
-    private static partial Regex Delivery();
+    private static partial Regex JetpackHostPattern();
 
     [GeneratedRegex("^/[^/]+(?=/)")]
-    private static partial Regex FirstPart();
+    private static partial Regex FirstPathSegmentPattern();
 
     [GeneratedRegex(@"<img\b[^>]*>", RegexOptions.IgnoreCase)]
-    private static partial Regex Picture();
+    private static partial Regex ImgTagPattern();
 
     [GeneratedRegex("""\ssrc\s*=\s*["']?([^"'\s>]+)""", RegexOptions.IgnoreCase)]
-    private static partial Regex Source();
+    private static partial Regex SrcAttributePattern();
 
     [GeneratedRegex(@"\bwp-image-([0-9]{1,18})\b")]
-    private static partial Regex IdOfPicture();
+    private static partial Regex PictureIdPattern();
 
     [GeneratedRegex("""<a\b[^>]*?\shref\s*=\s*["']?([^"'\s>]+)""", RegexOptions.IgnoreCase)]
-    private static partial Regex Link();
+    private static partial Regex LinkHrefPattern();
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp)$")]
-    private static partial Regex PictureFile();
+    private static partial Regex PictureFilePattern();
 
     /// <summary>The folders of uploads: of a site, of one in a network of sites, and of one in an old network.</summary>
     [GeneratedRegex(@"/(?:uploads/(?:sites/[0-9]+/)?|files/)")]
-    private static partial Regex Folder();
+    private static partial Regex UploadsFolderPattern();
 
     [GeneratedRegex(
         "(?:^|/)(?:_pda|dlm_uploads|woocommerce_uploads|edd)(?:/|$)|privat|protect|restrict|members?[-_]?only",
         RegexOptions.IgnoreCase
     )]
-    private static partial Regex ClosedFolder();
+    private static partial Regex RestrictedFolderPattern();
 
     [GeneratedRegex(
         @"^\s*(?:deny\s+from\s+all|require\s+all\s+denied)",
         RegexOptions.IgnoreCase | RegexOptions.Multiline
     )]
-    private static partial Regex Denied();
+    private static partial Regex DenyAllRulePattern();
 
     /// <summary>Rules for some files only, such as programs, which no site delivers.</summary>
     [GeneratedRegex(@"<(Files(?:Match)?)\b.*?</\1>", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
-    private static partial Regex OfSomeFiles();
+    private static partial Regex FilesSectionPattern();
 
     /// <summary>WordPress.com has no such folder.</summary>
     [GeneratedRegex("[0-9]{4}/[0-9]{2}/[^/]+$")]
-    private static partial Regex Month();
+    private static partial Regex MonthAndFilePattern();
 
     [GeneratedRegex(@"-[0-9]{1,5}x[0-9]{1,5}(?=\.[a-z0-9]+$)")]
-    private static partial Regex Size();
+    private static partial Regex SizeSuffixPattern();
 
     [GeneratedRegex(@"-(?:scaled|rotated)(?=\.[A-Za-z0-9]+$)")]
-    private static partial Regex Edited();
+    private static partial Regex EditedSuffixPattern();
 }

@@ -9,19 +9,19 @@ using NetworkBackend.Silo.Hosting;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>What a WordPress export contains (WXR, an RSS file with extensions).</summary>
-/// <param name="Home">The URL of the site's front page; null if the file does not say it.</param>
+/// <param name="HomeUrl">The URL of the site's front page; null if the file does not say it.</param>
 /// <param name="Language">The language of the site as a language tag; null if the file does not say it.</param>
 /// <param name="Categories">All categories, with the slug of the one above, which is empty for none.</param>
 /// <param name="Items">Everything on the site, each once.</param>
 internal sealed partial record WordPressExport(
-    Uri? Home,
+    Uri? HomeUrl,
     string? Language,
     ImmutableArray<(long Id, string Slug, string Parent)> Categories,
     ImmutableArray<WordPressItem> Items
 )
 {
     /// <summary>The slugs of categories, tags and other terms whose texts a plugin hides from some readers.</summary>
-    public ImmutableHashSet<string> Restricted { get; init; } = [];
+    public ImmutableHashSet<string> RestrictedTermSlugs { get; init; } = [];
 
     private const string Advice = "Create one in WordPress under Tools, Export, All content.";
 
@@ -47,17 +47,17 @@ internal sealed partial record WordPressExport(
         }
 
         WordPressExport[] parts = [.. files.Select(ReadFile)];
-        if (parts.DistinctBy(it => it.Home).Count() != 1)
+        if (parts.DistinctBy(it => it.HomeUrl).Count() != 1)
         {
             throw new SiloRefusedException(
-                $"The folder '{path}' has exports of several sites: {string.Join(", ", parts.Select(it => it.Home).Distinct())}. Import each alone."
+                $"The folder '{path}' has exports of several sites: {string.Join(", ", parts.Select(it => it.HomeUrl).Distinct())}. Import each alone."
             );
         }
 
         return parts[0] with
         {
             Items = [.. parts.SelectMany(it => it.Items).DistinctBy(it => it.Id == 0 ? new object() : it.Id)],
-            Restricted = [.. parts.SelectMany(it => it.Restricted)],
+            RestrictedTermSlugs = [.. parts.SelectMany(it => it.RestrictedTermSlugs)],
         };
     }
 
@@ -67,7 +67,7 @@ internal sealed partial record WordPressExport(
         List<WordPressItem> items = [];
         try
         {
-            using ExportCharacters text = new(File.OpenRead(file));
+            using SanitisedExportReader text = new(File.OpenRead(file));
             using var xml = XmlReader.Create(text, settings);
             while (!xml.EOF)
             {
@@ -76,7 +76,7 @@ internal sealed partial record WordPressExport(
                     var element = (XElement)XNode.ReadFrom(xml);
                     if (element.Name.LocalName == "item")
                     {
-                        items.Add(ItemOf(element));
+                        items.Add(ParseItem(element));
                     }
                     else
                     {
@@ -92,7 +92,7 @@ internal sealed partial record WordPressExport(
         catch (XmlException e) when (items.Count > 0)
         {
             throw new SiloRefusedException(
-                $"'{file}' ends or is damaged after {items[^1].Type} {items[^1].Id} '{items[^1].Title}': {e.Message} WordPress had too little memory or time. Export posts, pages and media one after the other, put the files into one folder, and name that folder.",
+                $"'{file}' ends or is damaged after {items[^1].Type} {items[^1].Id} '{items[^1].TitleHtml}': {e.Message} WordPress had too little memory or time. Export posts, pages and media one after the other, put the files into one folder, and name that folder.",
                 e
             );
         }
@@ -113,27 +113,27 @@ internal sealed partial record WordPressExport(
             );
         }
 
-        return new(header.Home, header.Language, [.. header.Categories], [.. items])
+        return new(header.HomeUrl, header.Language, [.. header.Categories], [.. items])
         {
-            Restricted = [.. header.Restricted],
+            RestrictedTermSlugs = [.. header.RestrictedTermSlugs],
         };
     }
 
-    private static WordPressItem ItemOf(XElement item)
+    private static WordPressItem ParseItem(XElement item)
     {
-        var fields = FieldsOf(item, "postmeta").ToArray();
+        var fields = ReadMetaFields(item, "postmeta").ToArray();
         var meta = fields.ToLookup(it => it.Key, it => it.Value);
         return new(
-            Id: Number(Own(item, "post_id")) ?? 0,
-            Type: Own(item, "post_type") ?? "post",
-            Status: Own(item, "status"),
-            Title: (string?)item.Element("title") ?? "",
-            Link: ((string?)item.Element("link") ?? "").Trim(),
-            Slug: Own(item, "post_name") ?? "",
-            Parent: Number(Own(item, "post_parent")) ?? 0,
-            Published: Time(Own(item, "post_date_gmt")) ?? LocalTime(Own(item, "post_date")),
-            Content: Encoded(item, "/content/"),
-            Excerpt: Encoded(item, "/excerpt/"),
+            Id: ParseNumber(ReadWordPressElement(item, "post_id")) ?? 0,
+            Type: ReadWordPressElement(item, "post_type") ?? "post",
+            Status: ReadWordPressElement(item, "status"),
+            TitleHtml: (string?)item.Element("title") ?? "",
+            Url: ((string?)item.Element("link") ?? "").Trim(),
+            Slug: ReadWordPressElement(item, "post_name") ?? "",
+            ParentId: ParseNumber(ReadWordPressElement(item, "post_parent")) ?? 0,
+            PublishedAt: ParseUtcTime(ReadWordPressElement(item, "post_date_gmt")) ?? ParseLocalTime(ReadWordPressElement(item, "post_date")),
+            Content: ReadEncodedElement(item, "/content/"),
+            Excerpt: ReadEncodedElement(item, "/excerpt/"),
             Terms:
             [
                 .. item.Elements("category")
@@ -143,45 +143,45 @@ internal sealed partial record WordPressExport(
                         element.Value.Trim()
                     )),
             ],
-            HasPassword: !string.IsNullOrEmpty(Own(item, "post_password")),
-            Comments: item.Elements().Count(IsApprovedComment),
-            LeadPicture: Number(meta["_thumbnail_id"].FirstOrDefault()),
-            Upload: Own(item, "attachment_url") is { Length: > 0 } address
+            HasPassword: !string.IsNullOrEmpty(ReadWordPressElement(item, "post_password")),
+            CommentCount: item.Elements().Count(IsApprovedComment),
+            FeaturedPictureId: ParseNumber(meta["_thumbnail_id"].FirstOrDefault()),
+            Upload: ReadWordPressElement(item, "attachment_url") is { Length: > 0 } address
                 ? new(
                     address,
                     meta["_wp_attached_file"].FirstOrDefault(),
                     meta["_wp_attachment_image_alt"].FirstOrDefault()
                 )
                 : null,
-            Fields:
+            CustomFieldNames:
             [
-                .. meta.Where(it => !Hidden().IsMatch(it.Key) && it.Any(value => Words().IsMatch(value)))
+                .. meta.Where(it => !HiddenFieldPattern().IsMatch(it.Key) && it.Any(value => SentencePattern().IsMatch(value)))
                     .Select(it => it.Key),
             ]
         )
         {
-            Restriction = WordPress.Restriction.Field(fields),
+            RestrictingField = WordPress.AccessRestrictions.FindRestrictingField(fields),
             OldSlugs = [.. meta["_wp_old_slug"]],
             OldDates = [.. meta["_wp_old_date"]],
-            LeadsTo = Number(meta["_menu_item_object_id"].FirstOrDefault()),
+            MenuTargetId = ParseNumber(meta["_menu_item_object_id"].FirstOrDefault()),
         };
     }
 
-    private static IEnumerable<(string Key, string Value)> FieldsOf(XElement parent, string kind) =>
+    private static IEnumerable<(string Key, string Value)> ReadMetaFields(XElement parent, string kind) =>
         parent
             .Elements()
-            .Where(it => IsOwn(it, kind))
-            .Select(it => (Own(it, "meta_key") ?? "", Own(it, "meta_value") ?? ""));
+            .Where(it => IsWordPressElement(it, kind))
+            .Select(it => (ReadWordPressElement(it, "meta_key") ?? "", ReadWordPressElement(it, "meta_value") ?? ""));
 
-    private static string? Own(XElement parent, string name) =>
-        parent.Elements().FirstOrDefault(it => IsOwn(it, name))?.Value.Trim();
+    private static string? ReadWordPressElement(XElement parent, string name) =>
+        parent.Elements().FirstOrDefault(it => IsWordPressElement(it, name))?.Value.Trim();
 
     /// <summary>Files declare the namespace with their version, and with http or https.</summary>
-    private static bool IsOwn(XElement element, string name) =>
+    private static bool IsWordPressElement(XElement element, string name) =>
         element.Name.LocalName == name
         && element.Name.NamespaceName.Contains("://wordpress.org/export/", StringComparison.Ordinal);
 
-    private static string Encoded(XElement item, string part) =>
+    private static string ReadEncodedElement(XElement item, string part) =>
         item.Elements()
             .FirstOrDefault(it =>
                 it.Name.LocalName == "encoded" && it.Name.NamespaceName.EndsWith(part, StringComparison.Ordinal)
@@ -189,16 +189,16 @@ internal sealed partial record WordPressExport(
             ?.Value
         ?? "";
 
-    private static long? Number(string? text) =>
+    private static long? ParseNumber(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static bool IsApprovedComment(XElement element) =>
-        IsOwn(element, "comment")
-        && Own(element, "comment_approved") == "1"
-        && Own(element, "comment_type") is null or "" or "comment";
+        IsWordPressElement(element, "comment")
+        && ReadWordPressElement(element, "comment_approved") == "1"
+        && ReadWordPressElement(element, "comment_type") is null or "" or "comment";
 
     /// <summary>Null for 0000-00-00, which WordPress writes for a missing time.</summary>
-    private static DateTimeOffset? Time(string? text) =>
+    private static DateTimeOffset? ParseUtcTime(string? text) =>
         DateTimeOffset.TryParseExact(
             text,
             "yyyy-MM-dd HH:mm:ss",
@@ -210,51 +210,51 @@ internal sealed partial record WordPressExport(
             : null;
 
     /// <summary>An export does not name its time zone. In Norway's, the post shows the day that it showed there.</summary>
-    private static DateTimeOffset? LocalTime(string? text) =>
-        Time(text) is { Year: > 1 and < 9999 } time ? Oslo.InstantOfLocalTime(time.DateTime).ToUniversalTime() : null;
+    private static DateTimeOffset? ParseLocalTime(string? text) =>
+        ParseUtcTime(text) is { Year: > 1 and < 9999 } time ? Oslo.InstantOfLocalTime(time.DateTime).ToUniversalTime() : null;
 
     /// <summary>The names of fields that visitors did not see: those of WordPress itself, and descriptions for search engines.</summary>
     [GeneratedRegex("^(?:_|rank_math|seopress|$)")]
-    private static partial Regex Hidden();
+    private static partial Regex HiddenFieldPattern();
 
     /// <summary>A sentence, as opposed to settings and URLs.</summary>
     [GeneratedRegex(@"\p{L}{2,}(?:,? \p{L}+){4}")]
-    private static partial Regex Words();
+    private static partial Regex SentencePattern();
 
     /// <summary>What stands before the items.</summary>
     private sealed class Header
     {
-        public Uri? Home { get; private set; }
+        public Uri? HomeUrl { get; private set; }
         public string? Language { get; private set; }
         public List<(long Id, string Slug, string Parent)> Categories { get; } = [];
 
-        public List<string> Restricted { get; } = [];
+        public List<string> RestrictedTermSlugs { get; } = [];
 
         public void Add(XElement element)
         {
             if (
-                (Own(element, "category_nicename") ?? Own(element, "tag_slug") ?? Own(element, "term_slug")) is { } slug
-                && Restriction.Field(FieldsOf(element, "termmeta")) is not null
+                (ReadWordPressElement(element, "category_nicename") ?? ReadWordPressElement(element, "tag_slug") ?? ReadWordPressElement(element, "term_slug")) is { } slug
+                && AccessRestrictions.FindRestrictingField(ReadMetaFields(element, "termmeta")) is not null
             )
             {
-                Restricted.Add(slug);
+                RestrictedTermSlugs.Add(slug);
             }
 
-            if (IsOwn(element, "base_blog_url") || (element.Name == "link" && Home is null))
+            if (IsWordPressElement(element, "base_blog_url") || (element.Name == "link" && HomeUrl is null))
             {
-                Home = Uri.TryCreate(element.Value.Trim(), UriKind.Absolute, out var home) ? home : Home;
+                HomeUrl = Uri.TryCreate(element.Value.Trim(), UriKind.Absolute, out var home) ? home : HomeUrl;
             }
             else if (element.Name == "language")
             {
                 Language = element.Value.Trim();
             }
-            else if (IsOwn(element, "category"))
+            else if (IsWordPressElement(element, "category"))
             {
                 Categories.Add(
                     (
-                        Number(Own(element, "term_id")) ?? 0,
-                        Own(element, "category_nicename") ?? "",
-                        Own(element, "category_parent") ?? ""
+                        ParseNumber(ReadWordPressElement(element, "term_id")) ?? 0,
+                        ReadWordPressElement(element, "category_nicename") ?? "",
+                        ReadWordPressElement(element, "category_parent") ?? ""
                     )
                 );
             }

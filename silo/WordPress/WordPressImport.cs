@@ -7,34 +7,34 @@ using NetworkBackend.Sources.Cleaning;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>The WordPress site to import.</summary>
-/// <param name="File">Its export file, or a folder with all parts of it.</param>
-/// <param name="Uploads">A copy of its folder <c>wp-content/uploads</c>; null to import no pictures.</param>
-/// <param name="Owner">The centre that owns the pages, and the posts whose categories name no centre; null for the site of the network.</param>
-/// <param name="Here">The public URL of this server; null if it is unknown.</param>
-public sealed record WordPressSite(string File, string? Uploads, string? Owner, Uri? Here = null);
+/// <param name="ExportPath">Its export file, or a folder with all parts of it.</param>
+/// <param name="UploadsFolder">A copy of its folder <c>wp-content/uploads</c>; null to import no pictures.</param>
+/// <param name="OwningCentreId">The centre that owns the pages, and the posts whose categories name no centre; null for the site of the network.</param>
+/// <param name="ServerUrl">The public URL of this server; null if it is unknown.</param>
+public sealed record WordPressSite(string ExportPath, string? UploadsFolder, string? OwningCentreId, Uri? ServerUrl = null);
 
 /// <summary>The result of an import.</summary>
-/// <param name="Posts">The number of posts that were imported now.</param>
-/// <param name="Pages">The number of pages that were imported now.</param>
-/// <param name="Pictures">The number of pictures that were imported now.</param>
-/// <param name="Known">The number of items that had been imported before.</param>
-/// <param name="Left">What could not be imported, each thing by name and with the reason.</param>
-/// <param name="Documents">The number of documents that were imported now.</param>
-/// <param name="StillPublic">How many texts an earlier import published that are not public there; the first lines of <paramref name="Left"/>.</param>
+/// <param name="ImportedPostCount">The number of posts that were imported now.</param>
+/// <param name="ImportedPageCount">The number of pages that were imported now.</param>
+/// <param name="ImportedPictureCount">The number of pictures that were imported now.</param>
+/// <param name="AlreadyImported">The number of items that had been imported before.</param>
+/// <param name="Skipped">What could not be imported, each thing by name and with the reason.</param>
+/// <param name="ImportedDocumentCount">The number of documents that were imported now.</param>
+/// <param name="StillPublicCount">How many texts an earlier import published that are not public there; the first lines of <paramref name="Skipped"/>.</param>
 public sealed record WordPressReport(
-    int Posts,
-    int Pages,
-    int Pictures,
-    int Known,
-    ImmutableArray<string> Left,
-    int Documents = 0,
-    int StillPublic = 0
+    int ImportedPostCount,
+    int ImportedPageCount,
+    int ImportedPictureCount,
+    int AlreadyImported,
+    ImmutableArray<string> Skipped,
+    int ImportedDocumentCount = 0,
+    int StillPublicCount = 0
 )
 {
     /// <summary>
     /// How many pictures an earlier import should not have taken. Their lines come before all others.
     /// </summary>
-    public int WrongPictures { get; init; }
+    public int WrongPictureCount { get; init; }
 }
 
 /// <summary>
@@ -48,16 +48,16 @@ public sealed record WordPressReport(
 internal sealed class WordPressImport(
     IGrainFactory grains,
     IEventStore store,
-    WrittenHere written,
-    WordPressPictures pictures,
-    WordPressDocuments documents,
+    ImportHistory written,
+    PictureImporter pictures,
+    DocumentImporter documents,
     TimeProvider clock
 )
 {
     private const int AtOnce = 4;
     private const int MostCentres = 1000;
 
-    private readonly LeftBehind left = new();
+    private readonly SkippedItems left = new();
 
     /// <param name="source">The site to import.</param>
     /// <param name="progress">Called with the number of finished items, and of all items.</param>
@@ -69,21 +69,21 @@ internal sealed class WordPressImport(
         CancellationToken cancellation
     )
     {
-        var site = await Read(source, cancellation);
-        Uploads uploads = new(site.Export, source.Uploads);
+        var site = await ReadSite(source, cancellation);
+        Uploads uploads = new(site.Export, source.UploadsFolder);
         ReusedBlocks blocks = new(site.Export);
         SiteRedirects redirects = new(grains, store, clock, site);
-        ImportedPages pages = new(grains, store, written, redirects, site, left);
+        PageImporter pages = new(grains, store, written, redirects, site, left);
         WrongPictures wrongPictures = new(grains, site, uploads);
-        ImportedPosts posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
+        PostImporter posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
         var rest = site
-            .Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !LeftBehind.IsSetting(it))
+            .Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !SkippedItems.IsSiteSetting(it))
             .ToArray();
         List<WordPressItem> ofPages = [];
         var done = 0;
 
         // Pages first and in order: which of two gets a name must not depend on chance.
-        foreach (var page in rest.Where(it => it.Type == "page").OrderBy(it => it.Link.Length).ThenBy(it => it.Id))
+        foreach (var page in rest.Where(it => it.Type == "page").OrderBy(it => it.Url.Length).ThenBy(it => it.Id))
         {
             await Take(page, cancellation);
             progress(++done, rest.Length);
@@ -97,46 +97,46 @@ internal sealed class WordPressImport(
         });
         foreach (
             var document in ofPages
-                .DistinctBy(it => it.Upload!.Address)
-                .Where(it => site.Owner is not null && uploads.TargetOf(it) is null)
+                .DistinctBy(it => it.Upload!.Url)
+                .Where(it => site.OwningCentre is not null && uploads.ImportedPathOf(it) is null)
         )
         {
             await Take(document, cancellation);
         }
 
-        foreach (var upload in uploads.All.Where(it => uploads.TargetOf(it) is null))
+        foreach (var upload in uploads.All.Where(it => uploads.ImportedPathOf(it) is null))
         {
-            left.AddUpload(upload);
+            left.AddSkippedUpload(upload);
         }
 
-        await wrongPictures.Report(left, cancellation);
-        blocks.Report(left);
-        SiteMenus.Report(site.Export, left);
-        await redirects.ReportDeleted(written, left, cancellation);
-        await redirects.LeadUploads(uploads, cancellation);
-        await redirects.LeadLists(source.Here, cancellation);
+        await wrongPictures.AddToImportReport(left, cancellation);
+        blocks.ReportUnused(left);
+        SiteMenus.ReportSkipped(site.Export, left);
+        await redirects.ReportDeletedInWordPress(written, left, cancellation);
+        await redirects.RedirectUploads(uploads, cancellation);
+        await redirects.RedirectLists(source.ServerUrl, cancellation);
         return new(
-            posts.Added,
-            pages.Added,
-            pictures.Added,
-            posts.Known + pages.Known,
-            left.Lines(uploads),
-            documents.Added,
-            left.StillPublic
+            posts.AddedCount,
+            pages.AddedCount,
+            pictures.AddedCount,
+            posts.AlreadyImportedCount + pages.AlreadyImportedCount,
+            left.ReportLines(uploads),
+            documents.AddedCount,
+            left.StillPublicCount
         )
         {
-            WrongPictures = left.WrongPictures,
+            WrongPictureCount = left.WrongPictureCount,
         };
 
         async Task Take(WordPressItem item, CancellationToken token)
         {
             var text = ImportedText.Of(item, site, blocks);
-            if (ReasonAgainst(text, site) is { } reason)
+            if (SkipReason(text, site) is { } reason)
             {
                 var copy = item.Type switch
                 {
-                    "page" => await pages.Find(item, token),
-                    "post" => await posts.Find(item, token),
+                    "page" => await pages.FindPublishedPath(item, token),
+                    "post" => await posts.FindPublishedPath(item, token),
                     _ => null,
                 };
                 if (copy is null)
@@ -145,22 +145,22 @@ internal sealed class WordPressImport(
                 }
                 else
                 {
-                    left.AddPublic(item.Type, item.Id, text.Title, reason, copy);
+                    left.AddStillPublic(item.Type, item.Id, text.Title, reason, copy);
                 }
             }
-            else if (await (item.Type == "page" ? pages.Take(text, token) : posts.Take(text, token)) is { } there)
+            else if (await (item.Type == "page" ? pages.Import(text, token) : posts.Import(text, token)) is { } there)
             {
-                await redirects.Lead(item, there, token);
-                left.AddPartsOf(text, uploads);
+                await redirects.RedirectItem(item, there, token);
+                left.AddUnsupportedParts(text, uploads);
                 if (item.Type == "page")
                 {
-                    ofPages.AddRange(left.AddUploadsOf(text, uploads));
+                    ofPages.AddRange(left.AddUploadsOfPage(text, uploads));
                 }
             }
         }
     }
 
-    private async Task<ImportedSite> Read(WordPressSite source, CancellationToken cancellation)
+    private async Task<ImportedSite> ReadSite(WordPressSite source, CancellationToken cancellation)
     {
         var centres = await grains.CentreQueries.List(
             kind: null,
@@ -170,17 +170,17 @@ internal sealed class WordPressImport(
             MostCentres,
             cancellation
         );
-        if (source.Owner is not null && centres.All(it => it.Id.Value != source.Owner))
+        if (source.OwningCentreId is not null && centres.All(it => it.Id.Value != source.OwningCentreId))
         {
             throw new SiloRefusedException(
-                $"There is no centre '{source.Owner}'. Choose one of these with --import-owner: {string.Join(", ", centres.Select(it => it.Id))}."
+                $"There is no centre '{source.OwningCentreId}'. Choose one of these with --import-owner: {string.Join(", ", centres.Select(it => it.Id))}."
             );
         }
 
-        var export = WordPressExport.Read(source.File);
+        var export = WordPressExport.Read(source.ExportPath);
         foreach (var item in export.Items.Where(it => it.Id == 0))
         {
-            left.Add(item, ImportedSite.Plain(item.Title), "it has no id in the file");
+            left.Add(item, ImportedSite.ToPlainText(item.TitleHtml), "it has no id in the file");
         }
 
         return new(
@@ -188,56 +188,56 @@ internal sealed class WordPressImport(
             {
                 Items = export.Items.RemoveAll(it => it.Id == 0),
             },
-            source.Owner is { } owner ? new OrganisationId(owner) : null,
+            source.OwningCentreId is { } owner ? new OrganisationId(owner) : null,
             centres
         );
     }
 
     /// <summary>Why an item stays behind; null for public posts and pages.</summary>
-    private static string? ReasonAgainst(ImportedText text, ImportedSite site) =>
+    private static string? SkipReason(ImportedText text, ImportedSite site) =>
         text.Item switch
         {
-            { Upload: not null } => text.Text.Restriction,
+            { Upload: not null } => text.RenderedText.RestrictionReason,
             { HasPassword: true } => "it has a password",
             { Status: null } => "the file does not say whether it was public",
             { Status: not "publish" } => $"it was not public ({text.Item.Status})",
             { Type: not ("post" or "page") } => "it is neither a post nor a page",
-            { Restriction: { } field } => $"not everybody may have seen it ({field})",
-            _ when text.Item.Terms.FirstOrDefault(term => site.Export.Restricted.Contains(term.Slug)) is { } term =>
-                $"not everybody may have seen what is in '{term.Name}'",
-            _ when site.Guard is { } plugin => $"{plugin} decided who saw it, and the export does not say who",
-            _ => text.Text.Restriction ?? Restriction.In(text.Item.Excerpt),
+            { RestrictingField: { } field } => $"not everybody may have seen it ({field})",
+            _ when text.Item.Terms.FirstOrDefault(term => site.Export.RestrictedTermSlugs.Contains(term.Slug)) is { } term =>
+                $"not everybody may have seen what is in '{term.NameHtml}'",
+            _ when site.RestrictionPlugin is { } plugin => $"{plugin} decided who saw it, and the export does not say who",
+            _ => text.RenderedText.RestrictionReason ?? AccessRestrictions.FindReasonInText(text.Item.Excerpt),
         };
 }
 
 /// <summary>A post or page with its text as it will be here.</summary>
 /// <param name="Language">The language of title and text.</param>
-/// <param name="Text">The text as visitors saw it.</param>
-/// <param name="Clean">The text as it is stored here.</param>
-/// <param name="At">The URL for relative links.</param>
+/// <param name="RenderedText">The text as visitors saw it.</param>
+/// <param name="CleanedText">The text as it is stored here.</param>
+/// <param name="BaseUrl">The URL for relative links.</param>
 internal sealed record ImportedText(
     WordPressItem Item,
     string Title,
     string Language,
-    WordPressText Text,
-    CleanText Clean,
-    Uri? At
+    WordPressText RenderedText,
+    CleanText CleanedText,
+    Uri? BaseUrl
 )
 {
     public static ImportedText Of(WordPressItem item, ImportedSite site, ReusedBlocks blocks)
     {
-        var at = Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? link : site.Export.Home;
-        var text = WordPressText.Of(item.Content, blocks.Use);
-        var clean = Cleaned(item, text.Html, at);
+        var at = Uri.TryCreate(item.Url, UriKind.Absolute, out var link) ? link : site.Export.HomeUrl;
+        var text = WordPressText.Render(item.Content, blocks.ReadAndMarkUsed);
+        var clean = ToCleanText(item, text.Html, at);
         var title = ImportedSite.TitleOf(item, clean.Plain);
         return new(item, title, site.LanguageOf(item, $"{title}\n{clean.Plain}"), text, clean, at);
     }
 
     /// <summary>The text as Markdown, without the captions that now stand below their pictures.</summary>
-    public string Without(IReadOnlyCollection<HtmlFigure> figures) =>
-        Cleaned(Item, HtmlFigures.WithoutCaptions(Text.Html, At, figures), At).Markdown;
+    public string MarkdownWithoutCaptions(IReadOnlyCollection<HtmlFigure> figures) =>
+        ToCleanText(Item, HtmlFigures.WithoutCaptions(RenderedText.Html, BaseUrl, figures), BaseUrl).Markdown;
 
-    private static CleanText Cleaned(WordPressItem item, string html, Uri? at)
+    private static CleanText ToCleanText(WordPressItem item, string html, Uri? at)
     {
         var clean = CleanText.FromHtml(html, at, null);
         var summary = CleanText.FromHtml(item.Excerpt, at, null);

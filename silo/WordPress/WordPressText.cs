@@ -5,24 +5,24 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>A stored text as the HTML that visitors saw.</summary>
-/// <param name="Pictures">The ids of pictures that are shown without an HTML element, in order.</param>
+/// <param name="PictureIds">The ids of pictures that are shown without an HTML element, in order.</param>
 /// <param name="ShowsAllPictures">True if a gallery shows all pictures that were uploaded for the text.</param>
-/// <param name="Missing">The names of shortcodes and blocks whose content is not in the text, such as forms and maps.</param>
+/// <param name="UnsupportedNames">The names of shortcodes and blocks whose content is not in the text, such as forms and maps.</param>
 internal sealed partial record WordPressText(
     string Html,
-    ImmutableArray<long> Pictures,
+    ImmutableArray<long> PictureIds,
     bool ShowsAllPictures,
-    ImmutableArray<string> Missing
+    ImmutableArray<string> UnsupportedNames
 )
 {
     /// <summary>Reusable blocks can contain others, and also themselves.</summary>
     private const int DeepestBlock = 5;
 
     /// <summary>The ids of the pictures that a gallery of all pictures leaves out.</summary>
-    public ImmutableArray<long> Excluded { get; private init; } = [];
+    public ImmutableArray<long> ExcludedPictureIds { get; private init; } = [];
 
     /// <summary>Why not everybody may have seen all of it; null without a sign of that.</summary>
-    public string? Restriction { get; private init; }
+    public string? RestrictionReason { get; private init; }
 
     /// <summary>Elements before and after which WordPress begins a paragraph.</summary>
     private const string Blocks =
@@ -31,37 +31,37 @@ internal sealed partial record WordPressText(
     /// <summary>Renders a text as WordPress does. In texts of the older editor, blank lines separate paragraphs, and a line break is one for readers.</summary>
     /// <param name="stored">The stored text.</param>
     /// <param name="reused">Returns the stored text of a reusable block; null if there is none.</param>
-    public static WordPressText Of(string stored, Func<long, string?> reused)
+    public static WordPressText Render(string stored, Func<long, string?> reused)
     {
-        var text = WithReused(stored.ReplaceLineEndings("\n"), reused, 0);
+        var text = ExpandReusedBlocks(stored.ReplaceLineEndings("\n"), reused, 0);
         Shortcodes shortcodes = new();
         SortedSet<string> missing = new(StringComparer.Ordinal);
-        var html = Media().Replace(shortcodes.Replace(Computed().Replace(text, it => LinkOf(it, missing))), LinkTo);
-        html = Cover().Replace(html, "$0<img src=\"$1\">");
+        var html = MediaElementPattern().Replace(shortcodes.ExpandShortcodes(DynamicBlockPattern().Replace(text, it => DynamicBlockToLink(it, missing))), MediaToLink);
+        html = CoverBlockPattern().Replace(html, "$0<img src=\"$1\">");
         var galleries = shortcodes.Galleries;
-        html = text.Contains("<!-- wp:", StringComparison.Ordinal) ? html : Paragraphs(html);
-        return new(html, [.. galleries.Pictures], galleries.ShowsAll, [.. shortcodes.Unknown, .. missing])
+        html = text.Contains("<!-- wp:", StringComparison.Ordinal) ? html : AddParagraphTags(html);
+        return new(html, [.. galleries.PictureIds], galleries.ShowsAllPictures, [.. shortcodes.UnsupportedNames, .. missing])
         {
-            Excluded = [.. galleries.Excluded],
-            Restriction = WordPress.Restriction.In(stored) ?? WordPress.Restriction.In(text),
+            ExcludedPictureIds = [.. galleries.ExcludedIds],
+            RestrictionReason = WordPress.AccessRestrictions.FindReasonInText(stored) ?? WordPress.AccessRestrictions.FindReasonInText(text),
         };
     }
 
-    private static string WithReused(string text, Func<long, string?> reused, int depth)
+    private static string ExpandReusedBlocks(string text, Func<long, string?> reused, int depth)
     {
-        return depth == DeepestBlock ? text : Reused().Replace(text, Expand);
+        return depth == DeepestBlock ? text : ReusedBlockPattern().Replace(text, Expand);
 
         string Expand(Match reference)
         {
             var id = long.Parse(reference.Groups[1].ValueSpan, CultureInfo.InvariantCulture);
-            return reused(id) is { } block ? WithReused(block.ReplaceLineEndings("\n"), reused, depth + 1) : "";
+            return reused(id) is { } block ? ExpandReusedBlocks(block.ReplaceLineEndings("\n"), reused, depth + 1) : "";
         }
     }
 
     /// <summary>The link in a block without a text, such as that to a social network. Another one is missing here.</summary>
-    private static string LinkOf(Match block, SortedSet<string> missing)
+    private static string DynamicBlockToLink(Match block, SortedSet<string> missing)
     {
-        if (Target().Match(block.Value) is { Success: true } target)
+        if (UrlSettingPattern().Match(block.Value) is { Success: true } target)
         {
             var address = target.Groups[1].Value.Replace("\\/", "/", StringComparison.Ordinal);
             return $"<p><a href=\"{address}\">{address}</a></p>";
@@ -76,42 +76,42 @@ internal sealed partial record WordPressText(
     }
 
     /// <summary>A link to a film or a recording, because texts cannot contain them.</summary>
-    private static string LinkTo(Match media)
+    private static string MediaToLink(Match media)
     {
-        if (Source().Match(media.Value) is not { Success: true } source)
+        if (MediaSourcePattern().Match(media.Value) is not { Success: true } source)
         {
             return "";
         }
 
-        var address = Film().Replace(source.Groups[1].Value, "https://www.youtube.com/watch?v=$1");
+        var address = YouTubeEmbedPattern().Replace(source.Groups[1].Value, "https://www.youtube.com/watch?v=$1");
         var scheme = address.StartsWith("//", StringComparison.Ordinal) ? "https:" : "";
         return $"\n\n<a href=\"{address}\">{scheme}{address}</a>\n\n";
     }
 
-    private static string Paragraphs(string text)
+    private static string AddParagraphTags(string text)
     {
-        text = Comment().Replace(text, "");
-        text = WithinTag().Replace(text, it => it.Value.Replace('\n', ' '));
-        text = Preformatted().Replace(text, it => it.Value.Replace("\n", "<br>", StringComparison.Ordinal));
-        text = AfterBlock().Replace(BeforeBlock().Replace(text, "\n\n$0"), "$0\n\n");
+        text = HtmlCommentPattern().Replace(text, "");
+        text = MultilineTagPattern().Replace(text, it => it.Value.Replace('\n', ' '));
+        text = PreElementPattern().Replace(text, it => it.Value.Replace("\n", "<br>", StringComparison.Ordinal));
+        text = BlockEndPattern().Replace(BlockStartPattern().Replace(text, "\n\n$0"), "$0\n\n");
         return string.Join(
             '\n',
-            Blank().Split(text).Select(it => it.Trim()).Where(it => it.Length > 0).Select(Paragraph)
+            BlankLinePattern().Split(text).Select(it => it.Trim()).Where(it => it.Length > 0).Select(WrapParagraph)
         );
     }
 
-    private static string Paragraph(string lines)
+    private static string WrapParagraph(string lines)
     {
-        var text = Lines().Replace(lines, "<br>\n");
-        return StartsWithBlock().IsMatch(text) ? text : $"<p>{text}";
+        var text = LineBreakPattern().Replace(lines, "<br>\n");
+        return LeadingBlockTagPattern().IsMatch(text) ? text : $"<p>{text}";
     }
 
     [GeneratedRegex("""<!--\s+wp:block\s+\{[^}]*"ref"\s*:\s*([0-9]{1,18})[^}]*\}\s*/?-->""")]
-    private static partial Regex Reused();
+    private static partial Regex ReusedBlockPattern();
 
     /// <summary>A block whose content WordPress makes when somebody reads the page.</summary>
     [GeneratedRegex(@"<!--\s+wp:([a-z0-9/-]+)(?:\s+\{[^\n]*?\})?\s+/-->")]
-    private static partial Regex Computed();
+    private static partial Regex DynamicBlockPattern();
 
     [GeneratedRegex(
         """
@@ -119,46 +119,46 @@ internal sealed partial record WordPressText(
             """,
         RegexOptions.IgnorePatternWhitespace
     )]
-    private static partial Regex Target();
+    private static partial Regex UrlSettingPattern();
 
     [GeneratedRegex(
         @"<(iframe|audio|video|object|embed)\b[^>]*>(?:(?:(?!<\1\b).)*?</\1\s*>)?",
         RegexOptions.IgnoreCase | RegexOptions.Singleline
     )]
-    private static partial Regex Media();
+    private static partial Regex MediaElementPattern();
 
     [GeneratedRegex("""\s(?:src|data)\s*=\s*["']?((?:https?:)?/[^"'\s>]+)""", RegexOptions.IgnoreCase)]
-    private static partial Regex Source();
+    private static partial Regex MediaSourcePattern();
 
     [GeneratedRegex(@"^(?:https?:)?//(?:www\.)?youtube(?:-nocookie)?\.com/embed/([\w-]+).*$", RegexOptions.IgnoreCase)]
-    private static partial Regex Film();
+    private static partial Regex YouTubeEmbedPattern();
 
     /// <summary>A cover block that shows its picture as a background.</summary>
     [GeneratedRegex("""<div\b[^<>]*\bwp-block-cover[^<>]*background-image:\s*url\('?([^\s"'()<>]+)[^<>]*>""")]
-    private static partial Regex Cover();
+    private static partial Regex CoverBlockPattern();
 
     [GeneratedRegex("<!--.*?-->", RegexOptions.Singleline)]
-    private static partial Regex Comment();
+    private static partial Regex HtmlCommentPattern();
 
     [GeneratedRegex(@"</?[A-Za-z][^<>]*\n[^<>]*>")]
-    private static partial Regex WithinTag();
+    private static partial Regex MultilineTagPattern();
 
     [GeneratedRegex(@"<pre\b.*?</pre\s*>", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
-    private static partial Regex Preformatted();
+    private static partial Regex PreElementPattern();
 
     [GeneratedRegex($@"<(?:{Blocks})\b", RegexOptions.IgnoreCase)]
-    private static partial Regex BeforeBlock();
+    private static partial Regex BlockStartPattern();
 
     [GeneratedRegex($@"</(?:{Blocks})\s*>|<hr\b[^>]*>", RegexOptions.IgnoreCase)]
-    private static partial Regex AfterBlock();
+    private static partial Regex BlockEndPattern();
 
     [GeneratedRegex(@"\n\s*\n")]
-    private static partial Regex Blank();
+    private static partial Regex BlankLinePattern();
 
     /// <summary>Line breaks, without those beside the beginning or end of a block.</summary>
     [GeneratedRegex($@"(?<!<(?:{Blocks})\b[^<>]*>\s*)[ \t]*\n(?!\s*</(?:{Blocks})\b)", RegexOptions.IgnoreCase)]
-    private static partial Regex Lines();
+    private static partial Regex LineBreakPattern();
 
     [GeneratedRegex($@"\A</?(?:{Blocks})\b", RegexOptions.IgnoreCase)]
-    private static partial Regex StartsWithBlock();
+    private static partial Regex LeadingBlockTagPattern();
 }

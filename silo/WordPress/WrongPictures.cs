@@ -12,7 +12,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
     private readonly ConcurrentBag<(ImportedText Post, UpdateId Update, PictureId Picture)> _wrong = [];
     private readonly ConcurrentDictionary<PictureId, bool> _shownByAnyPost = [];
 
-    /// <summary>Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="Report"/>.</summary>
+    /// <summary>Returns the wrong pictures of a post, and remembers them and its right ones for <see cref="AddToImportReport"/>.</summary>
     /// <remarks>Looks at all revisions, so that every import reports a picture until it is erased.</remarks>
     public async Task<List<PictureId>> FindAndRemember(
         ImportedText post,
@@ -33,10 +33,10 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         }
 
         HashSet<PictureId> shownByThisPost = [];
-        foreach (var picture in PostPicture.AllOf(post, uploads).Where(it => uploads.ReasonAgainst(it.Upload) is null))
+        foreach (var picture in PostPicture.AllShownInPost(post, uploads).Where(it => uploads.RestrictionReason(it.Upload) is null))
         {
-            shownByThisPost.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value)}"));
-            shownByThisPost.Add(new($"pic-{site.DigestOf(picture.Upload, owner.Value, isOld: true)}"));
+            shownByThisPost.Add(new($"pic-{site.UniqueHashOf(picture.Upload, owner.Value)}"));
+            shownByThisPost.Add(new($"pic-{site.UniqueHashOf(picture.Upload, owner.Value, isOld: true)}"));
         }
 
         foreach (var picture in shownByThisPost)
@@ -58,7 +58,7 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         return wrong;
     }
 
-    public async Task Report(LeftBehind left, CancellationToken cancellation)
+    public async Task AddToImportReport(SkippedItems left, CancellationToken cancellation)
     {
         foreach (var (post, update, picture) in _wrong)
         {

@@ -62,8 +62,8 @@ internal static class FileCosts
 
         var backup = Path.Combine(folder, "backup");
         var all = await Took(() =>
-            NetworkCopies.Backup(
-                new() { DataFolder = folder, Database = database is "sqlite" ? null : database },
+            BackupCommands.CreateBackup(
+                new() { DataFolder = folder, PostgresConnectionString = database is "sqlite" ? null : database },
                 backup,
                 withSecrets: false,
                 Console.Error.WriteLine

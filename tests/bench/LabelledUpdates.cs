@@ -34,10 +34,10 @@ internal static class LabelledUpdates
         """;
 
     public static Task Fill(IDatabase database, int count) =>
-        database.Write(
+        database.RunInTransaction(
             async session =>
             {
-                await session.Script(Seed);
+                await session.RunScript(Seed);
                 Dictionary<string, string> terms = [];
                 foreach (var some in Enumerable.Range(1, count).Select(it => Update(it, count, terms)).Chunk(1000))
                 {
@@ -45,7 +45,7 @@ internal static class LabelledUpdates
                 }
 
                 await session.Execute([.. Enumerable.Range(0, Centres).Select(Centre)]);
-                await session.Script(Rows);
+                await session.RunScript(Rows);
                 await session.Commit();
                 return true;
             },

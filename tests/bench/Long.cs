@@ -98,7 +98,7 @@ internal static class Long
         await Compare("a page in the middle", it => it.ListOlderEntries(large, length / 2, Page + 1, none));
 
         PostgresDatabase Open(string connection) =>
-            new(new() { DataFolder = folder, Database = connection }, NullLogger<PostgresDatabase>.Instance);
+            new(new() { DataFolder = folder, PostgresConnectionString = connection }, NullLogger<PostgresDatabase>.Instance);
 
         Task Compare(string part, Func<FeedEntries, Task> read)
         {
@@ -200,7 +200,7 @@ internal static class Long
     private const string Numbers = "WITH RECURSIVE n (i) AS (SELECT @p0 UNION ALL SELECT i + 1 FROM n WHERE i < @p1)";
 
     private static Task<bool> Write(IDatabase database, string sql, object?[] values) =>
-        database.Write(
+        database.RunInTransaction(
             async session =>
             {
                 await session.Execute([new Statement(sql, [.. values])]);

@@ -31,14 +31,14 @@ internal sealed class RunningSilo(IHost host) : IDisposable
             {
                 SourcesAllowLoopback = allowLoopback,
                 DataFolder = folder,
-                Database = database is "sqlite" ? null : database,
+                PostgresConnectionString = database is "sqlite" ? null : database,
             }
         );
         configure?.Invoke(builder.Services);
         var host = builder.Build();
-        await NetworkSilo.Prepare(host.Services, CancellationToken.None);
+        await NetworkSilo.PrepareStorage(host.Services, CancellationToken.None);
         await host.StartAsync();
-        await NetworkSilo.Begin(host.Services, CancellationToken.None);
+        await NetworkSilo.RunStartSteps(host.Services, CancellationToken.None);
         return new(host);
     }
 

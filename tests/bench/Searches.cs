@@ -100,7 +100,7 @@ internal static class Searches
                 .AsOrdered()
                 .Select(i => Thing(words, i))
                 .ToArray();
-            await storage.Write(
+            await storage.RunInTransaction(
                 async session =>
                 {
                     await session.Execute([
@@ -161,12 +161,12 @@ internal static class Searches
             );
 
     private static Task<bool> Script(IDatabase storage, string script) =>
-        storage.Write(
+        storage.RunInTransaction(
             async session =>
             {
                 foreach (var statement in script.Split("; "))
                 {
-                    await session.Script(statement);
+                    await session.RunScript(statement);
                 }
 
                 await session.Commit();

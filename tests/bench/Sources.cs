@@ -119,7 +119,7 @@ internal static class Sources
         {
             var known = await Task.WhenAll(some.Select(async i => (Source(i), await records.Read(Source(i), none))));
             await silo.Get<IDatabase>()
-                .Write(async session =>
+                .RunInTransaction(async session =>
                 {
                     await session.Execute([
                         .. known.Select(it => PollRecords.SaveStatement(it.Item1, it.Item2 with { Next = due })),

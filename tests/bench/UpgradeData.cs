@@ -59,7 +59,7 @@ internal static class UpgradeData
         await using var services = Store.Services(folder, database).BuildServiceProvider();
         await services
             .GetRequiredService<IDatabase>()
-            .Run($"INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
+            .RunScript($"INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
         return 0;
     }
 
@@ -68,7 +68,7 @@ internal static class UpgradeData
         // A server without migrations takes all that the database has for newer ones of its own level.
         var services = Store
             .Services(folder, database)
-            .AddSingleton(it => ActivatorUtilities.CreateInstance<Migrations>(it, ImmutableArray<Script>.Empty))
+            .AddSingleton(it => ActivatorUtilities.CreateInstance<Migrations>(it, ImmutableArray<MigrationScript>.Empty))
             .BuildServiceProvider();
         await services.GetRequiredService<StorageStart>().Prepare(CancellationToken.None);
         return services;

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Activities;
 
 internal static class ActivityApiRules
 {
-    public static ApiRule Announcement =>
+    public static ApiRule KeepingTheAnnouncementCurrent =>
         new(
             [ActivityOperations.ConfirmActivity, ActivityOperations.ChangeActivity],
             """
@@ -25,7 +25,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Cancelling =>
+    public static ApiRule CancellingARegistration =>
         new(
             [ActivityOperations.CancelRegistration],
             """
@@ -34,7 +34,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Certificates =>
+    public static ApiRule CertificateLanguageAndEligibility =>
         new(
             [ActivityOperations.CertifyHtml, ActivityOperations.CertifyMarkdown, ActivityOperations.CertifyDocx],
             """
@@ -45,7 +45,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Copy =>
+    public static ApiRule CopiedFields =>
         new(
             [ActivityOperations.RepeatActivity],
             """
@@ -54,7 +54,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Days =>
+    public static ApiRule AttendanceDays =>
         new(
             [ActivityOperations.AttendActivity, ActivityOperations.TakeBackAttendance],
             """
@@ -66,7 +66,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule EarlierTexts =>
+    public static ApiRule ErasingEarlierTexts =>
         new(
             [ActivityOperations.RedactActivity, ActivityOperations.ChangeActivity],
             """
@@ -77,7 +77,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Groups =>
+    public static ApiRule CorrectingGroupSize =>
         new(
             [ActivityOperations.CorrectRegistration],
             """
@@ -86,7 +86,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Location =>
+    public static ApiRule ChangingPlaceAndAccess =>
         new(
             [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
             """
@@ -100,7 +100,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Mode =>
+    public static ApiRule ChangingAttendanceMode =>
         new(
             [ActivityOperations.ChooseMode],
             """
@@ -109,7 +109,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Offers =>
+    public static ApiRule SeatOffers =>
         new(
             [ActivityOperations.Register, ActivityOperations.AcceptOffer],
             """
@@ -121,7 +121,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Own =>
+    public static ApiRule OwnRegistrations =>
         new(
             [ActivityOperations.ListOwnRegistrations],
             """
@@ -131,7 +131,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Persons =>
+    public static ApiRule RegisteringByPersonId =>
         new(
             [ActivityOperations.Register],
             """
@@ -140,7 +140,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Rejoining =>
+    public static ApiRule RejoiningNeedsNewInvitation =>
         new(
             [ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity],
             """
@@ -151,7 +151,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule RepeatedRows =>
+    public static ApiRule ReimportingRegistrationRows =>
         new(
             [ActivityOperations.RegisterSeveral, ActivityOperations.Register],
             """
@@ -169,7 +169,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Reshaping =>
+    public static ApiRule ChangingFormatOrSchedule =>
         new(
             [ActivityOperations.ReshapeActivity],
             """
@@ -204,7 +204,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Seats =>
+    public static ApiRule ReservedSeats =>
         new(
             [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
             """
@@ -215,7 +215,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule StandardEvaluation =>
+    public static ApiRule HeadCountAndStandardEvaluation =>
         new(
             [ActivityOperations.HoldActivity],
             """
@@ -229,7 +229,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Tags =>
+    public static ApiRule TagsOnActivityAndAnnouncement =>
         new(
             [ActivityOperations.ChangeActivity],
             """
@@ -239,7 +239,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Times =>
+    public static ApiRule StartAndEndFormats =>
         new(
             [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
             """
@@ -267,7 +267,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Network =>
+    public static ApiRule AllowedNetworks =>
         new(
             [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
             """
@@ -276,7 +276,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Declining =>
+    public static ApiRule PartnerCommissionerOrHostDeclining =>
         new(
             [ActivityOperations.LeaveActivity],
             """
@@ -290,7 +290,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule HostTasks =>
+    public static ApiRule HostTasksAfterChanges =>
         new(
             [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
             """
@@ -306,7 +306,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Partners =>
+    public static ApiRule PartnerPermissions =>
         new(
             [ActivityOperations.Register, ActivityOperations.ListRegistrations],
             """
@@ -316,7 +316,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Lists =>
+    public static ApiRule BulkRegistration =>
         new(
             [ActivityOperations.RegisterSeveral],
             """
@@ -327,7 +327,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Retention =>
+    public static ApiRule ParticipantDetailsRetention =>
         new(
             [ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity],
             """
@@ -340,7 +340,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Courses =>
+    public static ApiRule CourseSchedule =>
         new(
             [ActivityOperations.ProposeActivity, ActivityOperations.ReshapeActivity],
             """
@@ -351,7 +351,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule RingFirst =>
+    public static ApiRule RingFirstDays =>
         new(
             [ActivityOperations.GetActivity],
             """
@@ -360,7 +360,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule Variants =>
+    public static ApiRule MemberUnlistedAndCommissionedActivities =>
         new(
             [ActivityOperations.ProposeActivity],
             """
@@ -423,7 +423,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule CheckingIn =>
+    public static ApiRule RecordingAndUndoingAttendance =>
         new(
             [ActivityOperations.AttendActivity],
             """
@@ -442,7 +442,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule CourseDays =>
+    public static ApiRule MovingCourseDays =>
         new(
             [ActivityOperations.ReshapeActivity],
             """
@@ -452,7 +452,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule WhoIsTold =>
+    public static ApiRule NotifiedParticipants =>
         new(
             [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
             """
@@ -485,7 +485,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule NewsAboutIt =>
+    public static ApiRule NewsAboutTheActivity =>
         new(
             [ActivityOperations.ConfirmActivity],
             """
@@ -510,7 +510,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule WhoGetsWhichLink =>
+    public static ApiRule PrivateLinkRecipients =>
         new(
             [ActivityOperations.ReplacePrivateLink],
             """
@@ -543,7 +543,7 @@ internal static class ActivityApiRules
             """
         );
 
-    public static ApiRule RepeatedRequests =>
+    public static ApiRule PreventingDuplicateRegistrations =>
         new(
             [ActivityOperations.Register],
             """

@@ -23,24 +23,24 @@ internal sealed class ActivityEndpoints : IEndpoints
             "Events that centres arrange together, with registrations, seats, waiting lists and changes of format or schedule."
         );
 
-    public static ExportedKind Exported { get; } =
-        ExportedKind.Of<ActivityView>(8, ActivityView.Changes, WithoutCounts);
+    public static ExportedKind ExportDefinition { get; } =
+        ExportedKind.Of<ActivityView>(8, ActivityView.Changes, ToJsonWithoutSeatCounts);
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/activities").Under(Chapter);
-        group.MapPost("", Propose).Is(ActivityOperations.ProposeActivity);
-        group.MapMethods("", Endpoints.Read, List).Is(ActivityOperations.ListActivities);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(ActivityOperations.GetActivity);
-        group.MapPost("/{id}/again", Repeat).Is(ActivityOperations.RepeatActivity);
-        group.MapPatch("/{id}", Change).Is(ActivityOperations.ChangeActivity);
-        group.MapPost("/{id}/organisers/{centre}/accept", Accept).Is(ActivityOperations.AcceptActivity);
-        group.MapPost("/{id}/organisers/{centre}/leave", Leave).Is(ActivityOperations.LeaveActivity);
-        group.MapPost("/{id}/confirm", Confirm).Is(ActivityOperations.ConfirmActivity);
-        group.MapPost("/{id}/open", Open).Is(ActivityOperations.OpenActivity);
-        group.MapPost("/{id}/hold", Hold).Is(ActivityOperations.HoldActivity);
-        group.MapPost("/{id}/report", Report).Is(ActivityOperations.ReportActivity);
-        group.MapPost("/{id}/shape", Reshape).Is(ActivityOperations.ReshapeActivity);
+        var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
+        group.MapPost("", Propose).WithOperation(ActivityOperations.ProposeActivity);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(ActivityOperations.ListActivities);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(ActivityOperations.GetActivity);
+        group.MapPost("/{id}/again", CreateRepeatOfActivity).WithOperation(ActivityOperations.RepeatActivity);
+        group.MapPatch("/{id}", Change).WithOperation(ActivityOperations.ChangeActivity);
+        group.MapPost("/{id}/organisers/{centre}/accept", AcceptInvitation).WithOperation(ActivityOperations.AcceptActivity);
+        group.MapPost("/{id}/organisers/{centre}/leave", DeclineOrLeave).WithOperation(ActivityOperations.LeaveActivity);
+        group.MapPost("/{id}/confirm", Confirm).WithOperation(ActivityOperations.ConfirmActivity);
+        group.MapPost("/{id}/open", OpenForRegistration).WithOperation(ActivityOperations.OpenActivity);
+        group.MapPost("/{id}/hold", MarkAsHeld).WithOperation(ActivityOperations.HoldActivity);
+        group.MapPost("/{id}/report", MarkAsReported).WithOperation(ActivityOperations.ReportActivity);
+        group.MapPost("/{id}/shape", ChangeFormatOrSchedule).WithOperation(ActivityOperations.ReshapeActivity);
         group.MapRegistrations();
         group.MapDoorLink();
         group.MapCertificates();
@@ -51,20 +51,20 @@ internal sealed class ActivityEndpoints : IEndpoints
         Write<ActivityRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Plan(write, write.Body.ToActivity(), grains, cancellation);
+    ) => CreateActivity(write, write.Body.ToActivity(), grains, cancellation);
 
-    private static async Task<ApiResult<ActivityResponse>> Repeat(
+    private static async Task<ApiResult<ActivityResponse>> CreateRepeatOfActivity(
         ActivityId id,
         Write<AgainRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var plan = await grains.Activity(id).Again(write.Command.By, write.Body.ToAgain(), cancellation);
-        return plan.Succeeded ? await Plan(write, plan.Value, grains, cancellation) : plan.Refusal.ToProblem();
+        var plan = await grains.Activity(id).Again(write.Command.By, write.Body.ToActivityAgain(), cancellation);
+        return plan.Succeeded ? await CreateActivity(write, plan.Value, grains, cancellation) : plan.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<ActivityResponse>> Plan<TBody>(
+    private static async Task<ApiResult<ActivityResponse>> CreateActivity<TBody>(
         Write<TBody> write,
         NewActivity activity,
         IGrainFactory grains,
@@ -89,20 +89,20 @@ internal sealed class ActivityEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await contexts.UnknownLocation(filter.Filter.Selection, http) is { } problem)
+        if (await contexts.CheckLocationExists(filter.Filter.Selection, http) is { } problem)
         {
             return problem;
         }
 
         var found = await grains.ActivityQueries.List(
-            caller.ForActivities(),
+            caller.ScopedToActivities(),
             filter.Filter,
             filter.Before,
             filter.Page.Fetch,
             http.RequestAborted
         );
         var inDoubt = await grains.AgendaQueries.InDoubt(found, http.RequestAborted);
-        return filter.Page.Of(found, ActivityListFilter.Key, it => ActivityResponse.From(it).With(inDoubt));
+        return filter.Page.ToListResponse(found, ActivityListFilter.CursorKeyOf, it => ActivityResponse.From(it).WithDayWarnings(inDoubt));
     }
 
     private static async Task<ApiResult<ActivityResponse>> Get(
@@ -110,7 +110,7 @@ internal sealed class ActivityEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => await Respond(await grains.Activity(id).Get(caller.ForActivities(), cancellation), grains, cancellation);
+    ) => await ToActivityResult(await grains.Activity(id).Get(caller.ScopedToActivities(), cancellation), grains, cancellation);
 
     private static Task<ApiResult<ActivityResponse>> Change(
         ActivityId id,
@@ -118,25 +118,25 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Shown(write, grains, (command, basedOn) =>
+        RunCommandAtRevision(write, grains, (command, basedOn) =>
             grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation)
         );
 
-    private static Task<ApiResult<ActivityResponse>> Accept(
+    private static Task<ApiResult<ActivityResponse>> AcceptInvitation(
         ActivityId id,
         OrganisationId centre,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Shown(write, grains, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
+    ) => RunCommandAtRevision(write, grains, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
 
-    private static Task<ApiResult<ActivityResponse>> Leave(
+    private static Task<ApiResult<ActivityResponse>> DeclineOrLeave(
         ActivityId id,
         OrganisationId centre,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Shown(write, grains, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
+    ) => RunCommandAtRevision(write, grains, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Confirm(
         ActivityId id,
@@ -144,25 +144,25 @@ internal sealed class ActivityEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Shown(write, grains, (command, basedOn) =>
+        RunCommandAtRevision(write, grains, (command, basedOn) =>
             write.Body.Announce
                 ? grains.Activity(id).Confirm(command, basedOn, cancellation)
                 : grains.Activity(id).ConfirmQuietly(command, basedOn, cancellation)
         );
 
-    private static Task<ApiResult<ActivityResponse>> Open(
+    private static Task<ApiResult<ActivityResponse>> OpenForRegistration(
         ActivityId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Shown(write, grains, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
+    ) => RunCommandAtRevision(write, grains, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
 
-    private static Task<ApiResult<ActivityResponse>> Hold(
+    private static Task<ApiResult<ActivityResponse>> MarkAsHeld(
         ActivityId id,
         Write<HoldRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Shown(write, grains, (command, basedOn) => write.Body switch
+    ) => RunCommandAtRevision(write, grains, (command, basedOn) => write.Body switch
             {
                 { AskParticipants: true } => grains
                     .Activity(id)
@@ -173,14 +173,14 @@ internal sealed class ActivityEndpoints : IEndpoints
                 _ => grains.Activity(id).Hold(command, basedOn, cancellation),
             });
 
-    private static Task<ApiResult<ActivityResponse>> Report(
+    private static Task<ApiResult<ActivityResponse>> MarkAsReported(
         ActivityId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Shown(write, grains, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
+    ) => RunCommandAtRevision(write, grains, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
 
-    private static async Task<ApiResult<ShapeResponse>> Reshape(
+    private static async Task<ApiResult<ShapeResponse>> ChangeFormatOrSchedule(
         ActivityId id,
         DryRun dryRun,
         Write<ShapeRequest> write,
@@ -193,13 +193,13 @@ internal sealed class ActivityEndpoints : IEndpoints
             .Activity(id)
             .Reshape(command, write.Command.Expected, write.Body.ToChange(), dryRun.IsDry, cancellation);
         var shown = await outcome.Then(async it =>
-            ShapeResponse.From(it, await ActivityResponse.Of(it.Activity, grains, cancellation))
+            ShapeResponse.From(it, await ActivityResponse.LoadWithDayWarnings(it.Activity, grains, cancellation))
         );
         return shown.ToResult(it => it);
     }
 
     /// <summary>The ETag of an activity covers its revision, which registrations do not change.</summary>
-    private static async Task<ApiResult<ActivityResponse>> Shown<TBody>(
+    private static async Task<ApiResult<ActivityResponse>> RunCommandAtRevision<TBody>(
         Write<TBody> write,
         IGrainFactory grains,
         Func<Command, long?, Task<Outcome<ActivityView>>> ask
@@ -207,21 +207,21 @@ internal sealed class ActivityEndpoints : IEndpoints
         where TBody : class
     {
         var outcome = await ask(write.Command with { Expected = null }, write.Command.Expected);
-        return await Respond(outcome, grains, CancellationToken.None);
+        return await ToActivityResult(outcome, grains, CancellationToken.None);
     }
 
-    internal static async Task<ApiResult<ActivityResponse>> Respond(
+    internal static async Task<ApiResult<ActivityResponse>> ToActivityResult(
         Outcome<ActivityView> outcome,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        var shown = await outcome.Then(it => ActivityResponse.Of(it, grains, cancellation));
+        var shown = await outcome.Then(it => ActivityResponse.LoadWithDayWarnings(it, grains, cancellation));
         return shown.ToResult(it => it);
     }
 
     /// <summary>Leaves out the number of seats taken. Registrations are no public changes, so copies would be outdated without notice.</summary>
-    private static JsonNode WithoutCounts(ActivityView view)
+    private static JsonNode ToJsonWithoutSeatCounts(ActivityView view)
     {
         var activity = JsonSerializer.SerializeToNode(ActivityResponse.From(view), Json.Options)!;
         foreach (var pool in activity["pools"]!.AsObject().Select(it => it.Value!.AsObject()))

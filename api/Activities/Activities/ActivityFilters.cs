@@ -23,10 +23,10 @@ internal enum ActivityOrder
 
 /// <summary>The filter and page of a list of activities.</summary>
 internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, ActivityCursor? Before)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
-    private static readonly string[] states = [.. EnumNames.All(typeof(ActivityState))];
+    private static readonly string[] states = [.. EnumNames.AllOf(typeof(ActivityState))];
 
     private static readonly SelectionRules rules = new(
         "centre",
@@ -54,61 +54,61 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
             Centre: null,
             Network: null,
             Kind: null,
-            query.Word<ActivityState>("state"),
+            query.ReadEnum<ActivityState>("state"),
             From: null,
             To: null,
-            query.Text("series", 64)
+            query.ReadText("series", 64)
         )
         {
-            Selection = query.Selection(rules),
+            Selection = query.ReadSelection(rules),
             States =
             [
                 .. query
-                    .Words("states", states)
-                    .Select(it => EnumNames.TryRead(it, out ActivityState state) ? state : default),
+                    .ReadListOf("states", states)
+                    .Select(it => EnumNames.TryParse(it, out ActivityState state) ? state : default),
             ],
-            Offering = query.Id<OfferingId>("offering"),
-            IsSoonestFirst = query.Word<ActivityOrder>("order") == ActivityOrder.Soonest,
+            Offering = query.ReadId<OfferingId>("offering"),
+            IsSoonestFirst = query.ReadEnum<ActivityOrder>("order") == ActivityOrder.Soonest,
         };
         if (filter is { IsSoonestFirst: true, Selection.From: null })
         {
             filter = filter with { From = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow() };
         }
 
-        var page = query.Page();
-        return new(new ActivityListFilter(filter, page, Place(page.After)));
+        var page = query.ReadPage();
+        return new(new ActivityListFilter(filter, page, ParseCursor(page.After)));
     }
 
     /// <summary>An activity's sort key, for cursors.</summary>
-    public static string Key(ActivityView activity) => TimeKey.Write(activity.Dated, activity.Id.Value);
+    public static string CursorKeyOf(ActivityView activity) => TimeCursorKey.Format(activity.Dated, activity.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(
+        builder.DocumentSelectionAndEnableCache(
             rules,
             "start",
             ("centre", "Staff who name only their own centre also see what it plans or is invited to."),
             ("lang", "An activity has only one text.")
         );
-        builder.Takes("series", "Only activities of this series.", most: 64);
-        builder.Takes("offering", "Only activities that are dates of this offering.", typeof(OfferingId));
-        builder.Takes("state", "Only activities in this state.", typeof(ActivityState));
-        builder.TakesWords("states", "Only activities in one of these states, separated by commas.", states);
-        builder.Takes(
+        builder.TakesQueryParameter("series", "Only activities of this series.", most: 64);
+        builder.TakesQueryParameter("offering", "Only activities that are dates of this offering.", typeof(OfferingId));
+        builder.TakesQueryParameter("state", "Only activities in this state.", typeof(ActivityState));
+        builder.TakesListOf("states", "Only activities in one of these states, separated by commas.", states);
+        builder.TakesQueryParameter(
             "order",
             "latest sorts by start, the latest first (default). soonest starts with the next one, from now or from `from`.",
             typeof(ActivityOrder)
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 
-    private static ActivityCursor? Place(string? key) =>
-        TimeKey.Read<ActivityId>(key) is { } place ? new(place.Time, place.Id) : null;
+    private static ActivityCursor? ParseCursor(string? key) =>
+        TimeCursorKey.Parse<ActivityId>(key) is { } place ? new(place.Time, place.Id) : null;
 }
 
 /// <summary>The filter and page of a list of registrations.</summary>
 internal sealed record RegistrationListFilter(RegistrationState? State, Page Page, RegistrationId? After)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public Problem? Problem =>
@@ -117,8 +117,8 @@ internal sealed record RegistrationListFilter(RegistrationState? State, Page Pag
     public static ValueTask<RegistrationListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var state = query.Word<RegistrationState>("state");
-        var page = query.Page();
+        var state = query.ReadEnum<RegistrationState>("state");
+        var page = query.ReadPage();
         return new(
             new RegistrationListFilter(state, page, RegistrationId.TryFrom(page.After, out var after) ? after : null)
         );
@@ -126,21 +126,21 @@ internal sealed record RegistrationListFilter(RegistrationState? State, Page Pag
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("state", "Only registrations in this state.", typeof(RegistrationState));
-        builder.TakesPage();
+        builder.TakesQueryParameter("state", "Only registrations in this state.", typeof(RegistrationState));
+        builder.TakesPagination();
     }
 }
 
 /// <summary>Whether a format or schedule change is only simulated.</summary>
-internal sealed record DryRun(bool IsDry, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record DryRun(bool IsDry, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<DryRun?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var isDry = query.Word<YesOrNo>("dryRun") == YesOrNo.True;
-        return new(new DryRun(isDry, query.Problem));
+        var isDry = query.ReadEnum<BooleanParameter>("dryRun") == BooleanParameter.True;
+        return new(new DryRun(isDry, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes("dryRun", "true returns a preview and changes nothing.", typeof(YesOrNo));
+        builder.TakesQueryParameter("dryRun", "true returns a preview and changes nothing.", typeof(BooleanParameter));
 }

@@ -11,13 +11,13 @@ internal sealed class ActivityPageEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
         routes
-            .Files.MapMethods("/activities/{id}.html", Endpoints.Read, Get)
-            .Is(ActivityOperations.GetActivityPage)
-            .AnswersFile(DocumentTypes.Html)
-            .Under(ActivityEndpoints.Chapter);
+            .Files.MapMethods("/activities/{id}.html", Endpoints.ReadMethods, Get)
+            .WithOperation(ActivityOperations.GetActivityPage)
+            .ProducesFile(DocumentMediaTypes.Html)
+            .InChapter(ActivityEndpoints.Chapter);
 
     /// <summary>The path of an activity's page. It has no title, so that it stays the same.</summary>
-    public static string AddressOf(ActivityId id) => new SiteLinks("").Of(id, null);
+    public static string PagePathOf(ActivityId id) => new SiteLinks("").Of(id, null);
 
-    private static IResult Get(ActivityId id, SitePages pages) => pages.At(AddressOf(id));
+    private static IResult Get(ActivityId id, SitePages pages) => pages.PageResultAt(PagePathOf(id));
 }

@@ -21,7 +21,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     public string? Title
     {
         get;
-        init => field = value is null ? null : TidyText.Title(value);
+        init => field = value is null ? null : TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The language of the title and summary.</summary>
@@ -131,7 +131,7 @@ internal sealed partial record ActivityPatch : IMergePatch
     public ActivityChange ToChange() =>
         new(
             Profile?.ToProfile(),
-            Starts is null && Ends is null && Period is null ? null : Times.Of(Starts, Ends, Period),
+            Starts is null && Ends is null && Period is null ? null : RequestTimes.ParseActivityTime(Starts, Ends, Period),
             Programme is { } sessions ? [.. sessions.Select(it => it.ToSession())] : null,
             Organisers,
             Pools?.ToPlan(),
@@ -157,12 +157,12 @@ internal sealed partial record ActivityPatch : IMergePatch
                 Location?.ToLocation(),
                 Access
             ),
-            SignUpUntil = DayAttribute.Read(SignUpUntil),
+            SignUpUntil = DayAttribute.ParseOrNull(SignUpUntil),
             RemovesSignUpUntil = SignUpUntil is "",
             IsPlaceCorrection = PlaceCorrection is true,
             ErasesEarlier = EraseEarlier is true,
-            RuleFields = Rules?.ToFields(),
-            KeptShares = Pools?.KeptShares() ?? [],
+            RuleFields = Rules?.ToRulesChange(),
+            KeptShares = Pools?.ModesWithoutShares() ?? [],
         };
 }
 
@@ -192,7 +192,7 @@ internal sealed record PoolsChange
     public string? SharesUntil { get; init; }
 
     /// <summary>The modes that were sent without shares.</summary>
-    public ImmutableArray<AttendanceMode> KeptShares() =>
+    public ImmutableArray<AttendanceMode> ModesWithoutShares() =>
         [
             .. Physical is { Shares: null } ? new[] { AttendanceMode.Physical } : [],
             .. Digital is { Shares: null } ? new[] { AttendanceMode.Digital } : [],
@@ -202,7 +202,7 @@ internal sealed record PoolsChange
         new(
             Physical?.ToPlan(),
             Digital?.ToPlan(),
-            SharesUntil is null ? null : TimeInNorwayAttribute.MomentOf(SharesUntil)
+            SharesUntil is null ? null : TimeInNorwayAttribute.ParseMoment(SharesUntil)
         );
 }
 
@@ -229,5 +229,5 @@ internal sealed record SeatRulesPatch : IMergePatch
     [Range(0, 730)]
     public int? RetentionDays { get; init; }
 
-    public SeatRulesChange ToFields() => new(LargestParty, OfferHours, MostPasses, ChoiceDays, RetentionDays);
+    public SeatRulesChange ToRulesChange() => new(LargestParty, OfferHours, MostPasses, ChoiceDays, RetentionDays);
 }

@@ -52,7 +52,7 @@ internal sealed record SessionRequest
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The name of the track, for parallel sessions.</summary>
@@ -67,8 +67,8 @@ internal sealed record SessionRequest
 
     public ProgrammeSession ToSession() =>
         new(
-            TimeInNorwayAttribute.MomentOf(Starts),
-            TimeInNorwayAttribute.MomentOf(Ends),
+            TimeInNorwayAttribute.ParseMoment(Starts),
+            TimeInNorwayAttribute.ParseMoment(Ends),
             Title,
             Track,
             Room,
@@ -118,7 +118,7 @@ internal sealed record PoolsRequest
         new(
             Physical?.ToPlan(),
             Digital?.ToPlan(),
-            SharesUntil is null ? null : TimeInNorwayAttribute.MomentOf(SharesUntil)
+            SharesUntil is null ? null : TimeInNorwayAttribute.ParseMoment(SharesUntil)
         );
 }
 
@@ -168,7 +168,7 @@ internal partial record ProfileRecord
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The language of the title and summary.</summary>
@@ -298,7 +298,7 @@ internal sealed record ActivityRequest : ProfileRecord
             Owner,
             ToProfile(),
             Format,
-            Times.Of(Starts, Ends, Period),
+            RequestTimes.ParseActivityTime(Starts, Ends, Period),
             [.. Programme.Select(it => it.ToSession())],
             Organisers,
             Pools.ToPlan(),
@@ -328,7 +328,7 @@ internal sealed record AgainRequest
     /// <summary>The centre that proposes it. Omit it for your own.</summary>
     public OrganisationId? Owner { get; init; }
 
-    public ActivityAgain ToAgain() => new(TimeInNorwayAttribute.MomentOf(Starts), Times.Moment(Ends), Owner);
+    public ActivityAgain ToActivityAgain() => new(TimeInNorwayAttribute.ParseMoment(Starts), RequestTimes.ParseMoment(Ends), Owner);
 }
 
 /// <summary>Options for the confirmation of an activity.</summary>
@@ -404,11 +404,11 @@ internal sealed record ShapeRequest
     public ImmutableArray<DayMoveRecord> Days { get; init; } = [];
 
     public ShapeChange ToChange() =>
-        new(To, Physical?.ToPlan(), Digital?.ToPlan(), Times.Moment(Starts), Times.Moment(Ends), Unanswered, Reason)
+        new(To, Physical?.ToPlan(), Digital?.ToPlan(), RequestTimes.ParseMoment(Starts), RequestTimes.ParseMoment(Ends), Unanswered, Reason)
         {
             Place = Place,
             Location = Location?.ToLocation(),
-            Days = [.. Days.Select(it => new DayMove(it.Day, Times.Moment(it.Starts)))],
+            Days = [.. Days.Select(it => new DayMove(it.Day, RequestTimes.ParseMoment(it.Starts)))],
         };
 }
 
@@ -424,10 +424,10 @@ internal sealed record DayMoveRecord
 }
 
 /// <summary>Converts the times in requests.</summary>
-internal static class Times
+internal static class RequestTimes
 {
-    public static ActivityTime Of(string? starts, string? ends, string? period) =>
-        new(Moment(starts), Moment(ends), period);
+    public static ActivityTime ParseActivityTime(string? starts, string? ends, string? period) =>
+        new(ParseMoment(starts), ParseMoment(ends), period);
 
-    public static Moment? Moment(string? time) => time is null ? null : TimeInNorwayAttribute.MomentOf(time);
+    public static Moment? ParseMoment(string? time) => time is null ? null : TimeInNorwayAttribute.ParseMoment(time);
 }

@@ -157,7 +157,7 @@ internal sealed partial record ActivityResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] LocationRecord? Location,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OfferingAccess? Access,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateOnly? SignUpUntil
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -201,7 +201,7 @@ internal sealed partial record ActivityResponse(
             Reason: activity.Reason,
             Sequence: activity.Sequence,
             Changed: activity.Changed,
-            Page: ActivityPageEndpoints.AddressOf(activity.Id),
+            Page: ActivityPageEndpoints.PagePathOf(activity.Id),
             Picture: activity.Profile.Picture is { Value.Length: > 0 } picture ? picture : null,
             Offering: activity.Profile.Offering,
             Questions: activity.Profile.Questions ?? [],
@@ -216,7 +216,7 @@ internal sealed partial record ActivityResponse(
             SignUpUntil: activity.SignUpUntil
         )
         {
-            Members = ConsentResponse.OfMembers(activity.Members),
+            Members = ConsentResponse.ListForMembers(activity.Members),
             OwnerKind = ConsentResponse.KindOfOwner(activity.Members),
             RemovedFrom = NetworkRemovalResponse.From(activity.Removals),
             Tag = EntityTag.Of(
@@ -239,14 +239,14 @@ internal sealed partial record ActivityResponse(
     public IReadOnlyList<DayWarning>? RingFirst { get; private init; }
 
     /// <summary>The activity with what the agenda says about its days.</summary>
-    public static async Task<ActivityResponse> Of(
+    public static async Task<ActivityResponse> LoadWithDayWarnings(
         ActivityView view,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => From(view).With(await grains.AgendaQueries.InDoubt([view], cancellation));
+    ) => From(view).WithDayWarnings(await grains.AgendaQueries.InDoubt([view], cancellation));
 
     /// <summary>Adds its own among these days, also to the ETag: a closed house does not change the revision.</summary>
-    public ActivityResponse With(ImmutableArray<Occurrence> inDoubt)
+    public ActivityResponse WithDayWarnings(ImmutableArray<Occurrence> inDoubt)
     {
         if (DayWarning.From(inDoubt.Where(it => it.Activity!.Id == Id)) is not { } days)
         {
@@ -256,7 +256,7 @@ internal sealed partial record ActivityResponse(
         return this with
         {
             RingFirst = days,
-            Tag = Tag.With(JsonSerializer.SerializeToUtf8Bytes(days)),
+            Tag = Tag.WithDigestOf(JsonSerializer.SerializeToUtf8Bytes(days)),
         };
     }
 }
@@ -277,7 +277,7 @@ internal sealed record ShapeResponse(
     DateTimeOffset? ChooseUntil,
     int Changed,
     ImmutableArray<ConsequenceResponse> Consequences
-) : ITagged
+) : IHasEntityTag
 {
     private const int MostShown = 1000;
 

@@ -10,17 +10,17 @@ internal static class CertificateEndpoints
     // csharpier-ignore
     public static void MapCertificates(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/registrations/{registration}/certificate.md", Endpoints.Read, new Certificate(ActivityFileFormat.Markdown).Give)
-            .Is(ActivityOperations.CertifyMarkdown).AnswersFile(DocumentTypes.Markdown);
-        group.MapMethods("/{id}/registrations/{registration}/certificate.html", Endpoints.Read, new Certificate(ActivityFileFormat.Html).Give)
-            .Is(ActivityOperations.CertifyHtml).AnswersFile(DocumentTypes.Html);
-        group.MapMethods("/{id}/registrations/{registration}/certificate.docx", Endpoints.Read, new Certificate(ActivityFileFormat.Docx).Give)
-            .Is(ActivityOperations.CertifyDocx).AnswersFile(DocumentTypes.Docx);
+        group.MapMethods("/{id}/registrations/{registration}/certificate.md", Endpoints.ReadMethods, new Certificate(ActivityFileFormat.Markdown).Download)
+            .WithOperation(ActivityOperations.CertifyMarkdown).ProducesFile(DocumentMediaTypes.Markdown);
+        group.MapMethods("/{id}/registrations/{registration}/certificate.html", Endpoints.ReadMethods, new Certificate(ActivityFileFormat.Html).Download)
+            .WithOperation(ActivityOperations.CertifyHtml).ProducesFile(DocumentMediaTypes.Html);
+        group.MapMethods("/{id}/registrations/{registration}/certificate.docx", Endpoints.ReadMethods, new Certificate(ActivityFileFormat.Docx).Download)
+            .WithOperation(ActivityOperations.CertifyDocx).ProducesFile(DocumentMediaTypes.Docx);
     }
 
     private sealed record Certificate(ActivityFileFormat Format)
     {
-        public async Task<FileResult> Give(
+        public async Task<FileResult> Download(
             ActivityId id,
             RegistrationId registration,
             Caller caller,

@@ -11,5 +11,5 @@ internal sealed class DayOrEmptyAttribute : RegularExpressionAttribute
         : base(@"^(\d{4}-\d{2}-\d{2})?$") => ErrorMessage = "must be a date, e.g. 2026-05-17, or empty";
 
     public override bool IsValid(object? value) =>
-        value is null or "" || DayAttribute.Read(value as string) is not null;
+        value is null or "" || DayAttribute.ParseOrNull(value as string) is not null;
 }

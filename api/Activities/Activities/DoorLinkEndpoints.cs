@@ -36,19 +36,19 @@ internal static class DoorLinkEndpoints
 
     public static void MapDoorLink(this RouteGroupBuilder group)
     {
-        group.MapPost("/{id}/door-link", Make).Is(ActivityOperations.MakeDoorLink);
-        group.MapDelete("/{id}/door-link", Withdraw).Is(ActivityOperations.WithdrawDoorLink);
+        group.MapPost("/{id}/door-link", CreateDoorLink).WithOperation(ActivityOperations.MakeDoorLink);
+        group.MapDelete("/{id}/door-link", WithdrawDoorLink).WithOperation(ActivityOperations.WithdrawDoorLink);
     }
 
     /// <summary>The link shows names, so that a key with scopes needs the permission to read them, too.</summary>
-    private static async Task<ApiResult<DoorLinkResponse>> Make(
+    private static async Task<ApiResult<DoorLinkResponse>> CreateDoorLink(
         ActivityId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (!ActivityOperations.ListRegistrations.IsWithin(write.Command.By))
+        if (!ActivityOperations.ListRegistrations.IsWithinScopesOf(write.Command.By))
         {
             return namesOutOfScope;
         }
@@ -60,7 +60,7 @@ internal static class DoorLinkEndpoints
         };
     }
 
-    private static async Task<ApiResult<NoContent>> Withdraw(
+    private static async Task<ApiResult<NoContent>> WithdrawDoorLink(
         ActivityId id,
         Write<Nothing> write,
         IGrainFactory grains,
@@ -68,5 +68,5 @@ internal static class DoorLinkEndpoints
     ) =>
         await grains.Activity(id).WithdrawDoorLink(write.Command, cancellation) is { } refusal
             ? refusal.ToProblem()
-            : NoContent.It;
+            : NoContent.Instance;
 }

@@ -18,7 +18,7 @@ internal sealed record RedactActivityRequest
 internal static class RedactionEndpoints
 {
     public static void MapRedactions(this RouteGroupBuilder group) =>
-        group.MapPost("/{id}/redactions", Redact).Is(ActivityOperations.RedactActivity);
+        group.MapPost("/{id}/redactions", Redact).WithOperation(ActivityOperations.RedactActivity);
 
     private static async Task<ApiResult<ActivityResponse>> Redact(
         ActivityId id,
@@ -28,6 +28,6 @@ internal static class RedactionEndpoints
     )
     {
         var outcome = await grains.Activity(id).Redact(write.Command, write.Body.Reason, cancellation);
-        return await ActivityEndpoints.Respond(outcome, grains, cancellation);
+        return await ActivityEndpoints.ToActivityResult(outcome, grains, cancellation);
     }
 }

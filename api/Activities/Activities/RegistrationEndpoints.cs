@@ -18,23 +18,23 @@ internal static class RegistrationEndpoints
     // csharpier-ignore
     public static void MapRegistrations(this RouteGroupBuilder group)
     {
-        group.MapPost("/{id}/registrations", Register).Is(ActivityOperations.Register);
-        group.MapMethods("/{id}/registrations", Endpoints.Read, List).Is(ActivityOperations.ListRegistrations);
-        group.MapPost("/{id}/registrations/list", RegisterAll).Is(ActivityOperations.RegisterSeveral);
-        group.MapMethods("/{id}/registrations.csv", Endpoints.Read, DoorList.Give).Is(ActivityOperations.GetDoorList).AnswersFile(CsvFile.MediaType);
-        group.MapMethods("/{id}/registrations/organisations", Endpoints.Read, Origins).Is(ActivityOperations.CountRegistrations);
-        group.MapPatch("/{id}/registrations/{registration}", Correct).Is(ActivityOperations.CorrectRegistration);
-        group.MapDelete("/{id}/registrations/{registration}", Erase).Is(ActivityOperations.EraseRegistration);
-        group.MapPost("/{id}/registrations/{registration}/private-link", ReplaceLink).Is(ActivityOperations.ReplacePrivateLink);
-        group.MapMethods("/{id}/registrations/own", Endpoints.Read, Own).Is(ActivityOperations.ListOwnRegistrations);
-        group.MapMethods("/{id}/registrations/{registration}", Endpoints.Read, Get).Is(ActivityOperations.GetRegistration);
-        group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.Read, Notices).Is(ActivityOperations.ListRegistrationNotices);
-        group.MapPost("/{id}/registrations/{registration}/cancel", Cancel).Is(ActivityOperations.CancelRegistration);
-        group.MapPost("/{id}/registrations/{registration}/accept", Accept).Is(ActivityOperations.AcceptOffer);
-        group.MapPost("/{id}/registrations/{registration}/choose", Choose).Is(ActivityOperations.ChooseMode);
-        group.MapPost("/{id}/registrations/{registration}/attend", Attend).Is(ActivityOperations.AttendActivity);
-        group.MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance).Is(ActivityOperations.TakeBackAttendance);
-        group.MapMethods("/{id}/waitlist/journal", Endpoints.Read, Journal).Is(ActivityOperations.ListWaitlistJournal);
+        group.MapPost("/{id}/registrations", Register).WithOperation(ActivityOperations.Register);
+        group.MapMethods("/{id}/registrations", Endpoints.ReadMethods, List).WithOperation(ActivityOperations.ListRegistrations);
+        group.MapPost("/{id}/registrations/list", RegisterAll).WithOperation(ActivityOperations.RegisterSeveral);
+        group.MapMethods("/{id}/registrations.csv", Endpoints.ReadMethods, DoorListCsv.Download).WithOperation(ActivityOperations.GetDoorList).ProducesFile(CsvFile.MediaType);
+        group.MapMethods("/{id}/registrations/organisations", Endpoints.ReadMethods, CountByOrganisation).WithOperation(ActivityOperations.CountRegistrations);
+        group.MapPatch("/{id}/registrations/{registration}", CorrectRegistrantDetails).WithOperation(ActivityOperations.CorrectRegistration);
+        group.MapDelete("/{id}/registrations/{registration}", Erase).WithOperation(ActivityOperations.EraseRegistration);
+        group.MapPost("/{id}/registrations/{registration}/private-link", ReplacePrivateLink).WithOperation(ActivityOperations.ReplacePrivateLink);
+        group.MapMethods("/{id}/registrations/own", Endpoints.ReadMethods, ListOwn).WithOperation(ActivityOperations.ListOwnRegistrations);
+        group.MapMethods("/{id}/registrations/{registration}", Endpoints.ReadMethods, Get).WithOperation(ActivityOperations.GetRegistration);
+        group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.ReadMethods, ListNotices).WithOperation(ActivityOperations.ListRegistrationNotices);
+        group.MapPost("/{id}/registrations/{registration}/cancel", Cancel).WithOperation(ActivityOperations.CancelRegistration);
+        group.MapPost("/{id}/registrations/{registration}/accept", AcceptOffer).WithOperation(ActivityOperations.AcceptOffer);
+        group.MapPost("/{id}/registrations/{registration}/choose", ChooseMode).WithOperation(ActivityOperations.ChooseMode);
+        group.MapPost("/{id}/registrations/{registration}/attend", RecordAttendance).WithOperation(ActivityOperations.AttendActivity);
+        group.MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance).WithOperation(ActivityOperations.TakeBackAttendance);
+        group.MapMethods("/{id}/waitlist/journal", Endpoints.ReadMethods, ListWaitlistJournal).WithOperation(ActivityOperations.ListWaitlistJournal);
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Register(
@@ -44,27 +44,27 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        if (write.Body.Fault() is { } problem)
+        if (write.Body.Validate() is { } problem)
         {
             return problem;
         }
 
-        var outcome = await RegisterOne(id, write.Command, write.Body.ToRegistration(), grains, cancellation);
+        var outcome = await RegisterByAccountOrName(id, write.Command, write.Body.ToRegistration(), grains, cancellation);
         if (outcome is { Succeeded: false, Value: { } there })
         {
-            return outcome.Refusal.ToProblem().With([new("$.externalId", [$"belongs to {there.Id}"])]);
+            return outcome.Refusal.ToProblem().WithErrors([new("$.externalId", [$"belongs to {there.Id}"])]);
         }
 
         return outcome.ToResult(it => RegistrationResponse.From(it, id)) with
         {
-            Status = outcome.Succeeded ? RegistrationResponse.StatusOf(outcome.Value) : null,
+            Status = outcome.Succeeded ? RegistrationResponse.HttpStatusOf(outcome.Value) : null,
             Location = outcome.Value is { WasThere: false }
                 ? $"/v1/activities/{id}/registrations/{outcome.Value.Id}"
                 : null,
         };
     }
 
-    private static Task<Outcome<RegistrationView>> RegisterOne(
+    private static Task<Outcome<RegistrationView>> RegisterByAccountOrName(
         ActivityId id,
         Command command,
         NewRegistration who,
@@ -103,14 +103,14 @@ internal static class RegistrationEndpoints
                 Id = string.Create(CultureInfo.InvariantCulture, $"{write.Command.Id}:{i}"),
                 Expected = null,
             };
-            var (row, externalId, problem) = RegistrationRequest.Read(sent);
+            var (row, externalId, problem) = RegistrationRequest.ParseListItem(sent);
             if (row is null)
             {
                 results.Add(RegistrationResult.Of(externalId, problem!));
                 continue;
             }
 
-            var outcome = await RegisterOne(
+            var outcome = await RegisterByAccountOrName(
                 id,
                 command,
                 row.ToRegistration() with
@@ -131,7 +131,7 @@ internal static class RegistrationEndpoints
         return new ApiResult<RegistrationListResponse> { Value = new(results.ToImmutable()), Replayed = isReplayed };
     }
 
-    private static async Task<ApiResult<RegistrationResponse>> Correct(
+    private static async Task<ApiResult<RegistrationResponse>> CorrectRegistrantDetails(
         ActivityId id,
         RegistrationId registration,
         Write<RegistrationPatch> write,
@@ -139,13 +139,13 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        if (write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email))
+        if (write.Body.Email is { Length: > 0 } email && PersonRequest.IsInvalidEmail(email))
         {
-            return PersonRequest.ImpossibleEmail;
+            return PersonRequest.InvalidEmail;
         }
 
         var details = write.Body.ToDetails();
-        if (SpreadsheetCells.Fault(details) is { } problem)
+        if (DamagedSpreadsheetCells.CheckDetails(details) is { } problem)
         {
             return problem;
         }
@@ -156,7 +156,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(it => RegistrationResponse.From(it, id));
     }
 
-    private static async Task<ApiResult<RegistrationResponse>> ReplaceLink(
+    private static async Task<ApiResult<RegistrationResponse>> ReplacePrivateLink(
         ActivityId id,
         RegistrationId registration,
         Write<Nothing> write,
@@ -174,9 +174,9 @@ internal static class RegistrationEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ => NoContent.Instance);
 
-    private static async Task<ApiResult<OriginsResponse>> Origins(
+    private static async Task<ApiResult<OriginsResponse>> CountByOrganisation(
         ActivityId id,
         Caller caller,
         IGrainFactory grains,
@@ -199,11 +199,11 @@ internal static class RegistrationEndpoints
             .Activity(id)
             .VisibleRegistrations(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
-            ? filter.Page.Of(outcome.Value, it => it.Id.Value, RegistrationResponse.From)
+            ? filter.Page.ToListResponse(outcome.Value, it => it.Id.Value, RegistrationResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<OwnRegistrationsResponse>> Own(
+    private static async Task<ApiResult<OwnRegistrationsResponse>> ListOwn(
         ActivityId id,
         Caller caller,
         IGrainFactory grains,
@@ -226,7 +226,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<ListResponse<RegistrationNoticeResponse>>> Notices(
+    private static async Task<ApiResult<ListResponse<RegistrationNoticeResponse>>> ListNotices(
         ActivityId id,
         RegistrationId registration,
         Page page,
@@ -246,7 +246,7 @@ internal static class RegistrationEndpoints
             return outcome.Refusal.ToProblem();
         }
 
-        return page.Of(
+        return page.ToListResponse(
             outcome.Value,
             it => it.Seq.ToString(CultureInfo.InvariantCulture),
             RegistrationNoticeResponse.From
@@ -265,7 +265,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<RegistrationResponse>> Accept(
+    private static async Task<ApiResult<RegistrationResponse>> AcceptOffer(
         ActivityId id,
         RegistrationId registration,
         Write<Nothing> write,
@@ -277,7 +277,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<RegistrationResponse>> Choose(
+    private static async Task<ApiResult<RegistrationResponse>> ChooseMode(
         ActivityId id,
         RegistrationId registration,
         Write<ChoiceRequest> write,
@@ -289,7 +289,7 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<RegistrationResponse>> Attend(
+    private static async Task<ApiResult<RegistrationResponse>> RecordAttendance(
         ActivityId id,
         RegistrationId registration,
         AttendanceDay on,
@@ -299,7 +299,7 @@ internal static class RegistrationEndpoints
     )
     {
         var outcome = on.Day is { } day
-            ? await grains.Activity(id).AttendOn(on.Of(write.Command), registration, day, cancellation)
+            ? await grains.Activity(id).AttendOn(on.AddDayToCommandId(write.Command), registration, day, cancellation)
             : await grains.Activity(id).Attend(write.Command, registration, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
@@ -314,12 +314,12 @@ internal static class RegistrationEndpoints
     )
     {
         var outcome = on.Day is { } day
-            ? await grains.Activity(id).TakeBackAttendanceOn(on.Of(write.Command), registration, day, cancellation)
+            ? await grains.Activity(id).TakeBackAttendanceOn(on.AddDayToCommandId(write.Command), registration, day, cancellation)
             : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation);
         return outcome.ToResult(RegistrationResponse.From);
     }
 
-    private static async Task<ApiResult<ListResponse<SeatEntryResponse>>> Journal(
+    private static async Task<ApiResult<ListResponse<SeatEntryResponse>>> ListWaitlistJournal(
         ActivityId id,
         Page page,
         Caller caller,
@@ -327,7 +327,7 @@ internal static class RegistrationEndpoints
         CancellationToken cancellation
     )
     {
-        var (after, isWrong) = After(page.After);
+        var (after, isWrong) = ParseCursor(page.After);
         if (isWrong)
         {
             return GatewayProblems.CursorInvalid;
@@ -339,14 +339,14 @@ internal static class RegistrationEndpoints
             return outcome.Refusal.ToProblem();
         }
 
-        return page.Of(
+        return page.ToListResponse(
             outcome.Value,
             it => string.Create(CultureInfo.InvariantCulture, $"{it.Version} {it.Index}"),
             SeatEntryResponse.From
         );
     }
 
-    private static (SeatCursor? After, bool IsWrong) After(string? key) =>
+    private static (SeatCursor? After, bool IsWrong) ParseCursor(string? key) =>
         key?.Split(' ') switch
         {
             null => (null, false),

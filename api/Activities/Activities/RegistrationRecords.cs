@@ -20,14 +20,14 @@ namespace NetworkBackend.Api.Activities;
 /// <summary>A new registration. People register themselves; organisers can also register a person with an account here, or anybody else by name.</summary>
 internal sealed record RegistrationRequest
 {
-    public static Problem PersonOrName { get; } =
+    public static Problem PersonOrNameRequired { get; } =
         new(
             422,
             "registration.person_or_name",
             "Send `person` for somebody who is registered here, or `name` for anybody else, but not both."
         );
 
-    public static Problem NoName => Explanations.Problem("registration.no_name");
+    public static Problem NameRequired => Explanations.ProblemFor("registration.no_name");
 
     public required AttendanceMode Mode { get; init; }
 
@@ -57,7 +57,7 @@ internal sealed record RegistrationRequest
     public string? Email
     {
         get;
-        init => field = Cleaned(value);
+        init => field = CleanEmail(value);
     }
 
     /// <summary>The participant's telephone number. Empty for none.</summary>
@@ -96,39 +96,39 @@ internal sealed record RegistrationRequest
     public bool Namesake { get; init; }
 
     /// <summary>An address without what came along when it was pasted. One that would be refused then stays as it was sent.</summary>
-    public static string? Cleaned(string? email)
+    public static string? CleanEmail(string? email)
     {
         var cleaned = email is null ? null : EmailAddress.Clean(email);
-        return PersonRequest.IsImpossible(cleaned) ? email : cleaned;
+        return PersonRequest.IsInvalidEmail(cleaned) ? email : cleaned;
     }
 
     /// <summary>The validation error; null if the request is valid.</summary>
-    public Problem? Fault()
+    public Problem? Validate()
     {
         if (string.IsNullOrEmpty(Name))
         {
             var firstText = Name ?? Email ?? Phone ?? Note ?? Food ?? Transport ?? ExternalId;
             var hasDetails = firstText is not null || Overnight is not null;
-            return hasDetails ? NoName : null;
+            return hasDetails ? NameRequired : null;
         }
 
         if (Person is not null)
         {
-            return PersonOrName;
+            return PersonOrNameRequired;
         }
 
-        if (Email is { Length: > 0 } && PersonRequest.IsImpossible(Email))
+        if (Email is { Length: > 0 } && PersonRequest.IsInvalidEmail(Email))
         {
-            return PersonRequest.ImpossibleEmail;
+            return PersonRequest.InvalidEmail;
         }
 
-        return SpreadsheetCells.Fault(ToRegistration().Details!);
+        return DamagedSpreadsheetCells.CheckDetails(ToRegistration().Details!);
     }
 
     /// <summary>One registration of a list, or its error. The list itself is not validated beyond its length.</summary>
-    public static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) Read(JsonElement sent)
+    public static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ParseListItem(JsonElement sent)
     {
-        var read = ReadRow(sent);
+        var read = ParseAndValidateRow(sent);
         if (read.Problem is { } problem && IsEmptyRow(sent))
         {
             return read with { Problem = problem with { Detail = EmptyRow, Errors = null } };
@@ -152,9 +152,9 @@ internal sealed record RegistrationRequest
             || (cell.ValueKind == JsonValueKind.String && string.IsNullOrWhiteSpace(cell.GetString()))
         );
 
-    private static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ReadRow(JsonElement sent)
+    private static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ParseAndValidateRow(JsonElement sent)
     {
-        if (BodyValidator.Of(sent, typeof(RegistrationRequest)) is { } wrong)
+        if (BodyValidator.Validate(sent, typeof(RegistrationRequest)) is { } wrong)
         {
             var isKnown =
                 sent.ValueKind == JsonValueKind.Object
@@ -164,7 +164,7 @@ internal sealed record RegistrationRequest
         }
 
         var row = sent.Deserialize<RegistrationRequest>(Json.Options)!;
-        return row.Fault() is { } fault ? (null, row.ExternalId, fault) : (row, row.ExternalId, null);
+        return row.Validate() is { } fault ? (null, row.ExternalId, fault) : (row, row.ExternalId, null);
     }
 
     public NewRegistration ToRegistration() =>
@@ -199,7 +199,7 @@ internal sealed record RegistrationPatch : IMergePatch
     public string? Email
     {
         get;
-        init => field = RegistrationRequest.Cleaned(value);
+        init => field = RegistrationRequest.CleanEmail(value);
     }
 
     [StringLength(RegistrantDetailsLimits.Phone)]
@@ -294,7 +294,7 @@ internal sealed record RegistrationResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? PrivateLink,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days,
     ActivityState ActivityState
-) : ITagged, ISensitive
+) : IHasEntityTag, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -302,7 +302,7 @@ internal sealed record RegistrationResponse(
     public static RegistrationResponse From(RegistrationView registration) => From(registration, null);
 
     /// <summary>201 if the request registered the participant, and 200 if they were registered before.</summary>
-    public static int StatusOf(RegistrationView registration) =>
+    public static int HttpStatusOf(RegistrationView registration) =>
         registration.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
 
     /// <param name="activity">The activity, in responses that can have a new private link.</param>
@@ -345,7 +345,7 @@ internal sealed record RegistrationResponse(
     private static string? TagVariantOf(RegistrationView registration) =>
         registration switch
         {
-            { Details: { } details } => $"full.{DigestOf(details, registration.Repeats)}",
+            { Details: { } details } => $"full.{DigestOfPersonalDetails(details, registration.Repeats)}",
             { Person: not null } => "full",
             _ => null,
         };
@@ -354,7 +354,7 @@ internal sealed record RegistrationResponse(
     public override string ToString() => $"RegistrationResponse {{ Id = {Id} }}";
 
     /// <summary>The ETag includes a digest of the personal data, because corrections do not change the activity's version.</summary>
-    private static string DigestOf(RegistrantDetails details, ImmutableArray<RepeatedSignUp> repeats) =>
+    private static string DigestOfPersonalDetails(RegistrantDetails details, ImmutableArray<RepeatedSignUp> repeats) =>
         Convert.ToHexStringLower(
             SHA256.HashData(
                 JsonSerializer.SerializeToUtf8Bytes(
@@ -365,21 +365,21 @@ internal sealed record RegistrationResponse(
                             details.Phone,
                             details.Note,
                             details.ExternalId,
-                            .. Answers(details.Answers),
-                            .. repeats.IsDefault ? [] : repeats.SelectMany(Repeat),
+                            .. DigestFieldsOfAnswers(details.Answers),
+                            .. repeats.IsDefault ? [] : repeats.SelectMany(DigestFieldsOfRepeat),
                         ]
                 )
             )
         )[..12];
 
-    private static IEnumerable<string?> Repeat(RepeatedSignUp signUp) =>
+    private static IEnumerable<string?> DigestFieldsOfRepeat(RepeatedSignUp signUp) =>
         [
             signUp.Note,
-            .. Answers(signUp.Answers),
+            .. DigestFieldsOfAnswers(signUp.Answers),
             .. signUp.LeftOver is { } who ? new[] { who.Name, who.Email, who.Phone } : [],
         ];
 
-    private static IEnumerable<string?> Answers(SignUpAnswers? answers) =>
+    private static IEnumerable<string?> DigestFieldsOfAnswers(SignUpAnswers? answers) =>
         [answers?.Food, answers?.Overnight?.ToString(), answers?.Transport];
 }
 
@@ -458,7 +458,7 @@ internal sealed record RegistrationResult(
         }
 
         return new(
-            RegistrationResponse.StatusOf(outcome.Value),
+            RegistrationResponse.HttpStatusOf(outcome.Value),
             externalId,
             RegistrationResponse.From(outcome.Value, activity),
             Code: null,

@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Agendas;
 
 internal static class AgendaApiRules
 {
-    public static ApiRule Causes =>
+    public static ApiRule CausesAndStates =>
         new(
             [AgendaOperations.ListAgenda],
             """
@@ -31,7 +31,7 @@ internal static class AgendaApiRules
             """
         );
 
-    public static ApiRule Occurrences =>
+    public static ApiRule WhatCountsAsAnOccurrence =>
         new(
             [AgendaOperations.ListAgenda],
             """
@@ -65,7 +65,7 @@ internal static class AgendaApiRules
             """
         );
 
-    public static ApiRule FeedEntries =>
+    public static ApiRule FeedEntryDatesAndIds =>
         new(
             [FeedOperations.GetActivityFeed, SelectionOperations.GetAgendaFeed],
             """

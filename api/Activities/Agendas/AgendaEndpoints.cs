@@ -14,7 +14,7 @@ namespace NetworkBackend.Api.Agendas;
 
 /// <summary>The selection and page of the agenda.</summary>
 /// <param name="Selection">What is asked for; null if the request has a problem.</param>
-internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     private const int MostDays = 366;
     private const int UsualItems = 100;
@@ -26,18 +26,18 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBo
         "`to` must be `from` or later, at most a year later, and before the year 9998."
     );
 
-    public Problem? Problem => Page.AgendaProblem ?? (Selection is null ? noSuchDays : null);
+    public Problem? Problem => Page.QueryOrCursorProblem ?? (Selection is null ? noSuchDays : null);
 
     public static ValueTask<AgendaFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaFilter(query.Days(http, MostDays), query.Page(usual: UsualItems, largest: MostItems)));
+        return new(new AgendaFilter(query.ReadAgendaSelection(http, MostDays), query.ReadPage(usual: UsualItems, largest: MostItems)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesAgenda(from: "Default: today.", to: "At most a year later. Default: a week.");
-        builder.TakesPage(UsualItems, MostItems);
+        builder.DocumentAgendaParameters(from: "Default: today.", to: "At most a year later. Default: a week.");
+        builder.TakesPagination(UsualItems, MostItems);
     }
 }
 
@@ -64,9 +64,9 @@ internal sealed class AgendaEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/agenda")
-            .Under(Chapter)
-            .MapMethods("", Endpoints.Read, List)
-            .Is(AgendaOperations.ListAgenda);
+            .InChapter(Chapter)
+            .MapMethods("", Endpoints.ReadMethods, List)
+            .WithOperation(AgendaOperations.ListAgenda);
 
     private static async Task<ApiResult<AgendaResponse>> List(
         AgendaFilter filter,
@@ -77,22 +77,22 @@ internal sealed class AgendaEndpoints : IEndpoints
     )
     {
         var agendaSelection = filter.Selection!;
-        var site = await contexts.Of(agendaSelection.Selection, http);
-        if (SelectionContexts.Unknown(agendaSelection.Selection, site, ProblemOfUnknown) is { } problem)
+        var site = await contexts.LoadSiteContext(agendaSelection.Selection, http);
+        if (SelectionContexts.CheckNamedItemsExist(agendaSelection.Selection, site, ProblemForUnknownParameter) is { } problem)
         {
             return problem;
         }
 
         var agenda = await grains.AgendaQueries.Read(
             agendaSelection,
-            filter.Page.AfterOccurrence,
+            filter.Page.OccurrenceCursor,
             filter.Page.Limit,
             cancellation
         );
-        return AgendaResponse.Of(agenda, filter.Page.NextOf(agenda), site);
+        return AgendaResponse.Of(agenda, filter.Page.NextPageUrlOf(agenda), site);
     }
 
-    private static Problem? ProblemOfUnknown(string parameter) =>
+    private static Problem? ProblemForUnknownParameter(string parameter) =>
         parameter switch
         {
             "centre" => noSuchCentre,
@@ -104,7 +104,7 @@ internal sealed class AgendaEndpoints : IEndpoints
 internal static class AgendaOperations
 {
     public static Operation ListAgenda { get; } =
-        Operation.Read("listAgenda", "Lists what is on from one day to another, and whether it takes place.") with
+        Operation.CreateRead("listAgenda", "Lists what is on from one day to another, and whether it takes place.") with
         {
             Cost = RequestCosts.Page,
             MayBeMissing = true,

@@ -12,10 +12,10 @@ namespace NetworkBackend.Api.Agendas;
 internal sealed class DependentItemsFilter(IServiceProvider services) : IOutgoingGrainCallFilter
 {
     public Task Invoke(IOutgoingGrainCallContext context) =>
-        HasDependents(context) ? InvokeAndWait(context) : context.Invoke();
+        IsExternalCommandWithDependents(context) ? InvokeAndWait(context) : context.Invoke();
 
     /// <summary>In a process with a silo, the calls between grains come here too.</summary>
-    private static bool HasDependents(IOutgoingGrainCallContext context) =>
+    private static bool IsExternalCommandWithDependents(IOutgoingGrainCallContext context) =>
         context.Grain is ICentreGrain or IMemberGrain or IHoursGrain or IOfferingGrain
         && context.SourceContext?.GrainInstance is not Grain
         && context.Request.GetArgumentCount() > 0

@@ -18,17 +18,17 @@ namespace NetworkBackend.Api.Calendars;
 
 /// <summary>The selection of a calendar.</summary>
 internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public static ValueTask<AgendaCalendarFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaCalendarFilter(query.Selection(SelectionRules.Dates), query.Problem));
+        return new(new AgendaCalendarFilter(query.ReadSelection(SelectionRules.Dates), query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesAgenda(
+        builder.DocumentAgendaParameters(
             from: "Default: today.",
             to: "Default: 13 weeks ahead for offerings, and no end for activities."
         );
@@ -56,13 +56,13 @@ internal static class AgendaCalendar
         HttpContext http
     )
     {
-        var at = await contexts.Of(filter.Selection, http);
-        if (SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem)
+        var at = await contexts.LoadSiteContext(filter.Selection, http);
+        if (SelectionContexts.CheckFeedSelection(filter.Selection, at) is { } problem)
         {
             return problem;
         }
 
-        var found = await Occurrences(
+        var found = await ReadOccurrences(
             AgendaSelection.Of(filter.Selection, at.Today),
             at.Today,
             grains,
@@ -71,18 +71,18 @@ internal static class AgendaCalendar
         var title = at.TitleOf(at.Words.WhatHappensNext, filter.Selection);
         CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
         {
-            Restored = await RestoreTime.Of(http),
+            Restored = await RestoreTime.GetForRequest(http),
         };
         if (found.Length > MostEntries)
         {
             return tooLarge;
         }
 
-        var calendar = CalendarFile.Of(head, found.Select(it => EntryOf(it, at)));
+        var calendar = CalendarFile.Write(head, found.Select(it => EntryOf(it, at)));
         return PreparedResponse.Of(calendar, CalendarEndpoints.MediaType);
     }
 
-    private static async Task<ImmutableArray<Occurrence>> Occurrences(
+    private static async Task<ImmutableArray<Occurrence>> ReadOccurrences(
         AgendaSelection days,
         DateOnly today,
         IGrainFactory grains,
@@ -91,12 +91,12 @@ internal static class AgendaCalendar
     {
         if (days.Selection.To is not null)
         {
-            return await CalendarEndpoints.Read(grains, days, MostEntries, cancellation);
+            return await CalendarEndpoints.ReadOccurrences(grains, days, MostEntries, cancellation);
         }
 
         var horizon = (days.From > today ? days.From : today).AddDays(DaysAhead);
-        var near = await CalendarEndpoints.Read(grains, days with { Until = horizon }, MostEntries, cancellation);
-        var later = await CalendarEndpoints.Read(
+        var near = await CalendarEndpoints.ReadOccurrences(grains, days with { Until = horizon }, MostEntries, cancellation);
+        var later = await CalendarEndpoints.ReadOccurrences(
             grains,
             days with
             {
@@ -126,7 +126,7 @@ internal static class AgendaCalendar
         ];
         CalendarEntry entry = new(
             Uid: $"{occurrence.Id}@agenda.network-backend",
-            Sequence: CalendarEntry.SequenceAt(occurrence.Modified) + (occurrence.Activity?.Sequence ?? 0),
+            Sequence: CalendarEntry.SequenceNumberAt(occurrence.Modified) + (occurrence.Activity?.Sequence ?? 0),
             Status: CalendarStatus.Postponed,
             Starts: occurrence.Starts,
             Ends: occurrence.Ends,
@@ -142,6 +142,6 @@ internal static class AgendaCalendar
         {
             IsWholeDays = occurrence.Precision == TimePrecision.Days,
         };
-        return occurrence.Cause == OccurrenceCause.Postponed ? entry : entry.In(occurrence.State, at.Words);
+        return occurrence.Cause == OccurrenceCause.Postponed ? entry : entry.WithState(occurrence.State, at.Words);
     }
 }

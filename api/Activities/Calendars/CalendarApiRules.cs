@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Calendars;
 
 internal static class CalendarApiRules
 {
-    public static ApiRule Titles =>
+    public static ApiRule RealAndDiscreetTitles =>
         new(
             [CalendarOperations.GetCalendarOfActivity, CalendarOperations.GetAppointment],
             """
@@ -15,7 +15,7 @@ internal static class CalendarApiRules
             """
         );
 
-    public static ApiRule Changes =>
+    public static ApiRule CancelledAndChangedEntries =>
         new(
             [
                 CalendarOperations.GetCalendar,

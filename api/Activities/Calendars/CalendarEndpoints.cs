@@ -31,24 +31,24 @@ internal sealed class CalendarEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.Files.MapGroup("/calendars").Under(Chapter);
-        group.MapMethods("/all.ics", Endpoints.Read, All).Is(CalendarOperations.GetCalendar).AnswersFile(MediaType).Cached();
-        group.MapMethods("/agenda.ics", Endpoints.Read, AgendaCalendar.Get).Is(SelectionOperations.GetAgendaCalendar).AnswersFile(MediaType);
-        group.MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre).Is(CalendarOperations.GetCalendarOfCentre).AnswersFile(MediaType).Cached();
-        group.MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork).Is(CalendarOperations.GetCalendarOfNetwork).AnswersFile(MediaType).Cached();
-        group.MapMethods("/activities/{id}.ics", Endpoints.Read, OfActivity).Is(CalendarOperations.GetCalendarOfActivity).AnswersFile(MediaType);
-        group.MapMethods("/appointments/{id}.ics", Endpoints.Read, Appointment).Is(CalendarOperations.GetAppointment).AnswersFile(MediaType);
+        var group = routes.Files.MapGroup("/calendars").InChapter(Chapter);
+        group.MapMethods("/all.ics", Endpoints.ReadMethods, GetFullCalendar).WithOperation(CalendarOperations.GetCalendar).ProducesFile(MediaType).WithResponseCache();
+        group.MapMethods("/agenda.ics", Endpoints.ReadMethods, AgendaCalendar.Get).WithOperation(SelectionOperations.GetAgendaCalendar).ProducesFile(MediaType);
+        group.MapMethods("/centres/{id}.ics", Endpoints.ReadMethods, GetCentreCalendar).WithOperation(CalendarOperations.GetCalendarOfCentre).ProducesFile(MediaType).WithResponseCache();
+        group.MapMethods("/networks/{id}.ics", Endpoints.ReadMethods, GetNetworkCalendar).WithOperation(CalendarOperations.GetCalendarOfNetwork).ProducesFile(MediaType).WithResponseCache();
+        group.MapMethods("/activities/{id}.ics", Endpoints.ReadMethods, GetActivityCalendar).WithOperation(CalendarOperations.GetCalendarOfActivity).ProducesFile(MediaType);
+        group.MapMethods("/appointments/{id}.ics", Endpoints.ReadMethods, GetDiscreetAppointment).WithOperation(CalendarOperations.GetAppointment).ProducesFile(MediaType);
     }
 
-    private static async Task<FileResult> All(
+    private static async Task<FileResult> GetFullCalendar(
         CalendarLanguage language,
         IGrainFactory grains,
         TimeProvider clock,
         CancellationToken cancellation
     ) =>
-        File(language, language.Words.Activities, "all", await Read(grains, SinceLastYear(clock), cancellation), clock);
+        BuildCalendarFile(language, language.Words.Activities, "all", await ReadOccurrences(grains, SelectionSinceLastYear(clock), cancellation), clock);
 
-    private static async Task<FileResult> OfCentre(
+    private static async Task<FileResult> GetCentreCalendar(
         OrganisationId id,
         CalendarLanguage language,
         IGrainFactory grains,
@@ -63,11 +63,11 @@ internal sealed class CalendarEndpoints : IEndpoints
         }
 
         var title = $"{language.Words.Activities}: {centre.Value.Profile.Name}";
-        var occurrences = await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation);
-        return File(language, title, id.Value, occurrences, clock);
+        var occurrences = await ReadOccurrences(grains, SelectionSinceLastYear(clock) with { Centres = [id] }, cancellation);
+        return BuildCalendarFile(language, title, id.Value, occurrences, clock);
     }
 
-    private static async Task<FileResult> OfNetwork(
+    private static async Task<FileResult> GetNetworkCalendar(
         NetworkId id,
         CalendarLanguage language,
         IGrainFactory grains,
@@ -82,12 +82,12 @@ internal sealed class CalendarEndpoints : IEndpoints
         }
 
         var title = $"{language.Words.Activities}: {network.Value.Profile.Name}";
-        var selection = SinceLastYear(clock) with { Selection = new() { Networks = [id] } };
-        var occurrences = await Read(grains, selection, cancellation);
-        return File(language, title, id.Value, occurrences, clock);
+        var selection = SelectionSinceLastYear(clock) with { Selection = new() { Networks = [id] } };
+        var occurrences = await ReadOccurrences(grains, selection, cancellation);
+        return BuildCalendarFile(language, title, id.Value, occurrences, clock);
     }
 
-    private static async Task<FileResult> OfActivity(
+    private static async Task<FileResult> GetActivityCalendar(
         ActivityId id,
         CalendarLanguage language,
         IGrainFactory grains,
@@ -97,12 +97,12 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
         return activity.Succeeded
-            ? File(language, activity.Value[0].Activity!.Profile.Title, id.Value, activity.Value, clock)
+            ? BuildCalendarFile(language, activity.Value[0].Activity!.Profile.Title, id.Value, activity.Value, clock)
             : activity.Refusal.ToProblem();
     }
 
     /// <summary>The file behind "Legg til i kalenderen". Families share calendars, so nothing in it says what the activity is.</summary>
-    private static async Task<FileResult> Appointment(
+    private static async Task<FileResult> GetDiscreetAppointment(
         ActivityId id,
         CalendarLanguage language,
         IGrainFactory grains,
@@ -117,8 +117,8 @@ internal sealed class CalendarEndpoints : IEndpoints
             return activity.Refusal.ToProblem();
         }
 
-        return File(language, name, "avtale", activity.Value, clock, (view, _) =>
-            Entry(view, site: null) with
+        return BuildCalendarFile(language, name, "avtale", activity.Value, clock, (view, _) =>
+            EntryForActivity(view, site: null) with
             {
                 Title = name,
                 Language = language.Words.Language,
@@ -128,20 +128,20 @@ internal sealed class CalendarEndpoints : IEndpoints
         );
     }
 
-    private static AgendaSelection SinceLastYear(TimeProvider clock) =>
+    private static AgendaSelection SelectionSinceLastYear(TimeProvider clock) =>
         new(DateOnly.FromDateTime((clock.GetUtcNow() - back).UtcDateTime), AgendaSelection.Latest)
         {
             Part = AgendaPart.Activities,
         };
 
-    private static Task<ImmutableArray<Occurrence>> Read(
+    private static Task<ImmutableArray<Occurrence>> ReadOccurrences(
         IGrainFactory grains,
         AgendaSelection selection,
         CancellationToken cancellation
-    ) => Read(grains, selection, int.MaxValue, cancellation);
+    ) => ReadOccurrences(grains, selection, int.MaxValue, cancellation);
 
     /// <summary>Reads occurrences page by page, so that single messages stay small. It stops when it has more than so many.</summary>
-    public static async Task<ImmutableArray<Occurrence>> Read(
+    public static async Task<ImmutableArray<Occurrence>> ReadOccurrences(
         IGrainFactory grains,
         AgendaSelection selection,
         int most,
@@ -160,7 +160,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     }
 
     /// <summary>Nobody keeps a month free, so an activity of which not even the days are known is left out.</summary>
-    private static FileResult File(
+    private static FileResult BuildCalendarFile(
         CalendarLanguage language,
         string name,
         string fileName,
@@ -169,16 +169,16 @@ internal sealed class CalendarEndpoints : IEndpoints
         Func<ActivityView, string, CalendarEntry>? entry = null
     )
     {
-        var content = CalendarFile.Of(
+        var content = CalendarFile.Write(
             new(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
             days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock))
-                .Select(it => On(it, (entry ?? Entry)(it.Activity!, language.Site), language.Words))
+                .Select(it => EntryForDay(it, (entry ?? EntryForActivity)(it.Activity!, language.Site), language.Words))
         );
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 
     /// <summary>The entry of an activity on one of its days. The first day has the UID of the activity.</summary>
-    private static CalendarEntry On(Occurrence day, CalendarEntry whole, SiteWords words)
+    private static CalendarEntry EntryForDay(Occurrence day, CalendarEntry whole, SiteWords words)
     {
         var entry = whole with
         {
@@ -197,7 +197,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             return entry with { Status = CalendarStatus.Postponed };
         }
 
-        return entry.In(day.State, words);
+        return entry.WithState(day.State, words);
     }
 
     private static bool IsLongCancelled(ActivityView activity, TimeProvider clock) =>
@@ -206,7 +206,7 @@ internal sealed class CalendarEndpoints : IEndpoints
 
     /// <param name="activity">The activity.</param>
     /// <param name="site">The public scheme and host; null to leave out the page and the picture.</param>
-    private static CalendarEntry Entry(ActivityView activity, string? site) =>
+    private static CalendarEntry EntryForActivity(ActivityView activity, string? site) =>
         new(
             Uid: $"{activity.Id}@activities.network-backend",
             Sequence: activity.Sequence,
@@ -219,7 +219,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Language: activity.Profile.Language,
             Description: site is null ? activity.Profile.Summary : SummaryWithOwnPage(activity),
             Place: null,
-            Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(activity.Id)}",
+            Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.PagePathOf(activity.Id)}",
             Kind: activity.Profile.Kind.ToString().ToUpperInvariant(),
             Picture: site is not null && activity.Profile.Picture is { } picture
                 ? $"{site}{PictureUrls.Of(picture)}"
@@ -229,7 +229,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     private static string? SummaryWithOwnPage(ActivityView activity)
     {
         var summary = activity.Profile.Summary;
-        if (OwnPage(activity) is not { } page)
+        if (OrganisersPageUrl(activity) is not { } page)
         {
             return summary;
         }
@@ -238,7 +238,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     }
 
     /// <summary>The organisers' own page, such as a meeting online; null if they have none.</summary>
-    private static string? OwnPage(ActivityView activity) =>
+    private static string? OrganisersPageUrl(ActivityView activity) =>
         Uri.TryCreate(activity.Profile.Url, UriKind.Absolute, out var own)
         && (own.Scheme == Uri.UriSchemeHttp || own.Scheme == Uri.UriSchemeHttps)
             ? activity.Profile.Url

@@ -63,21 +63,21 @@ internal sealed record CalendarEntry(
     /// A sequence number that grows with each change that the dates follow from. An offering's version also grows when somebody notes how many came, and
     /// calendars would tell participants each time that their group has changed.
     /// </summary>
-    public static int SequenceAt(DateTimeOffset modified) =>
+    public static int SequenceNumberAt(DateTimeOffset modified) =>
         (int)Math.Clamp((modified - firstChange).TotalSeconds, 0, int.MaxValue);
 
     /// <summary>A restore counts as a change of every entry, because calendars may have a later version that is lost.</summary>
-    public CalendarEntry AfterRestore(DateTimeOffset restored)
+    public CalendarEntry WithRestoreAsChange(DateTimeOffset restored)
     {
         // A sequence is a count of changes, the time of the last one, or their sum.
-        var time = SequenceAt(Modified);
+        var time = SequenceNumberAt(Modified);
         var count = Sequence >= time ? Sequence - time : Sequence;
         var modified = Modified > restored ? Modified : restored;
-        return this with { Modified = modified, Sequence = SequenceAt(modified) + count };
+        return this with { Modified = modified, Sequence = SequenceNumberAt(modified) + count };
     }
 
     /// <summary>The same entry with the state that the agenda gives it. Few calendars show that an entry is tentative, so the title says it too.</summary>
-    public CalendarEntry In(OccurrenceState state, SiteWords words) =>
+    public CalendarEntry WithState(OccurrenceState state, SiteWords words) =>
         state switch
         {
             OccurrenceState.Cancelled => this with { Status = CalendarStatus.Cancelled },

@@ -10,27 +10,27 @@ namespace NetworkBackend.Api.Calendars;
 /// </summary>
 internal static class CalendarFile
 {
-    public static byte[] Of(CalendarHead head, IEnumerable<CalendarEntry> entries)
+    public static byte[] Write(CalendarHead head, IEnumerable<CalendarEntry> entries)
     {
         ContentLines lines = new();
         lines.Add("BEGIN", "VCALENDAR");
-        Describe(head, lines);
-        OsloTimes.Define(lines);
+        AddCalendarProperties(head, lines);
+        OsloTimes.AddTimeZoneDefinition(lines);
         foreach (var entry in entries)
         {
             Add(
-                head.Restored is { } restored ? entry.AfterRestore(restored) : entry,
+                head.Restored is { } restored ? entry.WithRestoreAsChange(restored) : entry,
                 lines,
                 SiteWords.In(head.Language)
             );
         }
 
         lines.Add("END", "VCALENDAR");
-        return lines.ToArray();
+        return lines.ToUtf8Bytes();
     }
 
     /// <summary>Each <c>X-</c> property repeats the one of RFC 7986 before it, for older clients.</summary>
-    private static void Describe(CalendarHead head, ContentLines lines)
+    private static void AddCalendarProperties(CalendarHead head, ContentLines lines)
     {
         lines.Add("VERSION", "2.0");
         lines.Add("PRODID", "-//Network backend//Calendars//NB");
@@ -38,9 +38,9 @@ internal static class CalendarFile
         lines.AddText("NAME", head.Name, head.Language);
         lines.AddText("X-WR-CALNAME", head.Name);
         lines.Add("X-WR-TIMEZONE", OsloTimes.Zone);
-        lines.Add("REFRESH-INTERVAL;VALUE=DURATION", DurationOf(head.RefreshInterval));
-        lines.Add("X-PUBLISHED-TTL", DurationOf(head.RefreshInterval));
-        lines.Add("SOURCE;VALUE=URI", AddressOf(head.Source));
+        lines.Add("REFRESH-INTERVAL;VALUE=DURATION", FormatDuration(head.RefreshInterval));
+        lines.Add("X-PUBLISHED-TTL", FormatDuration(head.RefreshInterval));
+        lines.Add("SOURCE;VALUE=URI", ToAsciiUrl(head.Source));
     }
 
     private static void Add(CalendarEntry entry, ContentLines lines, SiteWords words)
@@ -48,23 +48,23 @@ internal static class CalendarFile
         lines.Add("BEGIN", "VEVENT");
         lines.AddText("UID", entry.Uid);
         // The time of the last change instead of the request, so that an unchanged entry keeps its bytes.
-        lines.Add("DTSTAMP", OsloTimes.Utc(entry.Modified));
-        lines.Add("CREATED", OsloTimes.Utc(entry.Created));
-        lines.Add("LAST-MODIFIED", OsloTimes.Utc(entry.Modified));
+        lines.Add("DTSTAMP", OsloTimes.FormatUtc(entry.Modified));
+        lines.Add("CREATED", OsloTimes.FormatUtc(entry.Created));
+        lines.Add("LAST-MODIFIED", OsloTimes.FormatUtc(entry.Modified));
         lines.Add("SEQUENCE", entry.Sequence.ToString(CultureInfo.InvariantCulture));
         lines.Add("STATUS", StatusOf(entry.Status));
-        AddTimes(entry, lines);
-        lines.AddText("SUMMARY", TitleOf(entry, words), entry.Language);
+        AddStartAndEnd(entry, lines);
+        lines.AddText("SUMMARY", TitleWithStatus(entry, words), entry.Language);
         lines.AddTextIfAny("DESCRIPTION", entry.Description, entry.Language);
         lines.AddTextIfAny("LOCATION", entry.Place, entry.Language);
         if (entry.Url is { } url)
         {
-            lines.Add("URL", AddressOf(url));
+            lines.Add("URL", ToAsciiUrl(url));
         }
 
         if (entry.Picture is { } picture)
         {
-            lines.Add("IMAGE;VALUE=URI;DISPLAY=FULLSIZE;FMTTYPE=image/jpeg", AddressOf(picture)); // RFC 7986, section 5.10
+            lines.Add("IMAGE;VALUE=URI;DISPLAY=FULLSIZE;FMTTYPE=image/jpeg", ToAsciiUrl(picture)); // RFC 7986, section 5.10
         }
 
         lines.AddTextIfAny("CATEGORIES", entry.Kind);
@@ -73,9 +73,9 @@ internal static class CalendarFile
     }
 
     /// <summary>The end must be later than the start (section 3.8.2.2), also after rounding to whole seconds.</summary>
-    private static void AddTimes(CalendarEntry entry, ContentLines lines)
+    private static void AddStartAndEnd(CalendarEntry entry, ContentLines lines)
     {
-        var form = entry.IsWholeDays ? OsloTimes.WholeDays : OsloTimes.FormOf(entry.Starts, entry.Ends);
+        var form = entry.IsWholeDays ? OsloTimes.AllDayFormat : OsloTimes.TimeFormatFor(entry.Starts, entry.Ends);
         lines.Add("DTSTART" + form.Parameter, form.Write(entry.Starts));
         if (entry.Ends.ToUnixTimeSeconds() > entry.Starts.ToUnixTimeSeconds())
         {
@@ -113,7 +113,7 @@ internal static class CalendarFile
         };
 
     /// <summary>Some clients show cancelled events like others, so the title contains the status too.</summary>
-    private static string TitleOf(CalendarEntry entry, SiteWords words) =>
+    private static string TitleWithStatus(CalendarEntry entry, SiteWords words) =>
         entry.Status switch
         {
             CalendarStatus.Postponed => $"{words["UTSATT", "UTSETT", "POSTPONED"]}: {entry.Title}",
@@ -122,7 +122,7 @@ internal static class CalendarFile
         };
 
     /// <summary>The duration in a single unit, because section 3.3.6 does not allow hours and seconds without minutes.</summary>
-    private static string DurationOf(TimeSpan time)
+    private static string FormatDuration(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.FromSeconds(1));
         var seconds = (long)time.TotalSeconds;
@@ -141,7 +141,7 @@ internal static class CalendarFile
     }
 
     /// <summary>A URL in ASCII. Unlike texts, URLs are not escaped (section 3.3.13), so they must not contain line breaks.</summary>
-    private static string AddressOf(string address) =>
+    private static string ToAsciiUrl(string address) =>
         new Uri(address, UriKind.Absolute) is { Scheme: "https" or "http" } uri
             ? new UriBuilder(uri) { Host = uri.IdnHost }
                 .Uri

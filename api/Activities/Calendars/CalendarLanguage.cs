@@ -14,7 +14,7 @@ namespace NetworkBackend.Api.Calendars;
 /// <param name="Source">The calendar's URL, from which it is refreshed in the same language.</param>
 /// <param name="Problem">What is wrong with the query, if anything.</param>
 internal sealed record CalendarLanguage(SiteWords Words, string Site, string Source, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private static readonly string[] languages = [.. SiteWords.All.Select(it => it.Language)];
@@ -25,17 +25,17 @@ internal sealed record CalendarLanguage(SiteWords Words, string Site, string Sou
     public static async ValueTask<CalendarLanguage?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var language = query.OneOf("lang", languages);
+        var language = query.ReadOneOf("lang", languages);
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var source = $"{site}{http.Request.Path}{(language is null ? "" : $"?lang={language}")}";
-        return new(SiteWords.In(language ?? "nb"), site, source, query.Problem)
+        return new(SiteWords.In(language ?? "nb"), site, source, query.ProblemWithAllErrors)
         {
-            Restored = await RestoreTime.Of(http),
+            Restored = await RestoreTime.GetForRequest(http),
         };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesWord(
+        builder.TakesOneOf(
             "lang",
             "The language of the calendar's own words, such as its name. Default: nb.",
             languages

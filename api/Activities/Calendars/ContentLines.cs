@@ -13,11 +13,11 @@ internal sealed class ContentLines
     private readonly ArrayBufferWriter<byte> written = new();
 
     /// <summary>Adds a value that is not escaped.</summary>
-    public void Add(string name, string value) => Fold($"{name}:{value}");
+    public void Add(string name, string value) => WriteFoldedLine($"{name}:{value}");
 
     /// <summary>Adds a text, escaped, with its language.</summary>
     public void AddText(string name, string text, string language = "") =>
-        Add(IsTag(language) ? $"{name};LANGUAGE={language}" : name, Escaped(text));
+        Add(IsValidLanguageTag(language) ? $"{name};LANGUAGE={language}" : name, EscapeText(text));
 
     public void AddTextIfAny(string name, string? text, string language = "")
     {
@@ -27,17 +27,17 @@ internal sealed class ContentLines
         }
     }
 
-    public byte[] ToArray() => written.WrittenSpan.ToArray();
+    public byte[] ToUtf8Bytes() => written.WrittenSpan.ToArray();
 
     /// <summary>True if the tag is valid in a parameter without quotation marks. An invalid one is omitted, to keep the line readable.</summary>
-    private static bool IsTag(string language) =>
+    private static bool IsValidLanguageTag(string language) =>
         language.Length > 0 && language.All(it => char.IsAsciiLetterOrDigit(it) || it == '-');
 
     /// <summary>
     /// Escapes a text (section 3.3.11). The only control character allowed is the tab. Unicode's line separators are removed, because some clients take them
     /// for line breaks.
     /// </summary>
-    private static string Escaped(string text)
+    private static string EscapeText(string text)
     {
         StringBuilder escaped = new(text.Length);
         foreach (
@@ -57,13 +57,13 @@ internal sealed class ContentLines
         return escaped.ToString();
     }
 
-    private void Fold(string line)
+    private void WriteFoldedLine(string line)
     {
         var begins = 0;
         var octets = 0;
         for (int at = 0, length; at < line.Length; at += length)
         {
-            length = PieceAt(line, at);
+            length = GraphemeLengthAt(line, at);
             var size = Encoding.UTF8.GetByteCount(line.AsSpan(at, length));
             if (octets + size > MostOctets)
             {
@@ -84,7 +84,7 @@ internal sealed class ContentLines
     /// The length of the next piece that must not be split: a grapheme. One that is longer than a line is split into code points. Reads no further than one
     /// line, so that a text of combining characters does not take quadratic time.
     /// </summary>
-    private static int PieceAt(string line, int at)
+    private static int GraphemeLengthAt(string line, int at)
     {
         var window = line.AsSpan(at, Math.Min(MostOctets, line.Length - at));
         if (window.Length > 1 && char.IsAscii(window[0]) && char.IsAscii(window[1]))

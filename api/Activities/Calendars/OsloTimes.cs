@@ -39,7 +39,7 @@ internal static class OsloTimes
     ];
 
     /// <summary>Writes the definition of <see cref="Zone"/>, for clients that do not know it.</summary>
-    public static void Define(ContentLines lines)
+    public static void AddTimeZoneDefinition(ContentLines lines)
     {
         foreach (var (name, value) in definition)
         {
@@ -48,15 +48,15 @@ internal static class OsloTimes
     }
 
     /// <summary>The format for the times of an entry: the same for start and end, because clients show one time zone for both.</summary>
-    public static TimeForm FormOf(DateTimeOffset starts, DateTimeOffset ends) =>
-        IsPlain(starts, zone) && IsPlain(ends, zone) ? new($";TZID={Zone}", Local) : new("", Utc);
+    public static TimeForm TimeFormatFor(DateTimeOffset starts, DateTimeOffset ends) =>
+        IsUnambiguousLocalTime(starts, zone) && IsUnambiguousLocalTime(ends, zone) ? new($";TZID={Zone}", FormatLocal) : new("", FormatUtc);
 
     /// <summary>The format for entries of whole days.</summary>
-    public static TimeForm WholeDays { get; } =
+    public static TimeForm AllDayFormat { get; } =
         new(";VALUE=DATE", it => TimeZoneInfo.ConvertTime(it, zone).ToString("yyyyMMdd", CultureInfo.InvariantCulture));
 
     /// <summary>UTC, in whole seconds as the format requires.</summary>
-    public static string Utc(DateTimeOffset instant) =>
+    public static string FormatUtc(DateTimeOffset instant) =>
         instant.UtcDateTime.ToString("yyyyMMdd'T'HHmmss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>
@@ -64,22 +64,22 @@ internal static class OsloTimes
     /// that occurs twice: the standard means the first (section 3.3.5), but many clients use the second. Also false for years in which the law has changed
     /// since this was written.
     /// </summary>
-    internal static bool IsPlain(DateTimeOffset instant, TimeZoneInfo zone)
+    internal static bool IsUnambiguousLocalTime(DateTimeOffset instant, TimeZoneInfo zone)
     {
         var utc = instant.UtcDateTime;
         return utc.Year is >= FirstYear and <= LastYear
-            && zone.GetUtcOffset(instant) == DefinedOffset(utc)
+            && zone.GetUtcOffset(instant) == OffsetByTimeZoneDefinition(utc)
             && !zone.IsAmbiguousTime(instant);
     }
 
-    private static string Local(DateTimeOffset instant) =>
+    private static string FormatLocal(DateTimeOffset instant) =>
         TimeZoneInfo.ConvertTime(instant, zone).ToString("yyyyMMdd'T'HHmmss", CultureInfo.InvariantCulture);
 
     /// <summary>The offset according to the definition in the file.</summary>
-    private static TimeSpan DefinedOffset(DateTime utc) =>
-        TimeSpan.FromHours(ChangeOf(utc.Year, 3) <= utc && utc < ChangeOf(utc.Year, 10) ? 2 : 1);
+    private static TimeSpan OffsetByTimeZoneDefinition(DateTime utc) =>
+        TimeSpan.FromHours(DaylightSavingTransition(utc.Year, 3) <= utc && utc < DaylightSavingTransition(utc.Year, 10) ? 2 : 1);
 
-    private static DateTime ChangeOf(int year, int month)
+    private static DateTime DaylightSavingTransition(int year, int month)
     {
         DateTime last = new(year, month, 31, 1, 0, 0, DateTimeKind.Utc);
         return last.AddDays(-(int)last.DayOfWeek);

@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Evaluations;
 
 /// <summary>The filter and page of a comparison.</summary>
 internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, ActivityCursor? Before)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private static readonly ImmutableArray<string> scales =
@@ -33,28 +33,28 @@ internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, 
     {
         var query = new QueryReader(http);
         var filter = new ComparisonFilter(
-            query.OneOf("question", scales) ?? scales[0],
-            query.Selection(rules),
-            query.Text("series", 64)
+            query.ReadOneOf("question", scales) ?? scales[0],
+            query.ReadSelection(rules),
+            query.ReadText("series", 64)
         );
-        var page = query.Page();
+        var page = query.ReadPage();
         return new(
             new ComparisonListFilter(
                 filter,
                 page,
-                TimeKey.Read<ActivityId>(page.After) is { } place ? new(place.Time, place.Id) : null
+                TimeCursorKey.Parse<ActivityId>(page.After) is { } place ? new(place.Time, place.Id) : null
             )
         );
     }
 
     /// <summary>An activity's sort key, for cursors.</summary>
-    public static string Key(ComparedResult result) => TimeKey.Write(result.Dated, result.Activity.Value);
+    public static string CursorKeyOf(ComparedResult result) => TimeCursorKey.Format(result.Dated, result.Activity.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesWord("question", "The standard question. Default: overall.", scales);
-        builder.TakesSelection(rules, "start");
-        builder.Takes("series", "Only activities of this series.", most: 64);
-        builder.TakesPage();
+        builder.TakesOneOf("question", "The standard question. Default: overall.", scales);
+        builder.DocumentSelectionAndEnableCache(rules, "start");
+        builder.TakesQueryParameter("series", "Only activities of this series.", most: 64);
+        builder.TakesPagination();
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Evaluations;
 
 internal static class EvaluationApiRules
 {
-    public static ApiRule Redaction =>
+    public static ApiRule RedactingFreeTextAnswers =>
         new(
             [EvaluationOperations.RedactEvaluation],
             """
@@ -17,7 +17,7 @@ internal static class EvaluationApiRules
             """
         );
 
-    public static ApiRule Results =>
+    public static ApiRule HidingResultsForAnonymity =>
         new(
             [EvaluationOperations.GetEvaluationResults],
             """
@@ -28,7 +28,7 @@ internal static class EvaluationApiRules
             """
         );
 
-    public static ApiRule Changing =>
+    public static ApiRule ChangingAfterFirstAnswer =>
         new(
             [EvaluationOperations.PutEvaluation],
             """
@@ -36,7 +36,7 @@ internal static class EvaluationApiRules
             """
         );
 
-    public static ApiRule Steps =>
+    public static ApiRule EvaluationWorkflow =>
         new(
             [EvaluationOperations.PutEvaluation],
             """

@@ -26,17 +26,17 @@ internal sealed class EvaluationEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/activities").Under(Chapter);
-        group.MapMethods("/{id}/evaluation", Endpoints.Read, Get).Is(EvaluationOperations.GetEvaluation);
-        group.MapPut("/{id}/evaluation", Put).Is(EvaluationOperations.PutEvaluation);
-        group.MapPost("/{id}/evaluation/codes", MakeCodes).Is(EvaluationOperations.MakeEvaluationCodes);
-        group.MapPost("/{id}/evaluation/answers", SubmitAnswers).Is(EvaluationOperations.AnswerEvaluation);
-        group.MapPost("/{id}/evaluation/close", Close).Is(EvaluationOperations.CloseEvaluation);
-        group.MapPost("/{id}/evaluation/redactions", Redact).Is(EvaluationOperations.RedactEvaluation);
-        group.MapMethods("/{id}/evaluation/results", Endpoints.Read, Results).Is(EvaluationOperations.GetEvaluationResults);
-        var all = routes.V1.MapGroup("/evaluations").Under(Chapter);
-        all.MapMethods("/questions", Endpoints.Read, ApiResult<ListResponse<CommonQuestionResponse>> () => bank).Is(EvaluationOperations.ListCommonQuestions);
-        all.MapMethods("/results", Endpoints.Read, Compare).Is(EvaluationOperations.CompareEvaluations);
+        var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
+        group.MapMethods("/{id}/evaluation", Endpoints.ReadMethods, Get).WithOperation(EvaluationOperations.GetEvaluation);
+        group.MapPut("/{id}/evaluation", Put).WithOperation(EvaluationOperations.PutEvaluation);
+        group.MapPost("/{id}/evaluation/codes", CreateParticipantCodes).WithOperation(EvaluationOperations.MakeEvaluationCodes);
+        group.MapPost("/{id}/evaluation/answers", SubmitAnswers).WithOperation(EvaluationOperations.AnswerEvaluation);
+        group.MapPost("/{id}/evaluation/close", Close).WithOperation(EvaluationOperations.CloseEvaluation);
+        group.MapPost("/{id}/evaluation/redactions", RedactFreeTextAnswers).WithOperation(EvaluationOperations.RedactEvaluation);
+        group.MapMethods("/{id}/evaluation/results", Endpoints.ReadMethods, GetResults).WithOperation(EvaluationOperations.GetEvaluationResults);
+        var all = routes.V1.MapGroup("/evaluations").InChapter(Chapter);
+        all.MapMethods("/questions", Endpoints.ReadMethods, ApiResult<ListResponse<CommonQuestionResponse>> () => bank).WithOperation(EvaluationOperations.ListCommonQuestions);
+        all.MapMethods("/results", Endpoints.ReadMethods, CompareAcrossActivities).WithOperation(EvaluationOperations.CompareEvaluations);
     }
 
     private static async Task<ApiResult<EvaluationResponse>> Get(
@@ -44,7 +44,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Evaluation(id).Get(caller.ForActivities(), cancellation)).ToResult(EvaluationResponse.From);
+    ) => (await grains.Evaluation(id).Get(caller.ScopedToActivities(), cancellation)).ToResult(EvaluationResponse.From);
 
     private static async Task<ApiResult<EvaluationResponse>> Put(
         ActivityId id,
@@ -62,7 +62,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         var version = (int)Math.Min(basedOn, int.MaxValue);
         var outcome = await grains.Evaluation(id).Plan(command, version, write.Body.ToPlan(), cancellation);
         var answer = outcome.ToResult(EvaluationResponse.From);
-        if (!write.Creates)
+        if (!write.IsCreateOnly)
         {
             return answer;
         }
@@ -74,7 +74,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         };
     }
 
-    private static async Task<ApiResult<CodesResponse>> MakeCodes(
+    private static async Task<ApiResult<CodesResponse>> CreateParticipantCodes(
         ActivityId id,
         Write<CodesRequest> write,
         IGrainFactory grains,
@@ -94,7 +94,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
     {
         var outcome = await grains
             .Evaluation(id)
-            .Answer(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToResult())], cancellation);
+            .Answer(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToAnswer())], cancellation);
         return outcome.ToResult(EvaluationResponse.From);
     }
 
@@ -105,7 +105,7 @@ internal sealed class EvaluationEndpoints : IEndpoints
         CancellationToken cancellation
     ) => (await grains.Evaluation(id).Close(write.Command, cancellation)).ToResult(EvaluationResponse.From);
 
-    private static async Task<ApiResult<ResultsResponse>> Redact(
+    private static async Task<ApiResult<ResultsResponse>> RedactFreeTextAnswers(
         ActivityId id,
         Write<RedactEvaluationRequest> write,
         IGrainFactory grains,
@@ -121,21 +121,21 @@ internal sealed class EvaluationEndpoints : IEndpoints
         return outcome.ToResult(ResultsResponse.From);
     }
 
-    private static async Task<ApiResult<ResultsResponse>> Results(
+    private static async Task<ApiResult<ResultsResponse>> GetResults(
         ActivityId id,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Evaluation(id).Results(caller.ForActivities(), cancellation)).ToResult(ResultsResponse.From);
+    ) => (await grains.Evaluation(id).Results(caller.ScopedToActivities(), cancellation)).ToResult(ResultsResponse.From);
 
-    private static async Task<ApiResult<ListResponse<ComparedResponse>>> Compare(
+    private static async Task<ApiResult<ListResponse<ComparedResponse>>> CompareAcrossActivities(
         ComparisonListFilter filter,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        filter.Page.Of(
+        filter.Page.ToListResponse(
             await grains.EvaluationQueries.Compare(filter.Filter, filter.Before, filter.Page.Fetch, cancellation),
-            ComparisonListFilter.Key,
+            ComparisonListFilter.CursorKeyOf,
             ComparedResponse.From
         );
 }

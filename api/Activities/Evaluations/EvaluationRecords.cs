@@ -48,7 +48,7 @@ internal sealed record EvaluationRequest
     public int HiddenBelow { get; init; } = 5;
 
     public EvaluationPlan ToPlan() =>
-        new([.. Questions.Select(it => it.ToQuestion())], TimeInNorwayAttribute.MomentOf(Until), HiddenBelow);
+        new([.. Questions.Select(it => it.ToQuestion())], TimeInNorwayAttribute.ParseMoment(Until), HiddenBelow);
 }
 
 /// <summary>Free-text answers are erased permanently. The counts stay.</summary>
@@ -89,7 +89,7 @@ internal sealed record GivenRequest
     [StringLength(EvaluationAnswerLimits.Text)]
     public string? Text { get; init; }
 
-    public EvaluationAnswer ToResult() => new(Key, Value, Text);
+    public EvaluationAnswer ToAnswer() => new(Key, Value, Text);
 }
 
 /// <summary>A participant's answers.</summary>
@@ -158,7 +158,7 @@ internal sealed record EvaluationResponse(
     bool Open,
     bool Closed,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Answered
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -223,7 +223,7 @@ internal sealed record ResultsResponse(
     bool Hidden,
     int? Answered,
     ImmutableArray<QuestionResultResponse> Questions
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

@@ -11,7 +11,7 @@ namespace NetworkBackend.Api.Evidence;
 
 /// <summary>The filter for attendance figures.</summary>
 internal sealed record AttendanceParameters(AttendanceFilter Filter, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = new("centre", "kind", "from", "to")
@@ -22,13 +22,13 @@ internal sealed record AttendanceParameters(AttendanceFilter Filter, Problem? Pr
     public static ValueTask<AttendanceParameters?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        AttendanceFilter filter = new(query.Selection(rules), query.Number("year"));
-        return new(new AttendanceParameters(filter, query.Problem));
+        AttendanceFilter filter = new(query.ReadSelection(rules), query.ReadInteger("year"));
+        return new(new AttendanceParameters(filter, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(rules, "start");
-        builder.Takes("year", "Only activities that began in this year, in the time zone Europe/Oslo.", typeof(int));
+        builder.DocumentSelectionAndEnableCache(rules, "start");
+        builder.TakesQueryParameter("year", "Only activities that began in this year, in the time zone Europe/Oslo.", typeof(int));
     }
 }

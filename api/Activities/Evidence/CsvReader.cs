@@ -9,18 +9,18 @@ namespace NetworkBackend.Api.Evidence;
 /// <summary>The program for which a CSV file is written.</summary>
 /// <param name="IsExcel">True for Excel with Norwegian settings, false for RFC 4180.</param>
 /// <param name="Problem">The validation error; null if the request is valid.</param>
-internal sealed record CsvReader(bool IsExcel, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record CsvReader(bool IsExcel, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     private static readonly string[] programs = ["excel"];
 
     public static ValueTask<CsvReader?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new CsvReader(query.OneOf("for", programs) is not null, query.Problem));
+        return new(new CsvReader(query.ReadOneOf("for", programs) is not null, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesWord(
+        builder.TakesOneOf(
             "for",
             "excel returns a file for Excel with Norwegian settings: semicolons, a byte order mark and Norwegian headings.",
             programs

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Evidence;
 
 internal static class EvidenceApiRules
 {
-    public static ApiRule Csv =>
+    public static ApiRule CsvFormat =>
         new(
             [EvidenceOperations.GetAttendanceFile, ActivityOperations.GetDoorList],
             """

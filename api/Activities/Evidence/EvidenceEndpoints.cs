@@ -50,22 +50,22 @@ internal sealed class EvidenceEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/evidence").Under(Chapter);
-        group.MapMethods("/attendance", Endpoints.Read, Attendance).Is(EvidenceOperations.GetAttendance);
-        group.MapMethods("/attendance.csv", Endpoints.Read, AttendanceFile).Is(EvidenceOperations.GetAttendanceFile).AnswersFile(CsvFile.MediaType);
+        var group = routes.V1.MapGroup("/evidence").InChapter(Chapter);
+        group.MapMethods("/attendance", Endpoints.ReadMethods, GetAttendance).WithOperation(EvidenceOperations.GetAttendance);
+        group.MapMethods("/attendance.csv", Endpoints.ReadMethods, GetAttendanceCsv).WithOperation(EvidenceOperations.GetAttendanceFile).ProducesFile(CsvFile.MediaType);
     }
 
-    private static async Task<ApiResult<AttendanceResponse>> Attendance(
+    private static async Task<ApiResult<AttendanceResponse>> GetAttendance(
         AttendanceParameters parameters,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
         var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(parameters.Filter, cancellation));
-        return await NoSuchCentre(counts, parameters, grains, cancellation) is { } problem ? problem : counts;
+        return await CheckCentreExists(counts, parameters, grains, cancellation) is { } problem ? problem : counts;
     }
 
-    private static async Task<FileResult> AttendanceFile(
+    private static async Task<FileResult> GetAttendanceCsv(
         AttendanceParameters parameters,
         CsvReader reader,
         IGrainFactory grains,
@@ -73,14 +73,14 @@ internal sealed class EvidenceEndpoints : IEndpoints
     )
     {
         var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(parameters.Filter, cancellation));
-        if (await NoSuchCentre(counts, parameters, grains, cancellation) is { } problem)
+        if (await CheckCentreExists(counts, parameters, grains, cancellation) is { } problem)
         {
             return problem;
         }
 
         var content = reader.IsExcel
-            ? CsvFile.ForExcel(headings, counts.Items.Select(it => Row(it, SiteWords.Bokmal.Of(it.Kind))))
-            : CsvFile.Of(columns, counts.Items.Select(it => Row(it, EnumNames.Of(it.Kind))));
+            ? CsvFile.ForExcel(headings, counts.Items.Select(it => ToCsvRow(it, SiteWords.Bokmal.Of(it.Kind))))
+            : CsvFile.Of(columns, counts.Items.Select(it => ToCsvRow(it, EnumNames.Of(it.Kind))));
         return new(
             content,
             CsvFile.MediaType,
@@ -93,7 +93,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
     }
 
     /// <summary>Refuses member organisations, which do not organise activities. An empty result would look as if nobody had attended.</summary>
-    private static async Task<Problem?> NoSuchCentre(
+    private static async Task<Problem?> CheckCentreExists(
         AttendanceResponse counts,
         AttendanceParameters parameters,
         IGrainFactory grains,
@@ -111,7 +111,7 @@ internal sealed class EvidenceEndpoints : IEndpoints
         return centre.Refusal?.ToProblem();
     }
 
-    private static object[] Row(AttendanceRecord record, string kind) =>
+    private static object[] ToCsvRow(AttendanceRecord record, string kind) =>
         [
             record.Centre.Value,
             record.Name,

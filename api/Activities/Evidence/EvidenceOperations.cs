@@ -6,8 +6,8 @@ namespace NetworkBackend.Api.Evidence;
 /// <summary>The operations of attendance statistics.</summary>
 internal static class EvidenceOperations
 {
-    public static Operation GetAttendance { get; } = Operation.Read(
+    public static Operation GetAttendance { get; } = Operation.CreateRead(
         "getAttendance", "Returns the number of activities and participants, by centre, year and kind.") with { Cost = RequestCosts.Page };
-    public static Operation GetAttendanceFile { get; } = Operation.Read(
+    public static Operation GetAttendanceFile { get; } = Operation.CreateRead(
         "getAttendanceFile", "Returns the attendance statistics as CSV.") with { Cost = RequestCosts.Page };
 }

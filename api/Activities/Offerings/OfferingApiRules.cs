@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Offerings;
 
 internal static class OfferingApiRules
 {
-    public static ApiRule Subscriptions =>
+    public static ApiRule CalendarSubscriptions =>
         new(
             [OfferingOperations.GetCalendarOfOffering],
             """
@@ -13,7 +13,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Changes =>
+    public static ApiRule PutAndPatch =>
         new(
             [OfferingOperations.ChangeOffering, OfferingOperations.PatchOffering],
             """
@@ -32,7 +32,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Duplicates =>
+    public static ApiRule RefusingDuplicates =>
         new(
             [OfferingOperations.CreateOffering],
             """
@@ -42,7 +42,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Ended =>
+    public static ApiRule ChangingAnEndedOffering =>
         new(
             [OfferingOperations.EndOffering, OfferingOperations.PatchOffering, OfferingOperations.RedactOffering],
             """
@@ -52,7 +52,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Networks =>
+    public static ApiRule ShownInDefaultsToNetworks =>
         new(
             [OfferingOperations.CreateOffering, OfferingOperations.ChangeOffering],
             """
@@ -61,7 +61,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Counts =>
+    public static ApiRule AttendanceCounts =>
         new(
             [OfferingOperations.PutOfferingDate],
             """
@@ -70,7 +70,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Address =>
+    public static ApiRule LocationAndAddress =>
         new(
             [OfferingOperations.CreateOffering],
             """
@@ -81,7 +81,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule Period =>
+    public static ApiRule ListingDates =>
         new(
             [OfferingOperations.ListOfferingDates],
             """
@@ -90,7 +90,7 @@ internal static class OfferingApiRules
             """
         );
 
-    public static ApiRule SingleDates =>
+    public static ApiRule ChangingSingleDates =>
         new(
             [OfferingOperations.PutOfferingDate],
             """

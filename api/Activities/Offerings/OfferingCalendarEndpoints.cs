@@ -23,13 +23,13 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.Files.MapGroup("/calendars").Under(CalendarEndpoints.Chapter);
-        group.MapMethods("/offerings/{id}.ics", Endpoints.Read, Of).Is(OfferingOperations.GetCalendarOfOffering).AnswersFile(MediaType);
-        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre).Is(OfferingOperations.GetCalendarOfOfferings)
-            .AnswersFile(MediaType).Cached();
+        var group = routes.Files.MapGroup("/calendars").InChapter(CalendarEndpoints.Chapter);
+        group.MapMethods("/offerings/{id}.ics", Endpoints.ReadMethods, GetOfferingCalendar).WithOperation(OfferingOperations.GetCalendarOfOffering).ProducesFile(MediaType);
+        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.ReadMethods, GetCentreCalendar).WithOperation(OfferingOperations.GetCalendarOfOfferings)
+            .ProducesFile(MediaType).WithResponseCache();
     }
 
-    private static async Task<FileResult> Of(
+    private static async Task<FileResult> GetOfferingCalendar(
         OfferingId id,
         CalendarLanguage language,
         IGrainFactory grains,
@@ -39,15 +39,15 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         var calendar = await grains.AgendaQueries.Calendar(id, cancellation);
         if (calendar.Succeeded)
         {
-            return File(language, "avtale", [calendar.Value]);
+            return BuildCalendarFile(language, "avtale", [calendar.Value]);
         }
 
         // After an error, calendar programs keep their last copy.
         var mayHaveSubscribers = await grains.Offering(id).HasBeenPublic(cancellation);
-        return mayHaveSubscribers ? File(language, "avtale", []) : calendar.Refusal.ToProblem();
+        return mayHaveSubscribers ? BuildCalendarFile(language, "avtale", []) : calendar.Refusal.ToProblem();
     }
 
-    private static async Task<FileResult> OfCentre(
+    private static async Task<FileResult> GetCentreCalendar(
         OrganisationId id,
         CalendarLanguage language,
         IGrainFactory grains,
@@ -56,35 +56,35 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     {
         var centre = await grains.Centre(id).Get(cancellation);
         return centre.Succeeded
-            ? File(language, "avtaler", await grains.AgendaQueries.Calendar(id, cancellation))
+            ? BuildCalendarFile(language, "avtaler", await grains.AgendaQueries.Calendar(id, cancellation))
             : centre.Refusal.ToProblem();
     }
 
-    private static FileResult File(CalendarLanguage language, string fileName, IEnumerable<OfferingCalendar> offerings)
+    private static FileResult BuildCalendarFile(CalendarLanguage language, string fileName, IEnumerable<OfferingCalendar> offerings)
     {
         var words = language.Words;
         CalendarHead head = new(words["Avtaler", "Avtalar", "Appointments"], language.Source, words.Language, refresh)
         {
             Restored = language.Restored,
         };
-        var content = CalendarFile.Of(head, offerings.SelectMany(it => Entries(it, words)));
+        var content = CalendarFile.Write(head, offerings.SelectMany(it => EntriesOf(it, words)));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 
     /// <summary>One entry for each time that returns, and one for each date that differs. Without its reason, which can name the group.</summary>
-    internal static IEnumerable<CalendarEntry> Entries(OfferingCalendar calendar, SiteWords words)
+    internal static IEnumerable<CalendarEntry> EntriesOf(OfferingCalendar calendar, SiteWords words)
     {
         foreach (var series in calendar.Series)
         {
             var part = series.Number.ToString(CultureInfo.InvariantCulture);
-            yield return Entry(calendar, words, part, series.Starts, series.Ends, calendar.State) with
+            yield return CreateEntry(calendar, words, part, series.Starts, series.Ends, calendar.State) with
             {
-                Rule = RuleOf(series),
+                Rule = RecurrenceRuleOf(series),
                 Without = series.Without,
             };
             foreach (var date in series.Differing)
             {
-                yield return Entry(calendar, words, part, date.Starts, date.Ends, date.State) with
+                yield return CreateEntry(calendar, words, part, date.Starts, date.Ends, date.State) with
                 {
                     InsteadOf = date.Starts,
                 };
@@ -93,7 +93,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
 
         foreach (var date in calendar.Others)
         {
-            yield return Entry(
+            yield return CreateEntry(
                 calendar,
                 words,
                 date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture),
@@ -104,7 +104,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         }
     }
 
-    private static CalendarEntry Entry(
+    private static CalendarEntry CreateEntry(
         OfferingCalendar calendar,
         SiteWords words,
         string part,
@@ -117,22 +117,22 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         var place = calendar.Offering.Facts.Place;
         return new CalendarEntry(
             Uid: $"{offering.Id}-{part}@offerings.network-backend",
-            Sequence: CalendarEntry.SequenceAt(calendar.Modified),
+            Sequence: CalendarEntry.SequenceNumberAt(calendar.Modified),
             Status: CalendarStatus.Confirmed,
             Starts: starts,
             Ends: ends,
             Created: offering.Changed,
             Modified: calendar.Modified,
-            Title: TitleOf(offering.Facts.Kind, words),
+            Title: DiscreetTitleOf(offering.Facts.Kind, words),
             Language: words.Language,
             Description: null,
             Place: string.Join(", ", new[] { place.Venue, place.Address, place.Town }.OfType<string>()),
             Url: null,
             Kind: null
-        ).In(state, words);
+        ).WithState(state, words);
     }
 
-    private static string TitleOf(OfferingKind kind, SiteWords words) =>
+    private static string DiscreetTitleOf(OfferingKind kind, SiteWords words) =>
         kind switch
         {
             OfferingKind.SelfHelpGroup or OfferingKind.OpenGroup => words["Gruppe", "Gruppe", "Group"],
@@ -142,7 +142,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         };
 
     /// <summary>The rule of RFC 5545, section 3.3.10.</summary>
-    private static string RuleOf(OfferingSeries series)
+    private static string RecurrenceRuleOf(OfferingSeries series)
     {
         var time = series.Time;
         var week = time.OfMonth switch
@@ -153,7 +153,7 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         };
         var days = string.Join(',', time.Days.Select(it => $"{week}{it.ToString()[..2].ToUpperInvariant()}"));
         var every = time.Every == 1 ? "" : $";INTERVAL={time.Every}";
-        var until = series.Until is { } last ? $";UNTIL={OsloTimes.Utc(last)}" : "";
+        var until = series.Until is { } last ? $";UNTIL={OsloTimes.FormatUtc(last)}" : "";
         return $"FREQ={(time.OfMonth is null ? "WEEKLY" : "MONTHLY")}{every};BYDAY={days}{until}";
     }
 }

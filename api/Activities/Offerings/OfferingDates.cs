@@ -16,7 +16,7 @@ namespace NetworkBackend.Api.Offerings;
 /// <summary>The days and the place of a list of dates.</summary>
 /// <param name="Selection">What is asked for; null if the request has a problem.</param>
 internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private const int MostDays = 62;
@@ -28,24 +28,24 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
         "`to` must be `from` or later, at most two months later, and before the year 9998."
     );
 
-    public Problem? Problem => Page.AgendaProblem ?? (Selection is null ? tooLong : null);
+    public Problem? Problem => Page.QueryOrCursorProblem ?? (Selection is null ? tooLong : null);
 
     public static ValueTask<OfferingDatesFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var days = query.Days(http, MostDays);
+        var days = query.ReadAgendaSelection(http, MostDays);
         return new(
             new OfferingDatesFilter(
                 days is null ? null : days with { Part = AgendaPart.Offerings },
-                query.Page(usual: MostDates, largest: MostDates)
+                query.ReadPage(usual: MostDates, largest: MostDates)
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesAgenda(from: "Default: today.", to: "At most two months later. Default: a week.");
-        builder.TakesPage(MostDates, MostDates);
+        builder.DocumentAgendaParameters(from: "Default: today.", to: "At most two months later. Default: a week.");
+        builder.TakesPagination(MostDates, MostDates);
     }
 }
 

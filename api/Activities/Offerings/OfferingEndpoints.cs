@@ -27,26 +27,26 @@ internal sealed class OfferingEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Offerings", "What centres have every week: self-help groups, drop-ins, open groups, peers and courses.");
 
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<OfferingView>(9, OfferingView.Changes, OfferingResponse.Of);
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/offerings").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(OfferingOperations.ListOfferings);
-        group.MapPost("", Create).Is(OfferingOperations.CreateOffering);
-        group.MapMethods("/dates", Endpoints.Read, Dates).Is(OfferingOperations.ListOfferingDates);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(OfferingOperations.GetOffering);
-        group.MapPut("/{id}", Change).Is(OfferingOperations.ChangeOffering);
-        group.MapPatch("/{id}", Patch).Is(OfferingOperations.PatchOffering);
-        group.MapPost("/{id}/publish", Publish).Is(OfferingOperations.PublishOffering);
-        group.MapPost("/{id}/pause", Pause).Is(OfferingOperations.PauseOffering);
-        group.MapPost("/{id}/end", End).Is(OfferingOperations.EndOffering);
-        group.MapPost("/{id}/redactions", Redact).Is(OfferingOperations.RedactOffering);
-        group.MapPost("/{id}/check", Check).Is(OfferingOperations.CheckOffering);
-        group.MapPost("/{id}/hosts/{centre}", AnswerAsHost).Is(OfferingOperations.AnswerAsHost);
-        group.MapPut("/{id}/dates/{date}", PutDate).Is(OfferingOperations.PutOfferingDate);
-        group.MapDelete("/{id}/dates/{date}", DeleteDate).Is(OfferingOperations.DeleteOfferingDate);
+        var group = routes.V1.MapGroup("/offerings").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(OfferingOperations.ListOfferings);
+        group.MapPost("", Create).WithOperation(OfferingOperations.CreateOffering);
+        group.MapMethods("/dates", Endpoints.ReadMethods, ListDates).WithOperation(OfferingOperations.ListOfferingDates);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(OfferingOperations.GetOffering);
+        group.MapPut("/{id}", Replace).WithOperation(OfferingOperations.ChangeOffering);
+        group.MapPatch("/{id}", Patch).WithOperation(OfferingOperations.PatchOffering);
+        group.MapPost("/{id}/publish", Publish).WithOperation(OfferingOperations.PublishOffering);
+        group.MapPost("/{id}/pause", Pause).WithOperation(OfferingOperations.PauseOffering);
+        group.MapPost("/{id}/end", End).WithOperation(OfferingOperations.EndOffering);
+        group.MapPost("/{id}/redactions", Redact).WithOperation(OfferingOperations.RedactOffering);
+        group.MapPost("/{id}/check", ConfirmStillCorrect).WithOperation(OfferingOperations.CheckOffering);
+        group.MapPost("/{id}/hosts/{centre}", AnswerAsHost).WithOperation(OfferingOperations.AnswerAsHost);
+        group.MapPut("/{id}/dates/{date}", PutDate).WithOperation(OfferingOperations.PutOfferingDate);
+        group.MapDelete("/{id}/dates/{date}", RestoreDateToUsualSchedule).WithOperation(OfferingOperations.DeleteOfferingDate);
     }
 
     private static async Task<ApiResult<ListResponse<OfferingResponse>>> List(
@@ -57,22 +57,22 @@ internal sealed class OfferingEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await contexts.UnknownLocation(filter.Selection, http) is { } problem)
+        if (await contexts.CheckLocationExists(filter.Selection, http) is { } problem)
         {
             return problem;
         }
 
         var found = await grains.OfferingQueries.Select(
-            caller.ForOfferings(),
+            caller.ScopedToOfferings(),
             filter.Selection,
             filter.Page.After,
             filter.Page.Fetch,
             http.RequestAborted
         );
-        return filter.Page.Of(found, it => it.Id.Value, it => OfferingResponse.Of(filter.InLanguage(it)));
+        return filter.Page.ToListResponse(found, it => it.Id.Value, it => OfferingResponse.Of(filter.WithRequestedLanguageFirst(it)));
     }
 
-    private static async Task<ApiResult<OfferingDatesResponse>> Dates(
+    private static async Task<ApiResult<OfferingDatesResponse>> ListDates(
         OfferingDatesFilter filter,
         SelectionContexts contexts,
         IGrainFactory grains,
@@ -80,19 +80,19 @@ internal sealed class OfferingEndpoints : IEndpoints
     )
     {
         var selection = filter.Selection!.Selection;
-        var at = await contexts.Of(selection, http);
-        if (SelectionContexts.Unknown(selection, at, name => name == "place" ? noSuchPlace : null) is { } problem)
+        var at = await contexts.LoadSiteContext(selection, http);
+        if (SelectionContexts.CheckNamedItemsExist(selection, at, name => name == "place" ? noSuchPlace : null) is { } problem)
         {
             return problem;
         }
 
         var agenda = await grains.AgendaQueries.Read(
             filter.Selection,
-            filter.Page.AfterOccurrence,
+            filter.Page.OccurrenceCursor,
             filter.Page.Limit,
             http.RequestAborted
         );
-        return OfferingDatesResponse.Of(agenda, filter.Page.NextOf(agenda), selection.Language);
+        return OfferingDatesResponse.Of(agenda, filter.Page.NextPageUrlOf(agenda), selection.Language);
     }
 
     private static async Task<ApiResult<OfferingResponse>> Create(
@@ -111,7 +111,7 @@ internal sealed class OfferingEndpoints : IEndpoints
             body = body with { ShownIn = [.. body.Networks.Intersect(permitted)] };
         }
 
-        var created = await Written(body, () =>
+        var created = await ValidateAndWrite(body, () =>
             refuseDuplicate.IsOn
                 ? grains
                     .OfferingImport(body.Owner)
@@ -126,9 +126,9 @@ internal sealed class OfferingEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Offering(id).Get(caller.ForOfferings(), cancellation)).ToResult(OfferingResponse.Of);
+    ) => (await grains.Offering(id).Get(caller.ScopedToOfferings(), cancellation)).ToResult(OfferingResponse.Of);
 
-    private static async Task<ApiResult<OfferingResponse>> Change(
+    private static async Task<ApiResult<OfferingResponse>> Replace(
         OfferingId id,
         Write<OfferingChange> write,
         IGrainFactory grains,
@@ -146,13 +146,13 @@ internal sealed class OfferingEndpoints : IEndpoints
         if (
             stored is not null
             && (command.Expected ?? stored.Version) == stored.Version
-            && body.Fixed(stored) is var (field, error)
+            && body.FindImmutableFieldError(stored) is var (field, error)
         )
         {
-            return GatewayProblems.Shape.With([new(field, [error])]);
+            return GatewayProblems.Shape.WithErrors([new(field, [error])]);
         }
 
-        return await Written(body, () =>
+        return await ValidateAndWrite(body, () =>
             body.Exceptions is null
                 ? offering.ChangeSeries(command, body.ToFacts(), cancellation)
                 : offering.Change(command, body.ToFacts(), cancellation)
@@ -165,14 +165,14 @@ internal sealed class OfferingEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        MergePatches.Apply(
+        MergePatches.ApplyAsPut(
             write.Command,
             () => grains.Offering(id).Get(write.Command.By, cancellation),
             OfferingResponse.Of,
             (Command command, OfferingChange current) =>
             {
                 var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
-                return Written(body, () => grains.Offering(id).Correct(command, body.ToFacts(), cancellation));
+                return ValidateAndWrite(body, () => grains.Offering(id).Correct(command, body.ToFacts(), cancellation));
             }
         );
 
@@ -192,23 +192,23 @@ internal sealed class OfferingEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Move(id, OfferingState.Published, write, grains, cancellation);
+    ) => MoveToState(id, OfferingState.Published, write, grains, cancellation);
 
     private static Task<ApiResult<OfferingResponse>> Pause(
         OfferingId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Move(id, OfferingState.Paused, write, grains, cancellation);
+    ) => MoveToState(id, OfferingState.Paused, write, grains, cancellation);
 
     private static Task<ApiResult<OfferingResponse>> End(
         OfferingId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Move(id, OfferingState.Ended, write, grains, cancellation);
+    ) => MoveToState(id, OfferingState.Ended, write, grains, cancellation);
 
-    private static async Task<ApiResult<OfferingResponse>> Check(
+    private static async Task<ApiResult<OfferingResponse>> ConfirmStillCorrect(
         OfferingId id,
         Write<Nothing> write,
         IGrainFactory grains,
@@ -235,18 +235,18 @@ internal sealed class OfferingEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (DayAttribute.Read(date) is not { } day)
+        if (DayAttribute.ParseOrNull(date) is not { } day)
         {
             return noSuchDay;
         }
 
         if (write.Body.Came is not { } people)
         {
-            var changed = await grains.Offering(id).ChangeDate(write.Command, write.Body.On(day), cancellation);
+            var changed = await grains.Offering(id).ChangeDate(write.Command, write.Body.ToWeeklyException(day), cancellation);
             return changed.ToResult(OfferingResponse.Of);
         }
 
-        if (!write.Body.IsCount)
+        if (!write.Body.IsOnlyAttendanceCount)
         {
             return countAlone;
         }
@@ -255,18 +255,18 @@ internal sealed class OfferingEndpoints : IEndpoints
         return counted.ToResult(OfferingResponse.Of);
     }
 
-    private static async Task<ApiResult<OfferingResponse>> DeleteDate(
+    private static async Task<ApiResult<OfferingResponse>> RestoreDateToUsualSchedule(
         OfferingId id,
         string date,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        DayAttribute.Read(date) is not { } day
+        DayAttribute.ParseOrNull(date) is not { } day
             ? noSuchDay
             : (await grains.Offering(id).RestoreDate(write.Command, day, cancellation)).ToResult(OfferingResponse.Of);
 
-    private static async Task<ApiResult<OfferingResponse>> Move(
+    private static async Task<ApiResult<OfferingResponse>> MoveToState(
         OfferingId id,
         OfferingState to,
         Write<Nothing> write,
@@ -275,19 +275,19 @@ internal sealed class OfferingEndpoints : IEndpoints
     ) => (await grains.Offering(id).Move(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
 
     /// <summary>Writes an offering. A problem with its times names the field.</summary>
-    private static async Task<ApiResult<OfferingResponse>> Written(
+    private static async Task<ApiResult<OfferingResponse>> ValidateAndWrite(
         OfferingFields body,
         Func<Task<Outcome<OfferingView>>> write
     )
     {
-        if (WeeklyErrors.OfDays(body.Days()) is { } problem)
+        if (WeeklyErrors.CheckDaysExist(body.FieldsWithDays()) is { } problem)
         {
             return problem;
         }
 
         var outcome = await write();
         var answer = outcome.ToResult(OfferingResponse.Of);
-        return answer with { Problem = answer.Problem.Named(outcome.Refusal) };
+        return answer with { Problem = answer.Problem.WithRefusedField(outcome.Refusal) };
     }
 
     private static readonly Problem countAlone = new(

@@ -11,7 +11,7 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Offerings;
 
 /// <summary>The selection and page of a list of offerings.</summary>
-internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = new(
         "centre",
@@ -32,22 +32,22 @@ internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBou
     public static ValueTask<OfferingListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new OfferingListFilter(query.Selection(rules), query.Page()));
+        return new(new OfferingListFilter(query.ReadSelection(rules), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(
+        builder.DocumentSelectionAndEnableCache(
             rules,
             dated: "",
             ("centre", "Staff also see their own centre's drafts."),
             ("lang", "That text comes first.")
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 
     /// <summary>An offering with the requested text first.</summary>
-    public OfferingView InLanguage(OfferingView offering) =>
+    public OfferingView WithRequestedLanguageFirst(OfferingView offering) =>
         offering with
         {
             Facts = offering.Facts with

@@ -86,7 +86,7 @@ internal abstract partial record OfferingFields : WeeklyRequest
     [Day]
     public string? Checked { get; init; }
 
-    public override IEnumerable<(string Field, string? Day)> Days() => base.Days().Append(("$.checked", Checked));
+    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() => base.FieldsWithDays().Append(("$.checked", Checked));
 
     public OfferingFacts ToFacts() =>
         AddTextsTo(
@@ -97,11 +97,11 @@ internal abstract partial record OfferingFields : WeeklyRequest
                 ForWhom,
                 Languages,
                 Price,
-                Week(),
+                ToWeeklyTimes(),
                 Access,
                 AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities, Location?.ToLocation())),
                 FirstTime,
-                DayAttribute.Read(Checked),
+                DayAttribute.ParseOrNull(Checked),
                 Audience == Audience.Members ? Networks : null,
                 ShownIn: ShownIn
             )
@@ -134,7 +134,7 @@ internal sealed record OfferingChange : OfferingFields
     public ImmutableArray<OfferingCountRecord> Came { get; init; } = [];
 
     /// <summary>The field that asks for a change which this request cannot make, and what to do instead; null for none.</summary>
-    public (string Field, string Error)? Fixed(OfferingView stored)
+    public (string Field, string Error)? FindImmutableFieldError(OfferingView stored)
     {
         if (Id is { } id && id != stored.Id)
         {
@@ -207,9 +207,9 @@ internal sealed record OfferingDateChange
 
     /// <summary>True if it only says how many people came.</summary>
     [JsonIgnore]
-    public bool IsCount => Came is not null && Times.IsEmpty && Reason is null && !DespiteClosing;
+    public bool IsOnlyAttendanceCount => Came is not null && Times.IsEmpty && Reason is null && !DespiteClosing;
 
-    public WeeklyException On(DateOnly day) =>
+    public WeeklyException ToWeeklyException(DateOnly day) =>
         new(
             day,
             null,
@@ -260,7 +260,7 @@ internal sealed partial record OfferingResponse(
     DateTimeOffset Changed,
     ImmutableArray<OfferingYearRecord> Years,
     ImmutableArray<OfferingCountRecord> Came
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -309,7 +309,7 @@ internal sealed partial record OfferingResponse(
             DayAttribute.WriteOrNull(facts.Checked),
             view.Changed,
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
-            [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))]
+            [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.FormatDay(count.Day), count.People))]
         )
         {
             Tag = EntityTag.Of(view.Version),

@@ -7,19 +7,19 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Offerings;
 
 /// <summary>Whether an offering that the centre has already is refused.</summary>
-internal sealed record RefuseDuplicate(bool IsOn, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record RefuseDuplicate(bool IsOn, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<RefuseDuplicate?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var isOn = query.Word<YesOrNo>("refuseDuplicate") == YesOrNo.True;
-        return new(new RefuseDuplicate(isOn, query.Problem));
+        var isOn = query.ReadEnum<BooleanParameter>("refuseDuplicate") == BooleanParameter.True;
+        return new(new RefuseDuplicate(isOn, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes(
+        builder.TakesQueryParameter(
             "refuseDuplicate",
             "true refuses the request if the centre has an offering with this title, town and schedule.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
 }

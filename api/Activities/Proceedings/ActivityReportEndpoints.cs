@@ -11,21 +11,21 @@ internal static class ActivityReportEndpoints
     // csharpier-ignore
     public static void MapReports(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/report.md", Endpoints.Read, new Report(ActivityFileFormat.Markdown).Give).Is(ProceedingsOperations.ReportMarkdown)
-            .AnswersFile(DocumentTypes.Markdown);
-        group.MapMethods("/{id}/report.html", Endpoints.Read, new Report(ActivityFileFormat.Html).Give).Is(ProceedingsOperations.ReportHtml)
-            .AnswersFile(DocumentTypes.Html);
-        group.MapMethods("/{id}/report.docx", Endpoints.Read, new Report(ActivityFileFormat.Docx).Give).Is(ProceedingsOperations.ReportDocx)
-            .AnswersFile(DocumentTypes.Docx);
+        group.MapMethods("/{id}/report.md", Endpoints.ReadMethods, new Report(ActivityFileFormat.Markdown).Download).WithOperation(ProceedingsOperations.ReportMarkdown)
+            .ProducesFile(DocumentMediaTypes.Markdown);
+        group.MapMethods("/{id}/report.html", Endpoints.ReadMethods, new Report(ActivityFileFormat.Html).Download).WithOperation(ProceedingsOperations.ReportHtml)
+            .ProducesFile(DocumentMediaTypes.Html);
+        group.MapMethods("/{id}/report.docx", Endpoints.ReadMethods, new Report(ActivityFileFormat.Docx).Download).WithOperation(ProceedingsOperations.ReportDocx)
+            .ProducesFile(DocumentMediaTypes.Docx);
     }
 
     private sealed record Report(ActivityFileFormat Format)
     {
-        public async Task<FileResult> Give(
+        public async Task<FileResult> Download(
             ActivityId id,
             Caller caller,
             IGrainFactory grains,
             CancellationToken cancellation
-        ) => (await grains.Proceedings(id).Report(caller.ForActivities(), Format, cancellation)).ToResult(id.Value);
+        ) => (await grains.Proceedings(id).Report(caller.ScopedToActivities(), Format, cancellation)).ToResult(id.Value);
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Proceedings;
 
 internal static class ProceedingsApiRules
 {
-    public static ApiRule Readers =>
+    public static ApiRule ReadPermissions =>
         new(
             [
                 ProceedingsOperations.GetMinutes,
@@ -22,7 +22,7 @@ internal static class ProceedingsApiRules
             """
         );
 
-    public static ApiRule Redaction =>
+    public static ApiRule RedactedVersionsAreGone =>
         new(
             [
                 ProceedingsOperations.RedactMinutes,
@@ -34,7 +34,7 @@ internal static class ProceedingsApiRules
             """
         );
 
-    public static ApiRule Writing =>
+    public static ApiRule WritePreconditions =>
         new(
             [ProceedingsOperations.PutMinutes, ProceedingsOperations.PutQuestion, ProceedingsOperations.PutTable],
             """

@@ -26,34 +26,34 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/activities").Under(Chapter);
-        group.MapMethods("/{id}/groupwork", Endpoints.Read, GroupWork).Is(ProceedingsOperations.ListGroupWork);
-        group.MapMethods(Question, Endpoints.Read, GetQuestion).Is(ProceedingsOperations.GetQuestion);
-        group.MapPut(Question, PutQuestion).Is(ProceedingsOperations.PutQuestion);
-        group.MapMethods($"{Question}/versions", Endpoints.Read, QuestionVersions).Is(ProceedingsOperations.ListQuestionVersions);
-        group.MapMethods(Question + OfVersion, Endpoints.Read, QuestionVersion).Is(ProceedingsOperations.GetQuestionVersion);
-        group.MapPost($"{Question}/redactions", RedactQuestion).Is(ProceedingsOperations.RedactQuestion);
-        group.MapMethods(Table, Endpoints.Read, GetTable).Is(ProceedingsOperations.GetTable);
-        group.MapPut(Table, PutTable).Is(ProceedingsOperations.PutTable);
-        group.MapMethods($"{Table}/versions", Endpoints.Read, TableVersions).Is(ProceedingsOperations.ListTableVersions);
-        group.MapMethods(Table + OfVersion, Endpoints.Read, TableVersion).Is(ProceedingsOperations.GetTableVersion);
-        group.MapPost($"{Table}/redactions", RedactTable).Is(ProceedingsOperations.RedactTable);
-        group.MapMethods("/{id}/minutes", Endpoints.Read, GetMinutes).Is(ProceedingsOperations.GetMinutes);
-        group.MapPut("/{id}/minutes", PutMinutes).Is(ProceedingsOperations.PutMinutes);
-        group.MapMethods("/{id}/minutes/versions", Endpoints.Read, MinutesVersions).Is(ProceedingsOperations.ListMinutesVersions);
-        group.MapMethods("/{id}/minutes" + OfVersion, Endpoints.Read, MinutesVersion).Is(ProceedingsOperations.GetMinutesVersion);
-        group.MapPost("/{id}/minutes/redactions", RedactMinutes).Is(ProceedingsOperations.RedactMinutes);
-        group.MapPost("/{id}/minutes/agree", Agree).Is(ProceedingsOperations.AgreeToMinutes);
+        var group = routes.V1.MapGroup("/activities").InChapter(Chapter);
+        group.MapMethods("/{id}/groupwork", Endpoints.ReadMethods, GetGroupWork).WithOperation(ProceedingsOperations.ListGroupWork);
+        group.MapMethods(Question, Endpoints.ReadMethods, GetQuestion).WithOperation(ProceedingsOperations.GetQuestion);
+        group.MapPut(Question, PutQuestion).WithOperation(ProceedingsOperations.PutQuestion);
+        group.MapMethods($"{Question}/versions", Endpoints.ReadMethods, ListQuestionVersions).WithOperation(ProceedingsOperations.ListQuestionVersions);
+        group.MapMethods(Question + OfVersion, Endpoints.ReadMethods, GetQuestionVersion).WithOperation(ProceedingsOperations.GetQuestionVersion);
+        group.MapPost($"{Question}/redactions", RedactQuestion).WithOperation(ProceedingsOperations.RedactQuestion);
+        group.MapMethods(Table, Endpoints.ReadMethods, GetTable).WithOperation(ProceedingsOperations.GetTable);
+        group.MapPut(Table, PutTable).WithOperation(ProceedingsOperations.PutTable);
+        group.MapMethods($"{Table}/versions", Endpoints.ReadMethods, ListTableVersions).WithOperation(ProceedingsOperations.ListTableVersions);
+        group.MapMethods(Table + OfVersion, Endpoints.ReadMethods, GetTableVersion).WithOperation(ProceedingsOperations.GetTableVersion);
+        group.MapPost($"{Table}/redactions", RedactTable).WithOperation(ProceedingsOperations.RedactTable);
+        group.MapMethods("/{id}/minutes", Endpoints.ReadMethods, GetMinutes).WithOperation(ProceedingsOperations.GetMinutes);
+        group.MapPut("/{id}/minutes", PutMinutes).WithOperation(ProceedingsOperations.PutMinutes);
+        group.MapMethods("/{id}/minutes/versions", Endpoints.ReadMethods, ListMinutesVersions).WithOperation(ProceedingsOperations.ListMinutesVersions);
+        group.MapMethods("/{id}/minutes" + OfVersion, Endpoints.ReadMethods, GetMinutesVersion).WithOperation(ProceedingsOperations.GetMinutesVersion);
+        group.MapPost("/{id}/minutes/redactions", RedactMinutes).WithOperation(ProceedingsOperations.RedactMinutes);
+        group.MapPost("/{id}/minutes/agree", AgreeToMinutes).WithOperation(ProceedingsOperations.AgreeToMinutes);
         group.MapReports();
     }
 
-    private static async Task<ApiResult<GroupWorkResponse>> GroupWork(
+    private static async Task<ApiResult<GroupWorkResponse>> GetGroupWork(
         ActivityId id,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        (await grains.Proceedings(id).GroupWork(caller.ForActivities(), cancellation)).ToResult(GroupWorkResponse.From);
+        (await grains.Proceedings(id).GroupWork(caller.ScopedToActivities(), cancellation)).ToResult(GroupWorkResponse.From);
 
     private static async Task<ApiResult<QuestionResponse>> GetQuestion(
         ActivityId id,
@@ -64,7 +64,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     )
     {
         var part = PartId.OfQuestion(question);
-        var outcome = await grains.Proceedings(id).Get(caller.ForActivities(), part, version: null, cancellation);
+        var outcome = await grains.Proceedings(id).Get(caller.ScopedToActivities(), part, version: null, cancellation);
         return outcome.ToResult(QuestionResponse.From);
     }
 
@@ -74,25 +74,25 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Write<QuestionRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Put(write, id, PartId.OfQuestion(question), write.Body.ToText, QuestionResponse.From, grains, cancellation);
+    ) => PutPart(write, id, PartId.OfQuestion(question), write.Body.ToText, QuestionResponse.From, grains, cancellation);
 
-    private static Task<ApiResult<ListResponse<PartVersionResponse>>> QuestionVersions(
+    private static Task<ApiResult<ListResponse<PartVersionResponse>>> ListQuestionVersions(
         ActivityId id,
         int question,
         Page page,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Versions(id, PartId.OfQuestion(question), page, caller, grains, cancellation);
+    ) => ListPartVersions(id, PartId.OfQuestion(question), page, caller, grains, cancellation);
 
-    private static Task<ApiResult<PartResponse>> QuestionVersion(
+    private static Task<ApiResult<PartResponse>> GetQuestionVersion(
         ActivityId id,
         int question,
         int version,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Version(id, PartId.OfQuestion(question), version, caller, grains, cancellation);
+    ) => GetPartVersion(id, PartId.OfQuestion(question), version, caller, grains, cancellation);
 
     private static async Task<ApiResult<QuestionResponse>> RedactQuestion(
         ActivityId id,
@@ -117,7 +117,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
     )
     {
         var part = PartId.OfTable(question, table);
-        var outcome = await grains.Proceedings(id).Get(caller.ForActivities(), part, version: null, cancellation);
+        var outcome = await grains.Proceedings(id).Get(caller.ScopedToActivities(), part, version: null, cancellation);
         return outcome.ToResult(TableResponse.From);
     }
 
@@ -129,7 +129,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Put(
+        PutPart(
             write,
             id,
             PartId.OfTable(question, table),
@@ -139,7 +139,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
             cancellation
         );
 
-    private static Task<ApiResult<ListResponse<PartVersionResponse>>> TableVersions(
+    private static Task<ApiResult<ListResponse<PartVersionResponse>>> ListTableVersions(
         ActivityId id,
         int question,
         int table,
@@ -147,9 +147,9 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Versions(id, PartId.OfTable(question, table), page, caller, grains, cancellation);
+    ) => ListPartVersions(id, PartId.OfTable(question, table), page, caller, grains, cancellation);
 
-    private static Task<ApiResult<PartResponse>> TableVersion(
+    private static Task<ApiResult<PartResponse>> GetTableVersion(
         ActivityId id,
         int question,
         int table,
@@ -157,7 +157,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Version(id, PartId.OfTable(question, table), version, caller, grains, cancellation);
+    ) => GetPartVersion(id, PartId.OfTable(question, table), version, caller, grains, cancellation);
 
     private static async Task<ApiResult<TableResponse>> RedactTable(
         ActivityId id,
@@ -178,30 +178,30 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Proceedings(id).Minutes(caller.ForActivities(), cancellation)).ToResult(MinutesResponse.From);
+    ) => (await grains.Proceedings(id).Minutes(caller.ScopedToActivities(), cancellation)).ToResult(MinutesResponse.From);
 
     private static Task<ApiResult<PartResponse>> PutMinutes(
         ActivityId id,
         Write<MinutesRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Put(write, id, PartId.Minutes, write.Body.ToText, PartResponse.From, grains, cancellation);
+    ) => PutPart(write, id, PartId.Minutes, write.Body.ToText, PartResponse.From, grains, cancellation);
 
-    private static Task<ApiResult<ListResponse<PartVersionResponse>>> MinutesVersions(
+    private static Task<ApiResult<ListResponse<PartVersionResponse>>> ListMinutesVersions(
         ActivityId id,
         Page page,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Versions(id, PartId.Minutes, page, caller, grains, cancellation);
+    ) => ListPartVersions(id, PartId.Minutes, page, caller, grains, cancellation);
 
-    private static Task<ApiResult<PartResponse>> MinutesVersion(
+    private static Task<ApiResult<PartResponse>> GetMinutesVersion(
         ActivityId id,
         int version,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Version(id, PartId.Minutes, version, caller, grains, cancellation);
+    ) => GetPartVersion(id, PartId.Minutes, version, caller, grains, cancellation);
 
     private static async Task<ApiResult<PartResponse>> RedactMinutes(
         ActivityId id,
@@ -215,7 +215,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         return outcome.ToResult(PartResponse.From);
     }
 
-    private static async Task<ApiResult<MinutesResponse>> Agree(
+    private static async Task<ApiResult<MinutesResponse>> AgreeToMinutes(
         ActivityId id,
         Write<AgreementRequest> write,
         IGrainFactory grains,
@@ -226,7 +226,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         return outcome.ToResult(MinutesResponse.From);
     }
 
-    private static async Task<ApiResult<PartResponse>> Version(
+    private static async Task<ApiResult<PartResponse>> GetPartVersion(
         ActivityId id,
         PartId part,
         int version,
@@ -235,11 +235,11 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var outcome = await grains.Proceedings(id).Get(caller.ForActivities(), part, version, cancellation);
+        var outcome = await grains.Proceedings(id).Get(caller.ScopedToActivities(), part, version, cancellation);
         return outcome.ToResult(PartResponse.From);
     }
 
-    private static async Task<ApiResult<ListResponse<PartVersionResponse>>> Versions(
+    private static async Task<ApiResult<ListResponse<PartVersionResponse>>> ListPartVersions(
         ActivityId id,
         PartId part,
         Page page,
@@ -255,14 +255,14 @@ internal sealed class ProceedingsEndpoints : IEndpoints
 
         var outcome = await grains
             .Proceedings(id)
-            .Versions(caller.ForActivities(), part, after, page.Fetch, cancellation);
+            .Versions(caller.ScopedToActivities(), part, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, it => it.Number.ToString(CultureInfo.InvariantCulture), PartVersionResponse.From)
+            ? page.ToListResponse(outcome.Value, it => it.Number.ToString(CultureInfo.InvariantCulture), PartVersionResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
     /// <summary>The ETag of a text is its own version, independent of the other texts.</summary>
-    private static async Task<ApiResult<TResponse>> Put<TBody, TResponse>(
+    private static async Task<ApiResult<TResponse>> PutPart<TBody, TResponse>(
         Write<TBody> write,
         ActivityId id,
         PartId part,
@@ -283,7 +283,7 @@ internal sealed class ProceedingsEndpoints : IEndpoints
         var version = (int)Math.Min(basedOn, int.MaxValue);
         var outcome = await grains.Proceedings(id).Write(command, part, version, text(), cancellation);
         var answer = outcome.ToResult(view);
-        if (!write.Creates)
+        if (!write.IsCreateOnly)
         {
             return answer;
         }

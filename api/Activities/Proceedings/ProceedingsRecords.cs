@@ -48,7 +48,7 @@ internal sealed record MinutesRequest
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The text, in Markdown. Up to 200,000 bytes as UTF-8.</summary>
@@ -119,7 +119,7 @@ internal sealed record QuestionResponse(
     int Version,
     string Hash,
     DateTimeOffset At
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag => EntityTag.Of(Version);
@@ -144,7 +144,7 @@ internal sealed record TableResponse(
     int Version,
     string Hash,
     DateTimeOffset At
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag => EntityTag.Of(Version);
@@ -227,7 +227,7 @@ internal sealed record MinutesResponse(
     int Agreed,
     int Earlier,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? YouAgreed
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag =>

@@ -7,7 +7,7 @@ internal sealed class ConnectionDrainMiddleware(RequestDelegate next, Readiness 
 {
     public Task InvokeAsync(HttpContext http)
     {
-        if (readiness.IsLeaving)
+        if (readiness.IsShuttingDown)
         {
             if (HttpProtocol.IsHttp11(http.Request.Protocol) || HttpProtocol.IsHttp10(http.Request.Protocol))
             {

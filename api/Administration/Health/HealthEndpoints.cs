@@ -18,67 +18,67 @@ internal static class HealthEndpoints
     /// <param name="connects">True if the grains run in other processes.</param>
     public static void MapHealth(this IEndpointRouteBuilder routes, bool connects)
     {
-        var group = routes.MapGroup("/health").WithMetadata(new Unlimited()).Under(Chapter);
-        Describe(
-            group.MapMethods("/live", Endpoints.Read, () => Status("live")),
+        var group = routes.MapGroup("/health").WithMetadata(new ExemptFromLimits()).InChapter(Chapter);
+        DescribeEndpoint(
+            group.MapMethods("/live", Endpoints.ReadMethods, () => ToStatusResult("live")),
             "getLive",
             "Checks that the process is running."
         );
 
         var ready = connects
-            ? group.MapMethods("/ready", Endpoints.Read, ReadyToPass)
-            : group.MapMethods("/ready", Endpoints.Read, ReadyToServe);
+            ? group.MapMethods("/ready", Endpoints.ReadMethods, GetGatewayReadiness)
+            : group.MapMethods("/ready", Endpoints.ReadMethods, GetSiloReadiness);
         ready.Add(builder =>
-            builder.TakesWord(
+            builder.TakesOneOf(
                 Allow,
                 "For load balancers: a process with its own silo also stays ready without the database, if it can show the doors.",
                 [Degraded]
             )
         );
-        Describe(
+        DescribeEndpoint(
             ready,
             "getReady",
             "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down."
         );
-        Describe(
-            group.MapMethods("/overall", Endpoints.Read, Overall),
+        DescribeEndpoint(
+            group.MapMethods("/overall", Endpoints.ReadMethods, GetOverallHealth),
             "getOverallHealth",
             "Returns 503 for trouble with the database, disk, clock, backups, erasures or e-mail. Cached for a minute."
         );
     }
 
     /// <summary>For uptime services. It needs no key, so it never says what is wrong.</summary>
-    private static async Task<IResult> Overall(TroubleWatch watch, CancellationToken cancellation)
+    private static async Task<IResult> GetOverallHealth(TroubleWatch watch, CancellationToken cancellation)
     {
-        var troubles = await watch.Read().WaitAsync(cancellation);
-        return troubles.Any(it => it.IsUrgent()) ? GatewayProblems.Unavailable : Status("healthy");
+        var troubles = await watch.GetTroubles().WaitAsync(cancellation);
+        return troubles.Any(it => it.IsUrgent()) ? GatewayProblems.Unavailable : ToStatusResult("healthy");
     }
 
     /// <summary>
     /// A gateway is ready when a silo responds, even without a database, or when it has a copy of the doors. Otherwise all gateways would be taken out of
     /// service at once, although they can say where to go.
     /// </summary>
-    private static Task<IResult> ReadyToPass(
+    private static Task<IResult> GetGatewayReadiness(
         IGrainFactory grains,
         Readiness readiness,
         DoorCopyKeeper doors,
         OutageProbe probe,
         HttpContext http
-    ) => Ready(readiness, http, grains.Installation.Present, doors.Copy is null ? null : probe);
+    ) => ProbeReadiness(readiness, http, grains.Installation.Present, doors.CurrentCopy is null ? null : probe);
 
     /// <summary>With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are told "degraded".</summary>
-    private static Task<IResult> ReadyToServe(
+    private static Task<IResult> GetSiloReadiness(
         IGrainFactory grains,
         Readiness readiness,
         DoorCopyKeeper doors,
         OutageProbe probe,
         HttpContext http
     ) =>
-        Ready(
+        ProbeReadiness(
             readiness,
             http,
             grains.Installation.Epoch,
-            doors.Copy is null || http.Request.Query[Allow] != Degraded ? null : probe
+            doors.CurrentCopy is null || http.Request.Query[Allow] != Degraded ? null : probe
         );
 
     /// <summary>Ready means that a grain responds, and that the process is not about to stop.</summary>
@@ -86,36 +86,36 @@ internal static class HealthEndpoints
     /// <param name="http">The request.</param>
     /// <param name="ask">Calls the grain.</param>
     /// <param name="probe">Says whether the site shows its copy of the doors; null if that does not count as ready.</param>
-    private static async Task<IResult> Ready(
+    private static async Task<IResult> ProbeReadiness(
         Readiness readiness,
         HttpContext http,
         Func<CancellationToken, Task> ask,
         OutageProbe? probe
     )
     {
-        if (readiness.IsLeaving || readiness.IsBeingFilled)
+        if (readiness.IsShuttingDown || readiness.IsLoadingDemo)
         {
             return GatewayProblems.Unavailable;
         }
 
         if (probe is { IsOutage: true })
         {
-            return Status(Degraded);
+            return ToStatusResult(Degraded);
         }
 
         try
         {
-            await readiness.Ask(ask).WaitAsync(http.RequestAborted);
-            return Status("ready");
+            await readiness.RunCachedProbe(ask).WaitAsync(http.RequestAborted);
+            return ToStatusResult("ready");
         }
         catch (Exception failure)
-            when (ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
+            when (ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable)
         {
-            return probe is null ? GatewayProblems.Unavailable : Status(Degraded);
+            return probe is null ? GatewayProblems.Unavailable : ToStatusResult(Degraded);
         }
     }
 
-    private static void Describe(RouteHandlerBuilder endpoint, string name, string summary) =>
+    private static void DescribeEndpoint(RouteHandlerBuilder endpoint, string name, string summary) =>
         endpoint
             .WithName(name)
             .WithSummary(summary)
@@ -123,7 +123,7 @@ internal static class HealthEndpoints
                 new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(HealthResponse), ["application/json"])
             );
 
-    private static IResult Status(string status) =>
+    private static IResult ToStatusResult(string status) =>
         Results.Json(new HealthResponse(status), contentType: "application/json");
 }
 

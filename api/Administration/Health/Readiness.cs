@@ -13,27 +13,27 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
     private Task? _check;
     private long _since;
 
-    public bool IsLeaving
+    public bool IsShuttingDown
     {
         get => _isLeaving;
         set => _isLeaving = value;
     }
 
     /// <summary>True while the demo network is being loaded. Requests are served, but with incomplete data.</summary>
-    public bool IsBeingFilled
+    public bool IsLoadingDemo
     {
         get => _isBeingFilled;
         set => _isBeingFilled = value;
     }
 
     /// <summary>Runs one check at a time, and caches the result for half a second, so that frequent health checks cost nothing.</summary>
-    public Task Ask(Func<CancellationToken, Task> ask)
+    public Task RunCachedProbe(Func<CancellationToken, Task> ask)
     {
         lock (_gate)
         {
             if (_check is null || (_check.IsCompleted && clock.GetElapsedTime(_since) >= CacheDuration))
             {
-                _check = Once(ask);
+                _check = RunProbeWithTimeout(ask);
                 _since = clock.GetTimestamp();
             }
 
@@ -41,7 +41,7 @@ internal sealed class Readiness(TimeProvider clock) : ISingleton
         }
     }
 
-    private async Task Once(Func<CancellationToken, Task> ask)
+    private async Task RunProbeWithTimeout(Func<CancellationToken, Task> ask)
     {
         using var timeout = new CancellationTokenSource(Timeout, clock);
         await ask(timeout.Token).WaitAsync(timeout.Token);

@@ -22,14 +22,14 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
     private DateTimeOffset _readAt;
     private volatile Measurement<int>[] _measurements = [];
 
-    public Task<ImmutableArray<TroubleKind>> Read()
+    public Task<ImmutableArray<TroubleKind>> GetTroubles()
     {
         lock (_gate)
         {
             var now = clock.GetUtcNow();
             if (_reading is null || (now - _readAt).Duration() >= cacheDuration)
             {
-                _reading = AskSilo();
+                _reading = FetchTroublesFromSilo();
                 _readAt = now;
             }
 
@@ -38,11 +38,11 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
     }
 
     /// <summary>Publishes the gauge, once grains can be called.</summary>
-    public void StartMeasuring(CancellationToken stopping)
+    public void PublishTroubleGauge(CancellationToken stopping)
     {
         var gauge = _meter.CreateObservableGauge<int>(
             "network.trouble",
-            () => stopping.IsCancellationRequested ? _measurements : Measure(),
+            () => stopping.IsCancellationRequested ? _measurements : ObserveGauge(),
             "{flag}",
             "1 for each kind of trouble that the operator's page shows."
         );
@@ -50,20 +50,20 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
         // The first export needs a reading too.
         if (gauge.Enabled)
         {
-            Read().Ignore();
+            GetTroubles().Ignore();
         }
     }
 
     public void Dispose() => _meter.Dispose();
 
     /// <summary>A gauge cannot wait, so a new reading shows in the next export.</summary>
-    private Measurement<int>[] Measure()
+    private Measurement<int>[] ObserveGauge()
     {
-        Read().Ignore();
+        GetTroubles().Ignore();
         return _measurements;
     }
 
-    private async Task<ImmutableArray<TroubleKind>> AskSilo()
+    private async Task<ImmutableArray<TroubleKind>> FetchTroublesFromSilo()
     {
         ImmutableArray<TroubleKind> troubles;
         try
@@ -71,16 +71,16 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
             troubles = proxyFaults.AddTo(await grains.StatusQueries.Troubles(CancellationToken.None));
         }
         catch (Exception failure)
-            when (ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
+            when (ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable)
         {
             troubles = [TroubleKind.DatabaseUnavailable, TroubleKind.SiloLost];
         }
 
-        _measurements = [.. Enum.GetValues<TroubleKind>().Select(it => Flag(it, troubles.Contains(it)))];
+        _measurements = [.. Enum.GetValues<TroubleKind>().Select(it => ToMeasurement(it, troubles.Contains(it)))];
         return troubles;
     }
 
-    private static Measurement<int> Flag(TroubleKind kind, bool isSet)
+    private static Measurement<int> ToMeasurement(TroubleKind kind, bool isSet)
     {
         KeyValuePair<string, object?> label = new("kind", JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString()));
         return new(isSet ? 1 : 0, label);

@@ -26,15 +26,15 @@ internal static class DashboardEndpoints
         var group = routes
             .MapGroup(DashboardMode.Folder)
             .ExcludeFromDescription()
-            .WithMetadata(new WithDeskSession(), new ForPeople());
-        var page = Page();
+            .WithMetadata(new UsesDeskSession(), new BrowserEndpoint());
+        var page = LoadIndexHtml();
         group.MapGet($"/{DashboardMode.Page}", http => ShowPage(http, page));
-        var handlers = DashboardRoutes.All(routes.ServiceProvider);
-        foreach (var pattern in DashboardRoutes.Allowed)
+        var handlers = DashboardRoutes.HandlersByPattern(routes.ServiceProvider);
+        foreach (var pattern in DashboardRoutes.AllowedRoutes)
         {
             var handler = handlers[pattern];
-            var isOfOneSilo = DashboardRoutes.OfOneSilo.Contains(pattern);
-            group.MapGet(pattern, http => Pass(http, handler, isOfOneSilo));
+            var isOfOneSilo = DashboardRoutes.PerSiloRoutes.Contains(pattern);
+            group.MapGet(pattern, http => ForwardIfOperator(http, handler, isOfOneSilo));
         }
     }
 
@@ -43,7 +43,7 @@ internal static class DashboardEndpoints
         SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
         if (!IsOperator(http))
         {
-            SeeOther(http, $"{DeskLinks.SignIn}?til={DeskLinks.Operation}");
+            RedirectSeeOther(http, $"{DeskLinks.SignIn}?til={DeskLinks.Operation}");
             return;
         }
 
@@ -53,7 +53,7 @@ internal static class DashboardEndpoints
             .StatusQueries.Read(http.Caller(), http.RequestAborted);
         if (status is not { Succeeded: true, Value.HasDashboard: true })
         {
-            SeeOther(http, DeskLinks.Operation);
+            RedirectSeeOther(http, DeskLinks.Operation);
             return;
         }
 
@@ -62,7 +62,7 @@ internal static class DashboardEndpoints
         await http.Response.WriteAsync(page, http.RequestAborted);
     }
 
-    private static Task Pass(HttpContext http, RequestDelegate handler, bool isOfOneSilo)
+    private static Task ForwardIfOperator(HttpContext http, RequestDelegate handler, bool isOfOneSilo)
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
         if (!IsOperator(http))
@@ -90,13 +90,13 @@ internal static class DashboardEndpoints
         && ushort.TryParse(endpoint[(colon + 1)..], out _)
         && int.TryParse(generation, out _);
 
-    private static void SeeOther(HttpContext http, string address)
+    private static void RedirectSeeOther(HttpContext http, string address)
     {
         http.Response.StatusCode = StatusCodes.Status303SeeOther;
         http.Response.Headers.Location = address;
     }
 
-    private static string Page()
+    private static string LoadIndexHtml()
     {
         using StreamReader reader = new(
             typeof(DashboardOptions).Assembly.GetManifestResourceStream("Orleans.Dashboard.wwwroot.index.html")!

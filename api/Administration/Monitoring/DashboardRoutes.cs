@@ -3,14 +3,14 @@ using Orleans.Dashboard;
 
 namespace NetworkBackend.Api.Monitoring;
 
-/// <summary>The routes of Orleans' dashboard. The package maps them here, where no request arrives, and only those in <see cref="Allowed"/> leave.</summary>
+/// <summary>The routes of Orleans' dashboard. The package maps them here, where no request arrives, and only those in <see cref="AllowedRoutes"/> leave.</summary>
 internal sealed class DashboardRoutes(IServiceProvider services) : IEndpointRouteBuilder
 {
     /// <summary>
     /// Files, and figures by silo, grain type and method. None has a grain's key or state, an argument, an exception's text or a line of the log. Read what a
     /// route returns before you add it.
     /// </summary>
-    public static ImmutableArray<string> Allowed { get; } =
+    public static ImmutableArray<string> AllowedRoutes { get; } =
     [
         "/favicon.ico",
         "/index.min.js",
@@ -23,11 +23,11 @@ internal sealed class DashboardRoutes(IServiceProvider services) : IEndpointRout
         "/TopGrainMethods",
         "/GrainStats/{*grainName}",
         "/LifecycleStages",
-        .. OfOneSilo,
+        .. PerSiloRoutes,
     ];
 
     /// <summary>The routes whose parameter is the address of a silo.</summary>
-    public static ImmutableArray<string> OfOneSilo =>
+    public static ImmutableArray<string> PerSiloRoutes =>
         [
             "/HistoricalStats/{*path}",
             "/SiloProperties/{*address}",
@@ -41,7 +41,7 @@ internal sealed class DashboardRoutes(IServiceProvider services) : IEndpointRout
     public ICollection<EndpointDataSource> DataSources { get; } = [];
 
     /// <summary>The handlers of all routes of the package, by their patterns.</summary>
-    public static ImmutableDictionary<string, RequestDelegate> All(IServiceProvider services)
+    public static ImmutableDictionary<string, RequestDelegate> HandlersByPattern(IServiceProvider services)
     {
         DashboardRoutes routes = new(services);
         routes.MapOrleansDashboard();

@@ -35,7 +35,7 @@ internal static class DashboardServices
         if (!isOn)
         {
             // Orleans finds the grains and serialisers of every assembly that the program refers to.
-            Remove(services, descriptor =>
+            RemoveServices(services, descriptor =>
                 descriptor.ServiceType == typeof(IConfigureOptions<TypeManifestOptions>)
                 && descriptor.ImplementationType?.Assembly == typeof(DashboardOptions).Assembly
             );
@@ -53,10 +53,10 @@ internal static class DashboardServices
         }
 
         // It gets no line of the log, so it has none to show.
-        Remove(services, it => it.ServiceType == typeof(ILoggerProvider) && !earlier.Contains(it));
+        RemoveServices(services, it => it.ServiceType == typeof(ILoggerProvider) && !earlier.Contains(it));
     }
 
-    private static void Remove(IServiceCollection services, Func<ServiceDescriptor, bool> predicate)
+    private static void RemoveServices(IServiceCollection services, Func<ServiceDescriptor, bool> predicate)
     {
         foreach (var service in services.Where(predicate).ToList())
         {

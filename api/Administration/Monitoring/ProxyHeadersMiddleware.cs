@@ -36,7 +36,7 @@ internal sealed partial class ProxyHeadersMiddleware(
         }
 
         var isTrusted = options.Value.KnownIPNetworks.Any(it => it.Contains(peer));
-        var isForwarded = IsForwarded(http.Request, peer, isTrusted);
+        var isForwarded = SeemsForwardedByProxy(http.Request, peer, isTrusted);
         if (isTrusted)
         {
             _forwardedHeaders.ApplyForwarders(http);
@@ -44,8 +44,8 @@ internal sealed partial class ProxyHeadersMiddleware(
 
         if (isForwarded)
         {
-            CheckHost(http.Request.Host.Host);
-            CheckScheme(http.Request.Scheme, peer, isTrusted);
+            WarnIfHostIsWrong(http.Request.Host.Host);
+            WarnIfSchemeIsWrong(http.Request.Scheme, peer, isTrusted);
         }
 
         return next(http);
@@ -55,7 +55,7 @@ internal sealed partial class ProxyHeadersMiddleware(
     /// Health checks and the operator's scripts come from the proxy's machine too, and bypass it. Anybody on the
     /// internet can send a proxy's headers.
     /// </summary>
-    private static bool IsForwarded(HttpRequest request, IPAddress peer, bool isTrusted)
+    private static bool SeemsForwardedByProxy(HttpRequest request, IPAddress peer, bool isTrusted)
     {
         if (request.Path.StartsWithSegments("/health", StringComparison.Ordinal))
         {
@@ -72,7 +72,7 @@ internal sealed partial class ProxyHeadersMiddleware(
     }
 
     /// <summary>Another domain is no fault, because the site can have several.</summary>
-    private void CheckHost(string host)
+    private void WarnIfHostIsWrong(string host)
     {
         if (publicAddress.IsLoopback || host.Equals(publicAddress.Host, StringComparison.OrdinalIgnoreCase))
         {
@@ -86,7 +86,7 @@ internal sealed partial class ProxyHeadersMiddleware(
         }
     }
 
-    private void CheckScheme(string scheme, IPAddress peer, bool isTrusted)
+    private void WarnIfSchemeIsWrong(string scheme, IPAddress peer, bool isTrusted)
     {
         if (scheme.Equals(publicAddress.Scheme, StringComparison.OrdinalIgnoreCase))
         {

@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Monitoring;
 /// </remarks>
 internal static class StatusApiRules
 {
-    public static ApiRule Silos =>
+    public static ApiRule SiloStates =>
         new(
             [StatusOperations.GetStatus],
             """

@@ -11,7 +11,7 @@ internal sealed class StatusEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } = new("Status", "The state of the installation, for operators.");
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/status").Under(Chapter).MapMethods("", Endpoints.Read, Get).Is(StatusOperations.GetStatus);
+        routes.V1.MapGroup("/status").InChapter(Chapter).MapMethods("", Endpoints.ReadMethods, Get).WithOperation(StatusOperations.GetStatus);
 
     private static async Task<ApiResult<StatusResponse>> Get(
         Caller caller,

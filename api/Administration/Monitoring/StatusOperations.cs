@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Monitoring;
 
 internal static class StatusOperations
 {
-    public static Operation GetStatus { get; } = Operation.Read(
+    public static Operation GetStatus { get; } = Operation.CreateRead(
         "getStatus", "Returns the state of the silos, the database, the outbox, e-mail, backups, disk and clock. Parts that do not respond are reported as such.",
-        "status.read").For(Access.Operators) with { Cost = RequestCosts.Page };
+        "status.read").WithAccess(Access.Operators) with { Cost = RequestCosts.Page };
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Consultations;
 
 internal static class ConsultationApiRules
 {
-    public static ApiRule Backdating =>
+    public static ApiRule BackdatingVerdictsAndSubmissions =>
         new(
             [ConsultationOperations.PutVerdict, ConsultationOperations.SubmitResponse],
             """
@@ -13,7 +13,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Conflicts =>
+    public static ApiRule EditConflicts =>
         new(
             [ConsultationOperations.PutSection],
             """
@@ -24,7 +24,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Coordinators =>
+    public static ApiRule CoordinatorPermissions =>
         new(
             [
                 ConsultationOperations.ChangeConsultation,
@@ -37,7 +37,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule EarlierValues =>
+    public static ApiRule ErasingEarlierSubmissionValues =>
         new(
             [ConsultationOperations.ChangeSubmission],
             """
@@ -46,7 +46,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Exports =>
+    public static ApiRule ExportAccessAndContents =>
         new(
             [
                 ConsultationOperations.ExportMarkdown,
@@ -60,7 +60,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Findings =>
+    public static ApiRule ConfirmingFindings =>
         new(
             [ConsultationOperations.ConfirmFinding],
             """
@@ -71,7 +71,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule NormalForm =>
+    public static ApiRule TextNormalisationAndHash =>
         new(
             [ConsultationOperations.PutSection, ConsultationOperations.GetSection],
             """
@@ -81,7 +81,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Order =>
+    public static ApiRule SectionOrder =>
         new(
             [ConsultationOperations.MoveSection, ConsultationOperations.DeleteSection],
             """
@@ -91,7 +91,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Redaction =>
+    public static ApiRule RedactableParts =>
         new(
             [ConsultationOperations.RedactResponse],
             """
@@ -116,7 +116,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Review =>
+    public static ApiRule RequiredReview =>
         new(
             [ConsultationOperations.FreezeResponse, ConsultationOperations.BeginSigning],
             """
@@ -135,7 +135,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Sending =>
+    public static ApiRule SendingToTheIssuer =>
         new(
             [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
             """
@@ -155,7 +155,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Verdicts =>
+    public static ApiRule WhenVerdictsLapse =>
         new(
             [ConsultationOperations.PutVerdict],
             """
@@ -171,7 +171,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Registering =>
+    public static ApiRule RegisteringAndConsultationStates =>
         new(
             [ConsultationOperations.DiscoverConsultation],
             """
@@ -242,7 +242,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule StoredLetter =>
+    public static ApiRule ExportingAndSubmittingTheLetter =>
         new(
             [ConsultationOperations.SubmitResponse],
             """
@@ -259,7 +259,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule ErasingParts =>
+    public static ApiRule RedactionByTheLead =>
         new(
             [ConsultationOperations.RedactResponse],
             """
@@ -269,7 +269,7 @@ internal static class ConsultationApiRules
             """
         );
 
-    public static ApiRule Publicity =>
+    public static ApiRule VisibilityAndReminders =>
         new(
             [ConsultationOperations.DiscoverConsultation],
             """

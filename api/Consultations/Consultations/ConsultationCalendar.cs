@@ -19,17 +19,17 @@ namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The selection of the calendar of open consultations.</summary>
 internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public static ValueTask<ConsultationCalendarFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new ConsultationCalendarFilter(query.Selection(SelectionRules.Consultations), query.Problem));
+        return new(new ConsultationCalendarFilter(query.ReadSelection(SelectionRules.Consultations), query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesSelection(SelectionRules.Consultations, "deadline");
+        builder.DocumentSelectionAndEnableCache(SelectionRules.Consultations, "deadline");
 }
 
 /// <summary>The deadlines of open consultations, and the times of oral hearings, as a calendar.</summary>
@@ -38,10 +38,10 @@ internal sealed class ConsultationCalendar : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .Files.MapGroup("/calendars")
-            .Under(CalendarEndpoints.Chapter)
-            .MapMethods("/consultations.ics", Endpoints.Read, Get)
-            .Is(SelectionOperations.GetConsultationCalendar)
-            .AnswersFile(CalendarEndpoints.MediaType);
+            .InChapter(CalendarEndpoints.Chapter)
+            .MapMethods("/consultations.ics", Endpoints.ReadMethods, Get)
+            .WithOperation(SelectionOperations.GetConsultationCalendar)
+            .ProducesFile(CalendarEndpoints.MediaType);
 
     private static async Task<IResult> Get(
         ConsultationCalendarFilter filter,
@@ -50,8 +50,8 @@ internal sealed class ConsultationCalendar : IEndpoints
         HttpContext http
     )
     {
-        var at = await contexts.Of(filter.Selection, http);
-        if (SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem)
+        var at = await contexts.LoadSiteContext(filter.Selection, http);
+        if (SelectionContexts.CheckFeedSelection(filter.Selection, at) is { } problem)
         {
             return problem;
         }
@@ -65,10 +65,10 @@ internal sealed class ConsultationCalendar : IEndpoints
         var title = at.TitleOf(at.Words.OpenConsultations, filter.Selection);
         CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
         {
-            Restored = await RestoreTime.Of(http),
+            Restored = await RestoreTime.GetForRequest(http),
         };
         return PreparedResponse.Of(
-            CalendarFile.Of(head, open.SelectMany(it => EntriesOf(it, at))),
+            CalendarFile.Write(head, open.SelectMany(it => EntriesOf(it, at))),
             CalendarEndpoints.MediaType
         );
     }

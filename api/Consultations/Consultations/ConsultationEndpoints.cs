@@ -16,41 +16,41 @@ internal sealed class ConsultationEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Consultations", "Public consultations, and the joint responses that centres write, sign and submit.");
 
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<ConsultationView>(7, ConsultationView.Changes, ConsultationResponse.From);
 
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/consultations").Under(Chapter);
-        group.MapPost("", Discover).Is(ConsultationOperations.DiscoverConsultation);
-        group.MapMethods("", Endpoints.Read, List).Is(ConsultationOperations.ListConsultations);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(ConsultationOperations.GetConsultation);
-        group.MapPatch("/{id}", Change).Is(ConsultationOperations.ChangeConsultation);
-        group.MapPost("/{id}/open", Open).Is(ConsultationOperations.OpenConsultation);
-        group.MapPost("/{id}/close", Close).Is(ConsultationOperations.CloseConsultation);
-        group.MapPost("/{id}/centres/{centre}/decline", Decline).Is(ConsultationOperations.DeclineConsultation);
-        group.MapPost("/{id}/centres/{centre}/reconsider", Reconsider).Is(ConsultationOperations.ReconsiderConsultation);
-        group.MapPost("/{id}/response", Begin).Is(ConsultationOperations.BeginResponse);
-        group.MapMethods("/{id}/response", Endpoints.Read, Response).Is(ConsultationOperations.GetResponse);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.Read, Section).Is(ConsultationOperations.GetSection);
-        group.MapPut("/{id}/response/sections/{number:int:min(1)}", WriteSection).Is(ConsultationOperations.PutSection);
-        group.MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection).Is(ConsultationOperations.DeleteSection);
-        group.MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection).Is(ConsultationOperations.MoveSection);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.Read, Versions).Is(ConsultationOperations.ListSectionVersions);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.Read, Version)
-            .Is(ConsultationOperations.GetSectionVersion);
-        group.MapPost("/{id}/response/freeze", Freeze).Is(ConsultationOperations.FreezeResponse);
-        group.MapPost("/{id}/response/signing", Sign).Is(ConsultationOperations.BeginSigning);
-        group.MapPost("/{id}/response/signing/end", EndSigning).Is(ConsultationOperations.EndSigning);
-        group.MapPost("/{id}/response/reopen", Reopen).Is(ConsultationOperations.ReopenResponse);
-        group.MapPost("/{id}/response/abandon", Abandon).Is(ConsultationOperations.AbandonResponse);
-        group.MapPut("/{id}/response/verdicts/{centre}", Judge).Is(ConsultationOperations.PutVerdict);
-        group.MapPost("/{id}/response/redactions", Redact).Is(ConsultationOperations.RedactResponse);
+        var group = routes.V1.MapGroup("/consultations").InChapter(Chapter);
+        group.MapPost("", RegisterConsultation).WithOperation(ConsultationOperations.DiscoverConsultation);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(ConsultationOperations.ListConsultations);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(ConsultationOperations.GetConsultation);
+        group.MapPatch("/{id}", Change).WithOperation(ConsultationOperations.ChangeConsultation);
+        group.MapPost("/{id}/open", Open).WithOperation(ConsultationOperations.OpenConsultation);
+        group.MapPost("/{id}/close", Close).WithOperation(ConsultationOperations.CloseConsultation);
+        group.MapPost("/{id}/centres/{centre}/decline", DeclineToRespond).WithOperation(ConsultationOperations.DeclineConsultation);
+        group.MapPost("/{id}/centres/{centre}/reconsider", TakeBackDecline).WithOperation(ConsultationOperations.ReconsiderConsultation);
+        group.MapPost("/{id}/response", BeginResponse).WithOperation(ConsultationOperations.BeginResponse);
+        group.MapMethods("/{id}/response", Endpoints.ReadMethods, GetResponse).WithOperation(ConsultationOperations.GetResponse);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.ReadMethods, GetSection).WithOperation(ConsultationOperations.GetSection);
+        group.MapPut("/{id}/response/sections/{number:int:min(1)}", WriteSection).WithOperation(ConsultationOperations.PutSection);
+        group.MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection).WithOperation(ConsultationOperations.DeleteSection);
+        group.MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection).WithOperation(ConsultationOperations.MoveSection);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.ReadMethods, ListSectionVersions).WithOperation(ConsultationOperations.ListSectionVersions);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.ReadMethods, GetSectionVersion)
+            .WithOperation(ConsultationOperations.GetSectionVersion);
+        group.MapPost("/{id}/response/freeze", FreezeResponseText).WithOperation(ConsultationOperations.FreezeResponse);
+        group.MapPost("/{id}/response/signing", BeginSigning).WithOperation(ConsultationOperations.BeginSigning);
+        group.MapPost("/{id}/response/signing/end", EndSigning).WithOperation(ConsultationOperations.EndSigning);
+        group.MapPost("/{id}/response/reopen", ReopenResponse).WithOperation(ConsultationOperations.ReopenResponse);
+        group.MapPost("/{id}/response/abandon", AbandonResponse).WithOperation(ConsultationOperations.AbandonResponse);
+        group.MapPut("/{id}/response/verdicts/{centre}", RecordVerdict).WithOperation(ConsultationOperations.PutVerdict);
+        group.MapPost("/{id}/response/redactions", RedactResponse).WithOperation(ConsultationOperations.RedactResponse);
         group.MapDiscussion();
     }
 
-    private static async Task<ApiResult<ConsultationResponse>> Discover(
+    private static async Task<ApiResult<ConsultationResponse>> RegisterConsultation(
         Write<ConsultationRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
@@ -75,18 +75,18 @@ internal sealed class ConsultationEndpoints : IEndpoints
         if (filter is not { Url: null, Reference: null })
         {
             var same = await grains.ConsultationQueries.Same(filter.Url, filter.Reference, cancellation);
-            return filter.Page.Of(filter.Of(same), ConsultationListFilter.Key, ConsultationResponse.From);
+            return filter.Page.ToListResponse(filter.FilterAndPage(same), ConsultationListFilter.CursorKeyOf, ConsultationResponse.From);
         }
 
         var selected = await grains.ConsultationQueries.Select(
-            caller.ForResponses(),
+            caller.ScopedToResponses(),
             filter.State,
             filter.Selection,
             filter.Before,
             filter.Page.Fetch,
             cancellation
         );
-        return filter.Page.Of(selected, ConsultationListFilter.Key, ConsultationResponse.From);
+        return filter.Page.ToListResponse(selected, ConsultationListFilter.CursorKeyOf, ConsultationResponse.From);
     }
 
     private static async Task<ApiResult<ConsultationResponse>> Get(
@@ -94,7 +94,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).Get(caller.ForResponses(), cancellation)).ToResult(ConsultationResponse.From);
+    ) => (await grains.Consultation(id).Get(caller.ScopedToResponses(), cancellation)).ToResult(ConsultationResponse.From);
 
     private static async Task<ApiResult<ConsultationResponse>> Change(
         ConsultationId id,
@@ -123,7 +123,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         CancellationToken cancellation
     ) => (await grains.Consultation(id).Close(write.Command, cancellation)).ToResult(ConsultationResponse.From);
 
-    private static async Task<ApiResult<ConsultationResponse>> Decline(
+    private static async Task<ApiResult<ConsultationResponse>> DeclineToRespond(
         ConsultationId id,
         OrganisationId centre,
         Write<Nothing> write,
@@ -135,7 +135,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         return outcome.ToResult(ConsultationResponse.From);
     }
 
-    private static async Task<ApiResult<ConsultationResponse>> Reconsider(
+    private static async Task<ApiResult<ConsultationResponse>> TakeBackDecline(
         ConsultationId id,
         OrganisationId centre,
         Write<Nothing> write,
@@ -147,7 +147,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         return outcome.ToResult(ConsultationResponse.From);
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Begin(
+    private static async Task<ApiResult<JointResponseResponse>> BeginResponse(
         ConsultationId id,
         Write<ResponseRequest> write,
         IGrainFactory grains,
@@ -155,21 +155,21 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By)) with
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By)) with
         {
             Status = StatusCodes.Status201Created,
             Location = $"/v1/consultations/{id}/response",
         };
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Response(
+    private static async Task<ApiResult<JointResponseResponse>> GetResponse(
         ConsultationId id,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.For(caller));
+    ) => (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.ConverterFor(caller));
 
-    private static async Task<ApiResult<SectionResponse>> Section(
+    private static async Task<ApiResult<SectionResponse>> GetSection(
         ConsultationId id,
         int number,
         Caller caller,
@@ -197,7 +197,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
             .Consultation(id)
             .WriteSection(command, number, version, write.Body.ToText(), cancellation);
         var answer = outcome.ToResult(SectionResponse.From);
-        if (!write.Creates)
+        if (!write.IsCreateOnly)
         {
             return answer;
         }
@@ -218,7 +218,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
     private static async Task<ApiResult<JointResponseResponse>> DeleteSection(
@@ -230,10 +230,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).DeleteSection(write.Command, number, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<ListResponse<SectionVersionResponse>>> Versions(
+    private static async Task<ApiResult<ListResponse<SectionVersionResponse>>> ListSectionVersions(
         ConsultationId id,
         int number,
         Page page,
@@ -253,14 +253,14 @@ internal sealed class ConsultationEndpoints : IEndpoints
             return outcome.Refusal.ToProblem();
         }
 
-        return page.Of(
+        return page.ToListResponse(
             outcome.Value,
             version => version.Number.ToString(CultureInfo.InvariantCulture),
             SectionVersionResponse.From
         );
     }
 
-    private static async Task<ApiResult<SectionResponse>> Version(
+    private static async Task<ApiResult<SectionResponse>> GetSectionVersion(
         ConsultationId id,
         int number,
         int version,
@@ -270,7 +270,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     ) =>
         (await grains.Consultation(id).SectionAt(caller, number, version, cancellation)).ToResult(SectionResponse.From);
 
-    private static async Task<ApiResult<JointResponseResponse>> Freeze(
+    private static async Task<ApiResult<JointResponseResponse>> FreezeResponseText(
         ConsultationId id,
         RequireReview review,
         Write<Nothing> write,
@@ -282,10 +282,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
         var outcome = review.IsOn
             ? await consultation.Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
             : await consultation.Freeze(write.Command, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Sign(
+    private static async Task<ApiResult<JointResponseResponse>> BeginSigning(
         ConsultationId id,
         RequireReview review,
         Write<Nothing> write,
@@ -297,7 +297,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
         var outcome = review.IsOn
             ? await consultation.Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
             : await consultation.BeginSigning(write.Command, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
     private static async Task<ApiResult<JointResponseResponse>> EndSigning(
@@ -308,10 +308,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).EndSigning(write.Command, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Reopen(
+    private static async Task<ApiResult<JointResponseResponse>> ReopenResponse(
         ConsultationId id,
         Write<ReasonRequest> write,
         IGrainFactory grains,
@@ -319,10 +319,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Abandon(
+    private static async Task<ApiResult<JointResponseResponse>> AbandonResponse(
         ConsultationId id,
         Write<ReasonRequest> write,
         IGrainFactory grains,
@@ -330,10 +330,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Judge(
+    private static async Task<ApiResult<JointResponseResponse>> RecordVerdict(
         ConsultationId id,
         OrganisationId centre,
         Write<VerdictRequest> write,
@@ -342,10 +342,10 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<JointResponseResponse>> Redact(
+    private static async Task<ApiResult<JointResponseResponse>> RedactResponse(
         ConsultationId id,
         Write<ResponseRedactRequest> write,
         IGrainFactory grains,
@@ -353,6 +353,6 @@ internal sealed class ConsultationEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 }

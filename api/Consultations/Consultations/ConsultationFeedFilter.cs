@@ -11,11 +11,11 @@ namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The selection and page of the feed of open consultations.</summary>
 internal sealed record ConsultationFeedFilter(Selection Selection, Page Page)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public ConsultationCursor? After =>
-        TimeKey.Read<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
+        TimeCursorKey.Parse<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
     public Problem? Problem =>
         Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
@@ -23,12 +23,12 @@ internal sealed record ConsultationFeedFilter(Selection Selection, Page Page)
     public static ValueTask<ConsultationFeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new ConsultationFeedFilter(query.Selection(SelectionRules.Consultations), query.Page()));
+        return new(new ConsultationFeedFilter(query.ReadSelection(SelectionRules.Consultations), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(SelectionRules.Consultations, "deadline");
-        builder.TakesPage();
+        builder.DocumentSelectionAndEnableCache(SelectionRules.Consultations, "deadline");
+        builder.TakesPagination();
     }
 }

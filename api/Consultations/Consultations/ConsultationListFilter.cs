@@ -16,7 +16,7 @@ internal sealed record ConsultationListFilter(
     Selection Selection,
     Page Page,
     ConsultationCursor? Before
-) : IBound, IEndpointParameterMetadataProvider
+) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     private const int LongestUrl = 2000;
     private const int LongestReference = 100;
@@ -32,13 +32,13 @@ internal sealed record ConsultationListFilter(
     public static ValueTask<ConsultationListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var state = query.Word<ConsultationState>("state");
-        var selection = query.Selection(rules);
-        var url = query.Text("url", LongestUrl);
-        var reference = query.Text("reference", LongestReference);
-        var page = query.Page();
+        var state = query.ReadEnum<ConsultationState>("state");
+        var selection = query.ReadSelection(rules);
+        var url = query.ReadText("url", LongestUrl);
+        var reference = query.ReadText("reference", LongestReference);
+        var page = query.ReadPage();
         return new(
-            new ConsultationListFilter(state, selection, page, Place(page.After)) { Url = url, Reference = reference }
+            new ConsultationListFilter(state, selection, page, ParseCursor(page.After)) { Url = url, Reference = reference }
         );
     }
 
@@ -49,7 +49,7 @@ internal sealed record ConsultationListFilter(
     public string? Reference { get; init; }
 
     /// <summary>The page of consultations that were found by <see cref="Url"/> or <see cref="Reference"/>: a few, sorted like the list.</summary>
-    public ImmutableArray<ConsultationView> Of(ImmutableArray<ConsultationView> found) =>
+    public ImmutableArray<ConsultationView> FilterAndPage(ImmutableArray<ConsultationView> found) =>
         [.. found.Where(it => Matches(it) && FollowsCursor(it)).Take(Page.Fetch)];
 
     private bool Matches(ConsultationView consultation) =>
@@ -65,13 +65,13 @@ internal sealed record ConsultationListFilter(
         || (consultation.Deadline, consultation.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0;
 
     /// <summary>A consultation's sort key, for cursors.</summary>
-    public static string Key(ConsultationView consultation) =>
-        TimeKey.Write(consultation.Deadline, consultation.Id.Value);
+    public static string CursorKeyOf(ConsultationView consultation) =>
+        TimeCursorKey.Format(consultation.Deadline, consultation.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("state", "Only consultations in this state.", typeof(ConsultationState));
-        builder.TakesSelection(
+        builder.TakesQueryParameter("state", "Only consultations in this state.", typeof(ConsultationState));
+        builder.DocumentSelectionAndEnableCache(
             rules,
             "deadline",
             ("kind", "Without it, op-eds are left out. Until one is submitted, only its parties get it."),
@@ -80,21 +80,21 @@ internal sealed record ConsultationListFilter(
                 "A consultation is of the centre that registered it. Staff who name only their own also see those that it responds to."
             )
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "url",
             "Only current consultations with this page, also by another copy of its URL. Look here before you register one.",
             typeof(string),
             most: LongestUrl
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "reference",
             "Only current consultations with this reference of the issuer. With `url`, one of the two is enough.",
             typeof(string),
             most: LongestReference
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 
-    private static ConsultationCursor? Place(string? key) =>
-        TimeKey.Read<ConsultationId>(key) is { } place ? new(place.Time, place.Id) : null;
+    private static ConsultationCursor? ParseCursor(string? key) =>
+        TimeCursorKey.Parse<ConsultationId>(key) is { } place ? new(place.Time, place.Id) : null;
 }

@@ -19,7 +19,7 @@ internal sealed record DocumentRecord
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>An absolute http or https URL.</summary>
@@ -74,7 +74,7 @@ internal sealed partial record ConsultationRequest
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The body that issued the consultation, for example a ministry. For an op-ed, its newspaper.</summary>
@@ -134,12 +134,12 @@ internal sealed partial record ConsultationRequest
         return new(
             Owner,
             AddTextsTo(profile),
-            TimeInNorwayAttribute.MomentOf(Deadline),
+            TimeInNorwayAttribute.ParseMoment(Deadline),
             Plan?.ToRule() ?? PlanRule.Usual
         )
         {
-            HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
-            NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
+            HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.ParseMoment(HeldAt),
+            NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.ParseMoment(NotesDue),
         };
     }
 }
@@ -152,7 +152,7 @@ internal sealed partial record ConsultationPatch : IMergePatch
     public string? Title
     {
         get;
-        init => field = value is null ? null : TidyText.Title(value);
+        init => field = value is null ? null : TextCleaner.CleanTitle(value);
     }
 
     [StringLength(ConsultationProfileLimits.Issuer, MinimumLength = 1)]
@@ -196,15 +196,15 @@ internal sealed partial record ConsultationPatch : IMergePatch
             Title: null,
             Issuer: null,
             Reference: null,
-            Deadline is null ? null : TimeInNorwayAttribute.MomentOf(Deadline),
+            Deadline is null ? null : TimeInNorwayAttribute.ParseMoment(Deadline),
             Documents is { } documents ? [.. documents.Select(it => it.ToDocument())] : null,
             Questions: null,
             Plan?.ToRule()
         )
         {
             Texts = ChangedTexts(),
-            HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
-            NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
+            HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.ParseMoment(HeldAt),
+            NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.ParseMoment(NotesDue),
             Network = string.IsNullOrEmpty(Network) ? null : new(Network),
             RemovesNetwork = Network is "",
             Topics = Topics,
@@ -246,7 +246,7 @@ internal sealed partial record ConsultationResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ResponseState? Response,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ForecastResponse? Forecast,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Declined
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>What the parties write.</summary>
     public JointTextKind Kind { get; init; }

@@ -16,7 +16,7 @@ namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The filter and page of a list of amendments.</summary>
 internal sealed record AmendmentListFilter(AmendmentState? State, Page Page)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
@@ -24,33 +24,33 @@ internal sealed record AmendmentListFilter(AmendmentState? State, Page Page)
     public static ValueTask<AmendmentListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AmendmentListFilter(query.Word<AmendmentState>("state"), query.Page()));
+        return new(new AmendmentListFilter(query.ReadEnum<AmendmentState>("state"), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("state", "Only amendments in this state.", typeof(AmendmentState));
-        builder.TakesPage();
+        builder.TakesQueryParameter("state", "Only amendments in this state.", typeof(AmendmentState));
+        builder.TakesPagination();
     }
 }
 
 /// <summary>The versions of a section to compare.</summary>
 internal sealed record DifferenceFilter(int? From, int? To, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public static ValueTask<DifferenceFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var from = query.Number("from");
-        var to = query.Number("to");
-        return new(new DifferenceFilter(from, to, query.Problem));
+        var from = query.ReadInteger("from");
+        var to = query.ReadInteger("to");
+        return new(new DifferenceFilter(from, to, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("from", "The older version. Default: the version before `to`.", typeof(int));
-        builder.Takes("to", "The newer version. Default: the latest.", typeof(int));
+        builder.TakesQueryParameter("from", "The older version. Default: the version before `to`.", typeof(int));
+        builder.TakesQueryParameter("to", "The newer version. Default: the latest.", typeof(int));
     }
 }
 
@@ -59,20 +59,20 @@ internal static class DiscussionEndpoints
     // csharpier-ignore
     public static void MapDiscussion(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.Read, Difference).Is(ConsultationOperations.GetSectionDifference);
-        group.MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.Read, SinceVerdict).Is(ConsultationOperations.GetDifferenceSinceVerdict);
-        group.MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", Propose).Is(ConsultationOperations.ProposeAmendment);
-        group.MapMethods("/{id}/response/amendments", Endpoints.Read, Amendments).Is(ConsultationOperations.ListAmendments);
-        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.Read, Amendment).Is(ConsultationOperations.GetAmendment);
-        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", Accept).Is(ConsultationOperations.AcceptAmendment);
-        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", Renew).Is(ConsultationOperations.RenewAmendment);
-        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", Reject).Is(ConsultationOperations.RejectAmendment);
-        group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", Comment).Is(ConsultationOperations.WriteComment);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.Read, Comments).Is(ConsultationOperations.ListComments);
-        group.MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", Resolve).Is(ConsultationOperations.ResolveThread);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.ReadMethods, GetSectionDifference).WithOperation(ConsultationOperations.GetSectionDifference);
+        group.MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.ReadMethods, GetDifferenceSinceVerdict).WithOperation(ConsultationOperations.GetDifferenceSinceVerdict);
+        group.MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", ProposeAmendment).WithOperation(ConsultationOperations.ProposeAmendment);
+        group.MapMethods("/{id}/response/amendments", Endpoints.ReadMethods, ListAmendments).WithOperation(ConsultationOperations.ListAmendments);
+        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.ReadMethods, GetAmendment).WithOperation(ConsultationOperations.GetAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", AcceptAmendment).WithOperation(ConsultationOperations.AcceptAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", RenewAmendment).WithOperation(ConsultationOperations.RenewAmendment);
+        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", RejectAmendment).WithOperation(ConsultationOperations.RejectAmendment);
+        group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", AddComment).WithOperation(ConsultationOperations.WriteComment);
+        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.ReadMethods, ListComments).WithOperation(ConsultationOperations.ListComments);
+        group.MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", ResolveThread).WithOperation(ConsultationOperations.ResolveThread);
     }
 
-    private static async Task<ApiResult<DifferenceResponse>> Difference(
+    private static async Task<ApiResult<DifferenceResponse>> GetSectionDifference(
         ConsultationId id,
         int number,
         DifferenceFilter filter,
@@ -87,7 +87,7 @@ internal static class DiscussionEndpoints
         return outcome.ToResult(it => new DifferenceResponse(it.From, it.To, [.. it.Runs.Select(RunResponse.From)]));
     }
 
-    private static async Task<ApiResult<SinceVerdictResponse>> SinceVerdict(
+    private static async Task<ApiResult<SinceVerdictResponse>> GetDifferenceSinceVerdict(
         ConsultationId id,
         OrganisationId centre,
         Caller caller,
@@ -101,31 +101,31 @@ internal static class DiscussionEndpoints
         ]));
     }
 
-    private static async Task<ApiResult<AmendmentShownResponse>> Propose(
+    private static async Task<ApiResult<AmendmentShownResponse>> ProposeAmendment(
         ConsultationId id,
         int number,
         Write<AmendmentRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Created(
+        ToCreatedResult(
             id,
             await grains.Consultation(id).Propose(write.Command, number, write.Body.ToAmendment(), cancellation)
         );
 
-    private static async Task<ApiResult<AmendmentShownResponse>> Renew(
+    private static async Task<ApiResult<AmendmentShownResponse>> RenewAmendment(
         ConsultationId id,
         int number,
         Write<RenewAmendmentRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Created(
+        ToCreatedResult(
             id,
             await grains.Consultation(id).RenewAmendment(write.Command, number, write.Body.BasedOn, cancellation)
         );
 
-    private static ApiResult<AmendmentShownResponse> Created(ConsultationId id, Outcome<AmendmentShown> proposed)
+    private static ApiResult<AmendmentShownResponse> ToCreatedResult(ConsultationId id, Outcome<AmendmentShown> proposed)
     {
         var answer = proposed.ToResult(AmendmentShownResponse.From);
         return answer with
@@ -137,7 +137,7 @@ internal static class DiscussionEndpoints
         };
     }
 
-    private static async Task<ApiResult<ListResponse<AmendmentResponse>>> Amendments(
+    private static async Task<ApiResult<ListResponse<AmendmentResponse>>> ListAmendments(
         ConsultationId id,
         AmendmentListFilter filter,
         Caller caller,
@@ -154,11 +154,11 @@ internal static class DiscussionEndpoints
             .Consultation(id)
             .Amendments(caller, filter.State, after, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
-            ? filter.Page.Of(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), AmendmentResponse.Of)
+            ? filter.Page.ToListResponse(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), AmendmentResponse.Of)
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<AmendmentShownResponse>> Amendment(
+    private static async Task<ApiResult<AmendmentShownResponse>> GetAmendment(
         ConsultationId id,
         int number,
         Caller caller,
@@ -166,7 +166,7 @@ internal static class DiscussionEndpoints
         CancellationToken cancellation
     ) => (await grains.Consultation(id).Amendment(caller, number, cancellation)).ToResult(AmendmentShownResponse.From);
 
-    private static async Task<ApiResult<AmendmentShownResponse>> Accept(
+    private static async Task<ApiResult<AmendmentShownResponse>> AcceptAmendment(
         ConsultationId id,
         int number,
         Write<Nothing> write,
@@ -178,7 +178,7 @@ internal static class DiscussionEndpoints
         return outcome.ToResult(AmendmentShownResponse.From);
     }
 
-    private static async Task<ApiResult<AmendmentShownResponse>> Reject(
+    private static async Task<ApiResult<AmendmentShownResponse>> RejectAmendment(
         ConsultationId id,
         int number,
         Write<ReasonRequest> write,
@@ -192,7 +192,7 @@ internal static class DiscussionEndpoints
         return outcome.ToResult(AmendmentShownResponse.From);
     }
 
-    private static async Task<ApiResult<CommentResponse>> Comment(
+    private static async Task<ApiResult<CommentResponse>> AddComment(
         ConsultationId id,
         int number,
         Write<CommentRequest> write,
@@ -206,7 +206,7 @@ internal static class DiscussionEndpoints
         return outcome.ToResult(CommentResponse.From) with { Status = StatusCodes.Status201Created };
     }
 
-    private static async Task<ApiResult<ListResponse<CommentResponse>>> Comments(
+    private static async Task<ApiResult<ListResponse<CommentResponse>>> ListComments(
         ConsultationId id,
         int number,
         Page page,
@@ -222,11 +222,11 @@ internal static class DiscussionEndpoints
 
         var outcome = await grains.Consultation(id).Comments(caller, number, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), CommentResponse.From)
+            ? page.ToListResponse(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), CommentResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<CommentResponse>> Resolve(
+    private static async Task<ApiResult<CommentResponse>> ResolveThread(
         ConsultationId id,
         int number,
         Write<Nothing> write,

@@ -57,7 +57,7 @@ internal sealed record FindingResponse(
 }
 
 /// <summary>The filter and page of a list of findings.</summary>
-internal sealed record FindingListFilter(bool? Confirmed, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record FindingListFilter(bool? Confirmed, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
@@ -66,19 +66,19 @@ internal sealed record FindingListFilter(bool? Confirmed, Page Page) : IBound, I
         var query = new QueryReader(http);
         return new(
             new FindingListFilter(
-                query.Word<YesOrNo>("confirmed") is { } word ? word == YesOrNo.True : null,
-                query.Page()
+                query.ReadEnum<BooleanParameter>("confirmed") is { } word ? word == BooleanParameter.True : null,
+                query.ReadPage()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes(
+        builder.TakesQueryParameter(
             "confirmed",
             "true for findings that a person has confirmed, false for the others.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Consultations;
 
 internal static class JointTextApiRules
 {
-    public static ApiRule Kinds =>
+    public static ApiRule KindsOfJointText =>
         new(
             [ConsultationOperations.DiscoverConsultation],
             """
@@ -21,7 +21,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Extending =>
+    public static ApiRule ExtendingTheDeadline =>
         new(
             [ConsultationOperations.ChangeConsultation],
             """
@@ -33,7 +33,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Adding =>
+    public static ApiRule AddingAParty =>
         new(
             [ConsultationOperations.AddParty],
             """
@@ -42,7 +42,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Leaving =>
+    public static ApiRule LeavingAResponse =>
         new(
             [ConsultationOperations.LeaveResponse],
             """
@@ -56,7 +56,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule HandingOver =>
+    public static ApiRule HandingOverTheLead =>
         new(
             [ConsultationOperations.HandOverResponse],
             """
@@ -64,7 +64,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Reopening =>
+    public static ApiRule ReopeningAResponse =>
         new(
             [ConsultationOperations.ReopenResponse],
             """
@@ -76,7 +76,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Merging =>
+    public static ApiRule MergingAmendments =>
         new(
             [ConsultationOperations.AcceptAmendment, ConsultationOperations.RenewAmendment],
             """
@@ -89,7 +89,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Printing =>
+    public static ApiRule SubmittingAnOpEd =>
         new(
             [ConsultationOperations.SubmitResponse, ConsultationOperations.EndSigning],
             """
@@ -101,7 +101,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Cancelled =>
+    public static ApiRule CancelledHearings =>
         new(
             [ConsultationOperations.GetConsultation],
             """
@@ -111,7 +111,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule LeadFinishes =>
+    public static ApiRule LeadFinishesOption =>
         new(
             [ConsultationOperations.BeginResponse],
             """
@@ -130,7 +130,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Correcting =>
+    public static ApiRule CorrectionsByTheLead =>
         new(
             [ConsultationOperations.PutSection, ConsultationOperations.AcceptAmendment],
             """
@@ -144,7 +144,7 @@ internal static class JointTextApiRules
             """
         );
 
-    public static ApiRule Finishing =>
+    public static ApiRule SubmissionByTheLead =>
         new(
             [ConsultationOperations.SubmitResponse],
             """

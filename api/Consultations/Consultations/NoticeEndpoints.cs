@@ -56,9 +56,9 @@ internal sealed class NoticeEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/centres")
-            .Under(ConsultationEndpoints.Chapter)
-            .MapMethods("/{id}/notices", Endpoints.Read, List)
-            .Is(ConsultationOperations.ListNotices);
+            .InChapter(ConsultationEndpoints.Chapter)
+            .MapMethods("/{id}/notices", Endpoints.ReadMethods, List)
+            .WithOperation(ConsultationOperations.ListNotices);
 
     private static async Task<ApiResult<ListResponse<NoticeResponse>>> List(
         OrganisationId id,
@@ -68,20 +68,20 @@ internal sealed class NoticeEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (after, isWrong) = After(page.After);
+        var (after, isWrong) = ParseCursor(page.After);
         if (isWrong)
         {
             return GatewayProblems.CursorInvalid;
         }
 
         var outcome = await grains.CentreQueries.Notices(caller, id, after, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.Of(outcome.Value, Key, NoticeResponse.From) : outcome.Refusal.ToProblem();
+        return outcome.Succeeded ? page.ToListResponse(outcome.Value, CursorKeyOf, NoticeResponse.From) : outcome.Refusal.ToProblem();
     }
 
-    private static string Key(CentreNotice notice) =>
+    private static string CursorKeyOf(CentreNotice notice) =>
         string.Create(CultureInfo.InvariantCulture, $"{notice.Seq} {notice.Type}");
 
-    private static (NoticeCursor? After, bool IsWrong) After(string? key) =>
+    private static (NoticeCursor? After, bool IsWrong) ParseCursor(string? key) =>
         key?.Split(' ') switch
         {
             null => (null, false),

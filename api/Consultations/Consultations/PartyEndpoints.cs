@@ -29,11 +29,11 @@ internal sealed class PartyEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/consultations").Under(ConsultationEndpoints.Chapter);
-        group.MapPut("/{id}/response/centres/{centre}", Add).Is(ConsultationOperations.AddParty);
-        group.MapDelete("/{id}/response/centres/{centre}", Leave).Is(ConsultationOperations.LeaveResponse);
-        group.MapPut("/{id}/response/lead", HandOver).Is(ConsultationOperations.HandOverResponse);
-        group.MapPut("/{id}/response/speakers", ChooseSpeakers).Is(ConsultationOperations.ChooseSpeakers);
+        var group = routes.V1.MapGroup("/consultations").InChapter(ConsultationEndpoints.Chapter);
+        group.MapPut("/{id}/response/centres/{centre}", Add).WithOperation(ConsultationOperations.AddParty);
+        group.MapDelete("/{id}/response/centres/{centre}", LeaveResponse).WithOperation(ConsultationOperations.LeaveResponse);
+        group.MapPut("/{id}/response/lead", HandOverLead).WithOperation(ConsultationOperations.HandOverResponse);
+        group.MapPut("/{id}/response/speakers", ChooseSpeakers).WithOperation(ConsultationOperations.ChooseSpeakers);
     }
 
     private static async Task<ApiResult<JointResponseResponse>> Add(
@@ -45,10 +45,10 @@ internal sealed class PartyEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).AddParty(write.Command, centre, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
-    private static async Task<ApiResult<NoContent>> Leave(
+    private static async Task<ApiResult<NoContent>> LeaveResponse(
         ConsultationId id,
         OrganisationId centre,
         Write<Nothing> write,
@@ -57,9 +57,9 @@ internal sealed class PartyEndpoints : IEndpoints
     ) =>
         await grains.Consultation(id).Leave(write.Command, centre, cancellation) is { } refusal
             ? refusal.ToProblem()
-            : NoContent.It;
+            : NoContent.Instance;
 
-    private static async Task<ApiResult<JointResponseResponse>> HandOver(
+    private static async Task<ApiResult<JointResponseResponse>> HandOverLead(
         ConsultationId id,
         Write<LeadRequest> write,
         IGrainFactory grains,
@@ -67,7 +67,7 @@ internal sealed class PartyEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 
     private static async Task<ApiResult<JointResponseResponse>> ChooseSpeakers(
@@ -78,6 +78,6 @@ internal sealed class PartyEndpoints : IEndpoints
     )
     {
         var outcome = await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation);
-        return outcome.ToResult(JointResponseResponse.For(write.Command.By));
+        return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
 }

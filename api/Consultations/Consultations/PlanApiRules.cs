@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Consultations;
 /// <summary>The rules of joint responses that follow a plan, and of quorums.</summary>
 internal static class PlanApiRules
 {
-    public static ApiRule Plan =>
+    public static ApiRule FollowingAPlan =>
         new(
             [
                 ConsultationOperations.BeginResponse,

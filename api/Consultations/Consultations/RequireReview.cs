@@ -7,19 +7,19 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>Whether possible personal data has to be confirmed first.</summary>
-internal sealed record RequireReview(bool IsOn, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record RequireReview(bool IsOn, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<RequireReview?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var isOn = query.Word<YesOrNo>("requireReview") == YesOrNo.True;
-        return new(new RequireReview(isOn, query.Problem));
+        var isOn = query.ReadEnum<BooleanParameter>("requireReview") == BooleanParameter.True;
+        return new(new RequireReview(isOn, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes(
+        builder.TakesQueryParameter(
             "requireReview",
             "true refuses the request while a section has an unconfirmed finding.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
 }

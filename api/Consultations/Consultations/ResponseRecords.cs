@@ -46,7 +46,7 @@ internal sealed record SectionRequest
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>
@@ -110,14 +110,14 @@ internal sealed record ResponseRequest
     public NewResponse ToResponse() =>
         new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())])
         {
-            Change = ToChange(),
+            Change = ToConsultationChange(),
             LeadFinishes = LeadFinishes,
             OpensConsultation = LeadFinishes,
             Asks = LeadFinishes,
             WaitsForReview = LeadFinishes,
         };
 
-    private ConsultationChange? ToChange()
+    private ConsultationChange? ToConsultationChange()
     {
         if (Network is null && Topics is null)
         {
@@ -249,7 +249,7 @@ internal sealed record SectionResponse(
     int Version,
     string Hash,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -345,7 +345,7 @@ internal sealed record JointResponseResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason,
     ImmutableArray<SectionSummaryResponse> DeletedSections,
     bool SignOffOver
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>What the parties write.</summary>
     public JointTextKind Kind { get; init; }
@@ -377,7 +377,7 @@ internal sealed record JointResponseResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static Func<ResponseView, JointResponseResponse> For(Caller caller) => view => From(view, caller);
+    public static Func<ResponseView, JointResponseResponse> ConverterFor(Caller caller) => view => From(view, caller);
 
     private static JointResponseResponse From(ResponseView response, Caller caller) =>
         new(
@@ -402,7 +402,7 @@ internal sealed record JointResponseResponse(
             FixedFile = response.FixedFile,
             Characters = response.Characters,
             Speakers = response.Speakers.IsEmpty ? null : response.Speakers,
-            AllowedOperations = ResponseOperations.Allowed(response, caller),
+            AllowedOperations = AllowedResponseOperations.NamesFor(response, caller),
             Tag = TagOf(response),
         };
 

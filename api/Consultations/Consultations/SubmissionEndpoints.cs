@@ -14,26 +14,26 @@ internal sealed class SubmissionEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/consultations").Under(ConsultationEndpoints.Chapter);
-        group.MapMethods("/{id}/response/findings", Endpoints.Read, Findings).Is(ConsultationOperations.ListFindings);
-        group.MapPost("/{id}/response/findings/{finding}/confirm", Confirm).Is(ConsultationOperations.ConfirmFinding);
-        group.MapMethods("/{id}/response/export.md", Endpoints.Read, new Export(ResponseFormat.Markdown).Give).Is(ConsultationOperations.ExportMarkdown)
-            .AnswersFile(DocumentTypes.Markdown);
-        group.MapMethods("/{id}/response/export.html", Endpoints.Read, new Export(ResponseFormat.Html).Give).Is(ConsultationOperations.ExportHtml)
-            .AnswersFile(DocumentTypes.Html);
-        group.MapMethods("/{id}/response/export.docx", Endpoints.Read, new Export(ResponseFormat.Docx).Give).Is(ConsultationOperations.ExportDocx)
-            .AnswersFile(DocumentTypes.Docx);
-        group.MapPost("/{id}/response/submit", Submit).Is(ConsultationOperations.SubmitResponse);
-        group.MapMethods("/{id}/submission", Endpoints.Read, Submission).Is(ConsultationOperations.GetSubmission);
-        group.MapPatch("/{id}/submission", Change).Is(ConsultationOperations.ChangeSubmission);
-        group.MapMethods("/{id}/submission/file", Endpoints.Read, SubmittedFile).Is(ConsultationOperations.GetSubmittedFile)
-            .AnswersFile(DocumentTypes.Docx, DocumentTypes.Html, DocumentTypes.Markdown);
-        group.MapPut("/{id}/submission/outcome", RecordOutcome).Is(ConsultationOperations.RecordOutcome);
-        routes.V1.MapGroup("/submissions").Under(ConsultationEndpoints.Chapter)
-            .MapMethods("/{sha256}", Endpoints.Read, OfFile).Is(ConsultationOperations.FindSubmission);
+        var group = routes.V1.MapGroup("/consultations").InChapter(ConsultationEndpoints.Chapter);
+        group.MapMethods("/{id}/response/findings", Endpoints.ReadMethods, ListFindings).WithOperation(ConsultationOperations.ListFindings);
+        group.MapPost("/{id}/response/findings/{finding}/confirm", ConfirmFinding).WithOperation(ConsultationOperations.ConfirmFinding);
+        group.MapMethods("/{id}/response/export.md", Endpoints.ReadMethods, new Export(ResponseFormat.Markdown).Download).WithOperation(ConsultationOperations.ExportMarkdown)
+            .ProducesFile(DocumentMediaTypes.Markdown);
+        group.MapMethods("/{id}/response/export.html", Endpoints.ReadMethods, new Export(ResponseFormat.Html).Download).WithOperation(ConsultationOperations.ExportHtml)
+            .ProducesFile(DocumentMediaTypes.Html);
+        group.MapMethods("/{id}/response/export.docx", Endpoints.ReadMethods, new Export(ResponseFormat.Docx).Download).WithOperation(ConsultationOperations.ExportDocx)
+            .ProducesFile(DocumentMediaTypes.Docx);
+        group.MapPost("/{id}/response/submit", Submit).WithOperation(ConsultationOperations.SubmitResponse);
+        group.MapMethods("/{id}/submission", Endpoints.ReadMethods, GetSubmission).WithOperation(ConsultationOperations.GetSubmission);
+        group.MapPatch("/{id}/submission", ChangeSubmission).WithOperation(ConsultationOperations.ChangeSubmission);
+        group.MapMethods("/{id}/submission/file", Endpoints.ReadMethods, GetSubmittedFile).WithOperation(ConsultationOperations.GetSubmittedFile)
+            .ProducesFile(DocumentMediaTypes.Docx, DocumentMediaTypes.Html, DocumentMediaTypes.Markdown);
+        group.MapPut("/{id}/submission/outcome", RecordOutcome).WithOperation(ConsultationOperations.RecordOutcome);
+        routes.V1.MapGroup("/submissions").InChapter(ConsultationEndpoints.Chapter)
+            .MapMethods("/{sha256}", Endpoints.ReadMethods, FindByFileHash).WithOperation(ConsultationOperations.FindSubmission);
     }
 
-    private static async Task<ApiResult<ListResponse<FindingResponse>>> Findings(
+    private static async Task<ApiResult<ListResponse<FindingResponse>>> ListFindings(
         ConsultationId id,
         FindingListFilter filter,
         Caller caller,
@@ -54,14 +54,14 @@ internal sealed class SubmissionEndpoints : IEndpoints
             return outcome.Refusal.ToProblem();
         }
 
-        return filter.Page.Of(
+        return filter.Page.ToListResponse(
             outcome.Value,
             it => it.Number.ToString(CultureInfo.InvariantCulture),
             FindingResponse.From
         );
     }
 
-    private static async Task<ApiResult<FindingResponse>> Confirm(
+    private static async Task<ApiResult<FindingResponse>> ConfirmFinding(
         ConsultationId id,
         FindingId finding,
         Write<Nothing> write,
@@ -88,7 +88,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         };
     }
 
-    private static async Task<ApiResult<SubmissionResponse>> Submission(
+    private static async Task<ApiResult<SubmissionResponse>> GetSubmission(
         ConsultationId id,
         Caller caller,
         IGrainFactory grains,
@@ -99,14 +99,14 @@ internal sealed class SubmissionEndpoints : IEndpoints
         return outcome.ToResult(SubmissionResponse.From);
     }
 
-    private static async Task<FileResult> SubmittedFile(
+    private static async Task<FileResult> GetSubmittedFile(
         ConsultationId id,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
     ) => (await grains.Consultation(id).SubmittedFile(caller, cancellation)).ToResult(id);
 
-    private static async Task<ApiResult<SubmissionResponse>> Change(
+    private static async Task<ApiResult<SubmissionResponse>> ChangeSubmission(
         ConsultationId id,
         Write<SubmissionPatch> write,
         HttpRequest request,
@@ -116,7 +116,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
     )
     {
         var command = write.Command with { Expected = null };
-        var sentFile = SubmissionTag.FileIn(request.Headers.IfMatch.ToString());
+        var sentFile = SubmissionTag.FileHashIn(request.Headers.IfMatch.ToString());
         var change = write.Body.ToChange(clock.GetUtcNow()) with { SentFile = sentFile };
         var outcome = await grains
             .Consultation(id)
@@ -139,7 +139,7 @@ internal sealed class SubmissionEndpoints : IEndpoints
         return outcome.ToResult(SubmissionResponse.From, "full");
     }
 
-    private static async Task<ApiResult<SubmissionResponse>> OfFile(
+    private static async Task<ApiResult<SubmissionResponse>> FindByFileHash(
         FileHash sha256,
         Caller caller,
         IGrainFactory grains,
@@ -156,11 +156,11 @@ internal sealed class SubmissionEndpoints : IEndpoints
 
     private sealed record Export(ResponseFormat Format)
     {
-        public async Task<FileResult> Give(
+        public async Task<FileResult> Download(
             ConsultationId id,
             Caller caller,
             IGrainFactory grains,
             CancellationToken cancellation
-        ) => (await grains.Consultation(id).Export(caller.ForResponses(), Format, cancellation)).ToResult(id);
+        ) => (await grains.Consultation(id).Export(caller.ScopedToResponses(), Format, cancellation)).ToResult(id);
     }
 }

@@ -188,7 +188,7 @@ internal sealed record SubmissionResponse(
     ImmutableArray<SignatoryResponse> Signatories,
     UpdateId Update,
     ImmutableArray<OutcomePointRecord> Outcome
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>Those who stand behind it: they signed, with or without exceptions.</summary>
     public ImmutableArray<OrganisationId> Supporters { get; init; }
@@ -234,32 +234,32 @@ internal sealed record SubmissionResponse(
             Outcome: [.. submission.Outcome.Select(OutcomePointRecord.From)]
         )
         {
-            Supporters = Giving(submission, Verdict.Sign, Verdict.SignExcept),
-            Dissenters = Giving(submission, Verdict.Dissent),
-            Abstainers = Giving(submission, Verdict.Abstain, Verdict.NoComment),
+            Supporters = SignatoriesWithVerdict(submission, Verdict.Sign, Verdict.SignExcept),
+            Dissenters = SignatoriesWithVerdict(submission, Verdict.Dissent),
+            Abstainers = SignatoriesWithVerdict(submission, Verdict.Abstain, Verdict.NoComment),
             LeadFinishes = submission.LeadFinishes,
             Speakers = submission.Speakers.IsEmpty ? null : submission.Speakers,
             Unsent = submission.IsUnsent,
             Tag = SubmissionTag.Of(submission),
         };
 
-    private static ImmutableArray<OrganisationId> Giving(SubmissionView submission, params Verdict[] verdicts) =>
+    private static ImmutableArray<OrganisationId> SignatoriesWithVerdict(SubmissionView submission, params Verdict[] verdicts) =>
         [.. submission.Signatories.Where(it => verdicts.Contains(it.Verdict)).Select(it => it.Centre)];
 }
 
 /// <summary>Returns a response as a file.</summary>
-internal static class ResponseFileTypes
+internal static class ResponseFileResults
 {
     public static FileResult ToResult(this Outcomes.Outcome<ResponseFile> outcome, ConsultationId id) =>
-        outcome.Succeeded ? Of(outcome.Value, id) : Http.Problems.Refusals.ToProblem(outcome.Refusal);
+        outcome.Succeeded ? ToFileResult(outcome.Value, id) : Http.Problems.RefusalProblems.ToProblem(outcome.Refusal);
 
-    private static FileResult Of(ResponseFile file, ConsultationId id)
+    private static FileResult ToFileResult(ResponseFile file, ConsultationId id)
     {
         var (mediaType, ending) = file.Format switch
         {
-            ResponseFormat.Markdown => (DocumentTypes.Markdown, "md"),
-            ResponseFormat.Html => (DocumentTypes.Html, "html"),
-            _ => (DocumentTypes.Docx, "docx"),
+            ResponseFormat.Markdown => (DocumentMediaTypes.Markdown, "md"),
+            ResponseFormat.Html => (DocumentMediaTypes.Html, "html"),
+            _ => (DocumentMediaTypes.Docx, "docx"),
         };
         var name = SiteLinks.Slug(file.Title) is { Length: > 0 } title ? title : id.Value;
         return new([.. file.Content], mediaType, $"{name}.{ending}", new($"\"{file.Hash.Value[..24]}\""));

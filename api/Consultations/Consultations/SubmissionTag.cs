@@ -16,12 +16,12 @@ internal static partial class SubmissionTag
         };
 
     /// <summary>The fixed file that an <c>If-Match</c> header names; null if it names none.</summary>
-    public static FileHash? FileIn(string ifMatch)
+    public static FileHash? FileHashIn(string ifMatch)
     {
-        var hash = HashInTag().Match(ifMatch);
+        var hash = FileHashPattern().Match(ifMatch);
         return hash.Success ? new FileHash(hash.Value) : null;
     }
 
     [GeneratedRegex("(?<=-file-)[0-9a-f]{64}")]
-    private static partial Regex HashInTag();
+    private static partial Regex FileHashPattern();
 }

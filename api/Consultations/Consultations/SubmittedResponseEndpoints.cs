@@ -17,9 +17,9 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The selection and page of the submitted responses, in any format.</summary>
-internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
-    public ResponseCursor? Before => TimeKey.Read<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
+    public ResponseCursor? Before => TimeCursorKey.Parse<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
     public Problem? Problem =>
         Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
@@ -27,12 +27,12 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
     public static ValueTask<ResponseListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new ResponseListFilter(query.Selection(SelectionRules.Responses), query.Page()));
+        return new(new ResponseListFilter(query.ReadSelection(SelectionRules.Responses), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(
+        builder.DocumentSelectionAndEnableCache(
             SelectionRules.Responses,
             "submission",
             ("centre", "A response is of those that signed it."),
@@ -40,17 +40,17 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
             ("member", "A response is of those that signed it."),
             ("kind", "Without it, op-eds are left out.")
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 
-    public async Task<ListResponse<T>> Read<T>(
+    public async Task<ListResponse<T>> ReadPage<T>(
         IGrainFactory grains,
         Func<SubmittedResponse, T> view,
         CancellationToken cancellation
     ) =>
-        Page.Of(
+        Page.ToListResponse(
             await grains.ConsultationQueries.Submitted(Selection, Before, Page.Fetch, cancellation),
-            it => TimeKey.Write(it.Submitted, it.Consultation.Value),
+            it => TimeCursorKey.Format(it.Submitted, it.Consultation.Value),
             view
         );
 }
@@ -110,9 +110,9 @@ internal sealed class SubmittedResponseEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/responses")
-            .Under(ConsultationEndpoints.Chapter)
-            .MapMethods("", Endpoints.Read, List)
-            .Is(SelectionOperations.ListResponses);
+            .InChapter(ConsultationEndpoints.Chapter)
+            .MapMethods("", Endpoints.ReadMethods, List)
+            .WithOperation(SelectionOperations.ListResponses);
 
     private static async Task<ApiResult<ListResponse<SubmissionSummaryResponse>>> List(
         ResponseListFilter filter,
@@ -121,9 +121,9 @@ internal sealed class SubmittedResponseEndpoints : IEndpoints
         HttpContext http
     )
     {
-        var at = await contexts.Of(filter.Selection, http);
-        return SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem
+        var at = await contexts.LoadSiteContext(filter.Selection, http);
+        return SelectionContexts.CheckFeedSelection(filter.Selection, at) is { } problem
             ? problem
-            : await filter.Read(grains, it => SubmissionSummaryResponse.Of(it, at), http.RequestAborted);
+            : await filter.ReadPage(grains, it => SubmissionSummaryResponse.Of(it, at), http.RequestAborted);
     }
 }

@@ -21,17 +21,17 @@ internal sealed partial class FeedDistributor(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        await Started(stoppingToken);
+        await WaitForApplicationStart(stoppingToken);
         while (!stoppingToken.IsCancellationRequested)
         {
-            await Poll(stoppingToken);
+            await DistributeDueTopics(stoppingToken);
 
             // Polls until the process stops: nothing signals that a feed with subscribers has changed, or that a delivery is due again.
             await Task.Delay(pause, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task Started(CancellationToken cancellation)
+    private async Task WaitForApplicationStart(CancellationToken cancellation)
     {
         TaskCompletionSource started = new();
         await using var whenStarted = lifetime.ApplicationStarted.Register(started.SetResult);
@@ -40,16 +40,16 @@ internal sealed partial class FeedDistributor(
     }
 
     /// <summary>Never throws, because the next pass tries again.</summary>
-    private async Task Poll(CancellationToken cancellation)
+    private async Task DistributeDueTopics(CancellationToken cancellation)
     {
-        await Try(
+        await RunAndLogFailure(
             async () =>
             {
                 foreach (var due in await grains.Hub.Due(_name, cancellation))
                 {
                     if (due.IsChanged || !_distributing.ContainsKey(due.Address))
                     {
-                        await Try(() => Distribute(due, cancellation), cancellation);
+                        await RunAndLogFailure(() => RenderAndDistribute(due, cancellation), cancellation);
                     }
                 }
 
@@ -60,7 +60,7 @@ internal sealed partial class FeedDistributor(
     }
 
     /// <summary>A document that cannot be rendered does not delay the others.</summary>
-    private async Task Try(Func<Task> action, CancellationToken cancellation)
+    private async Task RunAndLogFailure(Func<Task> action, CancellationToken cancellation)
     {
         try
         {
@@ -77,20 +77,20 @@ internal sealed partial class FeedDistributor(
         }
     }
 
-    private async Task Distribute(DueTopic due, CancellationToken cancellation)
+    private async Task RenderAndDistribute(DueTopic due, CancellationToken cancellation)
     {
-        if (await topics.Make(due.Address, cancellation) is not { } made)
+        if (await topics.Render(due.Address, cancellation) is not { } made)
         {
             await grains.Topic(due.Address).End(due.Address, cancellation);
         }
         else
         {
             var bytes = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(made.Body);
-            _ = Hand(due.Address, new(due.Version, Topics.HubOf(due.Address), made.MediaType, bytes));
+            _ = SendToTopicGrain(due.Address, new(due.Version, Topics.HubUrlOf(due.Address), made.MediaType, bytes));
         }
     }
 
-    private async Task Hand(string address, TopicContent content)
+    private async Task SendToTopicGrain(string address, TopicContent content)
     {
         _distributing.AddOrUpdate(address, 1, (_, number) => number + 1);
         try

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Push;
 
 internal static class HubApiRules
 {
-    public static ApiRule Deliveries =>
+    public static ApiRule DeliveryContentsAndRetries =>
         new(
             [HubOperations.AskHub],
             """
@@ -17,7 +17,7 @@ internal static class HubApiRules
             """
         );
 
-    public static ApiRule Subscribing =>
+    public static ApiRule SubscriptionParameterLimits =>
         new(
             [HubOperations.AskHub],
             """
@@ -27,7 +27,7 @@ internal static class HubApiRules
             """
         );
 
-    public static ApiRule Protocol =>
+    public static ApiRule SubscriptionWorkflow =>
         new(
             [HubOperations.AskHub],
             """

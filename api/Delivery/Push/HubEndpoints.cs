@@ -32,13 +32,13 @@ internal sealed class HubEndpoints : IEndpoints
 
     private static readonly TimeSpan defaultLease = TimeSpan.FromDays(1);
 
-    private static Problem NotAsked { get; } =
+    private static Problem SubscriptionNotRequested { get; } =
         new(404, "hub.not_asked", "This server did not request a subscription for this URL and topic.");
 
-    private static Problem Unwanted { get; } =
+    private static Problem DeliveryUnwanted { get; } =
         new(410, "hub.unwanted", "This server has no subscription to this topic. Stop the delivery.");
 
-    private static Problem TooMany { get; } =
+    private static Problem TooManySubscriptions { get; } =
         new(
             429,
             "hub.too_many",
@@ -54,17 +54,17 @@ internal sealed class HubEndpoints : IEndpoints
     {
         routes
             .Files.MapPost(Path, Subscribe)
-            .Is(HubOperations.AskHub)
-            .Under(Chapter)
+            .WithOperation(HubOperations.AskHub)
+            .InChapter(Chapter)
             .WithMetadata(
                 new DescribedBody(HubForm.MediaType, typeof(HubRequest)),
                 new ProducesResponseTypeMetadata(StatusCodes.Status202Accepted)
             );
-        var callbacks = routes.Callbacks.MapGroup($"{Path}/callbacks").Under(Chapter);
+        var callbacks = routes.Callbacks.MapGroup($"{Path}/callbacks").InChapter(Chapter);
         callbacks
-            .MapMethods("/{source}/{token}", Endpoints.Read, ConfirmIntent)
-            .Is(HubOperations.AnswerHub)
-            .AnswersFile("text/plain; charset=utf-8")
+            .MapMethods("/{source}/{token}", Endpoints.ReadMethods, ConfirmSubscriptionIntent)
+            .WithOperation(HubOperations.AnswerHub)
+            .ProducesFile("text/plain; charset=utf-8")
             .WithMetadata(
                 new QueryParameter(
                     "hub.mode",
@@ -77,8 +77,8 @@ internal sealed class HubEndpoints : IEndpoints
                 new QueryParameter("hub.lease_seconds", "For how long the hub will tell.", typeof(string))
             );
         callbacks
-            .MapPost("/{source}/{token}", Receive)
-            .Is(HubOperations.HearHub)
+            .MapPost("/{source}/{token}", ReceiveDelivery)
+            .WithOperation(HubOperations.HearHub)
             .WithMetadata(
                 new DescribedBody("*/*", typeof(Stream)),
                 new ProducesResponseTypeMetadata(StatusCodes.Status204NoContent)
@@ -86,7 +86,7 @@ internal sealed class HubEndpoints : IEndpoints
     }
 
     /// <summary>Confirms a subscription that this installation requested, by returning the challenge.</summary>
-    private static async Task<IResult> ConfirmIntent(
+    private static async Task<IResult> ConfirmSubscriptionIntent(
         string source,
         string token,
         HttpContext http,
@@ -103,23 +103,23 @@ internal sealed class HubEndpoints : IEndpoints
             : defaultLease;
         if (!SourceId.TryFrom(source, out var id))
         {
-            return NotAsked;
+            return SubscriptionNotRequested;
         }
 
         var wasRequested = await grains.Source(id).AnswerHub(new(token, mode, topic, lease), http.RequestAborted);
-        return wasRequested ? Results.Text(challenge, "text/plain", Encoding.UTF8) : NotAsked;
+        return wasRequested ? Results.Text(challenge, "text/plain", Encoding.UTF8) : SubscriptionNotRequested;
     }
 
     /// <summary>
     /// Receives a delivery from a hub. It is processed after the response (WebSub, section 7). An invalid signature is ignored, with a successful response
     /// (section 7.1).
     /// </summary>
-    private static async Task<IResult> Receive(string source, string token, HttpContext http, IGrainFactory grains)
+    private static async Task<IResult> ReceiveDelivery(string source, string token, HttpContext http, IGrainFactory grains)
     {
         // The body of an unknown subscription is not read.
         if (!SourceId.TryFrom(source, out var id) || !await grains.Source(id).Awaits(token, http.RequestAborted))
         {
-            return Unwanted;
+            return DeliveryUnwanted;
         }
 
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } bound)
@@ -134,7 +134,7 @@ internal sealed class HubEndpoints : IEndpoints
             http.Request.Headers.Remove(HeaderNames.ContentEncoding);
         }
 
-        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, _ => true, NotAsked, LargestDelivery);
+        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, _ => true, SubscriptionNotRequested, LargestDelivery);
         if (problem is not null)
         {
             return problem;
@@ -152,7 +152,7 @@ internal sealed class HubEndpoints : IEndpoints
                 ),
                 http.RequestAborted
             );
-        return heard == Heard.Unasked ? Unwanted : Results.NoContent();
+        return heard == Heard.Unasked ? DeliveryUnwanted : Results.NoContent();
     }
 
     /// <summary>Accepts a request for a subscription. Whether the subscriber sent it is verified afterwards.</summary>
@@ -160,11 +160,11 @@ internal sealed class HubEndpoints : IEndpoints
     {
         // A topic with another host name than the request's is not a document of this installation.
         if (
-            !form.Topic.StartsWith($"{FeedAddresses.Of(http.Request).Site}/", StringComparison.Ordinal)
-            || await topics.Find(form.Topic) is not { } topic
+            !form.Topic.StartsWith($"{FeedAddresses.UrlOf(http.Request).Site}/", StringComparison.Ordinal)
+            || await topics.FindPublicFeedByUrl(form.Topic) is not { } topic
         )
         {
-            return Topics.NotHere;
+            return Topics.UnknownTopic;
         }
 
         var isAccepted = await grains
@@ -173,6 +173,6 @@ internal sealed class HubEndpoints : IEndpoints
                 new(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret),
                 http.RequestAborted
             );
-        return isAccepted ? Results.StatusCode(StatusCodes.Status202Accepted) : TooMany;
+        return isAccepted ? Results.StatusCode(StatusCodes.Status202Accepted) : TooManySubscriptions;
     }
 }

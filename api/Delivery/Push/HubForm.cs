@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Push;
 /// <param name="Subscribes">True to subscribe, false to unsubscribe.</param>
 /// <param name="Lease">The requested duration; null for the default.</param>
 /// <param name="Secret">The secret for signatures; null for none.</param>
-internal sealed record HubForm(string Topic, string Callback, bool Subscribes, TimeSpan? Lease, string? Secret) : IBound
+internal sealed record HubForm(string Topic, string Callback, bool Subscribes, TimeSpan? Lease, string? Secret) : IBoundParameter
 {
     public const string MediaType = "application/x-www-form-urlencoded";
     private const int LongestAddress = 2000;
@@ -24,14 +24,14 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
     private static Problem NotAForm { get; } =
         new(415, "hub.media_type", "Send the subscription as a form: `application/x-www-form-urlencoded`.");
 
-    private static Problem NoMode { get; } =
+    private static Problem UnknownMode { get; } =
         new(
             422,
             "hub.mode_unknown",
             "`hub.mode` must be `subscribe` or `unsubscribe`, and sent once. This hub needs no notifications about its own feeds."
         );
 
-    private static Problem NoCallback { get; } =
+    private static Problem CallbackRefused { get; } =
         new(
             422,
             "hub.callback_refused",
@@ -39,45 +39,45 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
                 + "It must not have a user name or a fragment."
         );
 
-    private static Problem NoLease { get; } =
+    private static Problem InvalidLease { get; } =
         new(
             422,
             "hub.lease_invalid",
             "`hub.lease_seconds` must be a whole number from 1. The server limits it to between five minutes and 30 days, and sends the result to the callback."
         );
 
-    private static Problem NoSecret { get; } =
+    private static Problem SecretTooLong { get; } =
         new(422, "hub.secret_too_long", "`hub.secret` must have fewer than 200 bytes.");
 
     public static async ValueTask<HubForm?> BindAsync(HttpContext http)
     {
         var (bytes, problem) = await BodyReader.ReadBytes(http.Request, IsForm, NotAForm);
-        return problem is null ? Of(QueryHelpers.ParseQuery(Encoding.UTF8.GetString(bytes))) : Refused(problem);
+        return problem is null ? Parse(QueryHelpers.ParseQuery(Encoding.UTF8.GetString(bytes))) : FromProblem(problem);
     }
 
     /// <summary>Omits all values, because the form can contain a secret.</summary>
     public override string ToString() => nameof(HubForm);
 
-    private static HubForm Of(Dictionary<string, StringValues> form)
+    private static HubForm Parse(Dictionary<string, StringValues> form)
     {
-        var mode = One(form, "hub.mode");
-        var topic = One(form, "hub.topic");
-        var callback = One(form, "hub.callback");
-        var lease = One(form, "hub.lease_seconds");
-        var secret = One(form, "hub.secret");
+        var mode = SingleValueOf(form, "hub.mode");
+        var topic = SingleValueOf(form, "hub.topic");
+        var callback = SingleValueOf(form, "hub.callback");
+        var lease = SingleValueOf(form, "hub.lease_seconds");
+        var secret = SingleValueOf(form, "hub.secret");
         if (mode is not ("subscribe" or "unsubscribe"))
         {
-            return Refused(NoMode);
+            return FromProblem(UnknownMode);
         }
 
         if (topic is null || topic.Length > LongestAddress)
         {
-            return Refused(Topics.NotHere);
+            return FromProblem(Topics.UnknownTopic);
         }
 
-        if (callback is null || !IsAddress(callback))
+        if (callback is null || !IsValidUrl(callback))
         {
-            return Refused(NoCallback);
+            return FromProblem(CallbackRefused);
         }
 
         var subscribes = mode == "subscribe";
@@ -87,27 +87,27 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
             var isNumber = long.TryParse(lease, NumberStyles.None, CultureInfo.InvariantCulture, out seconds);
             if (!isNumber || seconds == 0)
             {
-                return Refused(NoLease);
+                return FromProblem(InvalidLease);
             }
         }
 
         if (secret is not null && Encoding.UTF8.GetByteCount(secret) >= SecretEnds)
         {
-            return Refused(NoSecret);
+            return FromProblem(SecretTooLong);
         }
 
         TimeSpan? duration = lease is null ? null : TimeSpan.FromSeconds(Math.Min(seconds, int.MaxValue));
         return new(topic, callback, subscribes, duration, secret);
     }
 
-    private static HubForm Refused(Problem problem) =>
+    private static HubForm FromProblem(Problem problem) =>
         new("", "", Subscribes: false, Lease: null, Secret: null) { Problem = problem };
 
     /// <summary>The value of a field. Empty and repeated fields count as missing.</summary>
-    private static string? One(Dictionary<string, StringValues> form, string name) =>
+    private static string? SingleValueOf(Dictionary<string, StringValues> form, string name) =>
         form.TryGetValue(name, out var values) && values is [{ Length: > 0 } one] ? one : null;
 
-    private static bool IsAddress(string text) =>
+    private static bool IsValidUrl(string text) =>
         text.Length <= LongestAddress
         && !text.Any(it => it <= ' ' || it > '~')
         && Uri.TryCreate(text, UriKind.Absolute, out var address)

@@ -28,7 +28,7 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
     private const string Prefix = "/feeds/";
 
     /// <summary>The problem for a URL that is no public feed document of this installation.</summary>
-    public static Problem NotHere { get; } =
+    public static Problem UnknownTopic { get; } =
         new(
             404,
             "hub.topic_unknown",
@@ -36,38 +36,38 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
         );
 
     /// <summary>The document at a URL; null if it does not exist or does not support subscriptions.</summary>
-    public async Task<Topic?> Find(string address)
+    public async Task<Topic?> FindPublicFeedByUrl(string address)
     {
         if (
-            Read(address) is not { Request: var request } topic
-            || !await files.MayRead(request, Caller.Public, CancellationToken.None)
+            ParseTopicUrl(address) is not { Request: var request } topic
+            || !await files.CanRead(request, Caller.Public, CancellationToken.None)
         )
         {
             return null;
         }
 
-        var at = await contexts.Of(request.Selection, request.Site, CancellationToken.None);
+        var at = await contexts.LoadSiteContext(request.Selection, request.Site, CancellationToken.None);
         return at.UnknownIn(request.Selection).Any() ? null : topic;
     }
 
     /// <summary>Renders the current document; null if the feed no longer exists.</summary>
-    public async Task<Representation?> Make(string address, CancellationToken cancellation)
+    public async Task<Representation?> Render(string address, CancellationToken cancellation)
     {
-        if (Read(address) is not { } topic)
+        if (ParseTopicUrl(address) is not { } topic)
         {
             return null;
         }
 
-        var result = await files.Get(topic.Request, Caller.Public, cancellation);
+        var result = await files.GetDocument(topic.Request, Caller.Public, cancellation);
         return (result as PreparedResponse)?.Representation;
     }
 
     /// <summary>The URL of the hub for a document.</summary>
-    public static string HubOf(string address) =>
+    public static string HubUrlOf(string address) =>
         $"{new Uri(address).GetLeftPart(UriPartial.Authority)}{HubEndpoints.Path}";
 
     /// <summary>Parses the URL. Feeds of members are excluded, because they need a credential.</summary>
-    private static Topic? Read(string address)
+    private static Topic? ParseTopicUrl(string address)
     {
         if (
             !Uri.TryCreate(address, UriKind.Absolute, out var uri)
@@ -86,9 +86,9 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
         }
 
         QueryReader query = new(uri.AbsolutePath, new QueryCollection(QueryHelpers.ParseQuery(uri.Query)));
-        var selection = query.Selection(selected.List.Rules);
+        var selection = query.ReadSelection(selected.List.Rules);
         var site = $"{uri.Scheme}://{new HostString(uri.Authority)}";
-        FeedRequest request = new(selected.List, selection, query.Page(), format, site) { IsForSubscribers = true };
+        FeedRequest request = new(selected.List, selection, query.ReadPage(), format, site) { IsForSubscribers = true };
 
         // Deliveries name the topic in a header, which takes neither spaces nor letters such as å.
         var escaped = address.All(it => it is > ' ' and <= '~' and not ('<' or '>')) ? address : uri.AbsoluteUri;

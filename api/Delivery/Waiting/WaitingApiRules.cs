@@ -7,7 +7,7 @@ namespace NetworkBackend.Api.Waiting;
 internal static class WaitingApiRules
 {
     /// <summary>The types of tasks that no request with a program's key completes.</summary>
-    public static IReadOnlyList<string> ClearedByPeople { get; } =
+    public static IReadOnlyList<string> TypesOnlyPeopleCanClear { get; } =
     [
         WaitingTypes.Untold,
         WaitingTypes.Findings,
@@ -22,12 +22,12 @@ internal static class WaitingApiRules
         .. RestoreTaskTypes.All,
     ];
 
-    public static ApiRule ForPeople =>
+    public static ApiRule TasksOnlyPeopleCanClear =>
         new(
             [WaitingOperations.ListWaiting],
             $"""
             **Only a person can clear** these tasks, so send staff to the desk for them:
-            {string.Join(", ", ClearedByPeople.Select(it => $"`{it}`"))}.
+            {string.Join(", ", TypesOnlyPeopleCanClear.Select(it => $"`{it}`"))}.
             Findings can also be confirmed with a personal key.
 
             Four more types need a person at the desk in some cases:
@@ -41,7 +41,7 @@ internal static class WaitingApiRules
             """
         );
 
-    public static ApiRule Clearing =>
+    public static ApiRule ClearingTasks =>
         new(
             [WaitingOperations.ListWaiting],
             """
@@ -52,7 +52,7 @@ internal static class WaitingApiRules
             """
         );
 
-    public static ApiRule Order =>
+    public static ApiRule TaskOrdering =>
         new(
             [WaitingOperations.ListWaiting],
             """

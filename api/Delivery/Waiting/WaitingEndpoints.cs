@@ -68,9 +68,9 @@ internal sealed class WaitingEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/centres")
-            .Under(CentreEndpoints.Chapter)
-            .MapMethods("/{id}/waiting", Endpoints.Read, List)
-            .Is(WaitingOperations.ListWaiting);
+            .InChapter(CentreEndpoints.Chapter)
+            .MapMethods("/{id}/waiting", Endpoints.ReadMethods, List)
+            .WithOperation(WaitingOperations.ListWaiting);
 
     private static async Task<ApiResult<ListResponse<WaitingResponse>>> List(
         OrganisationId id,
@@ -82,7 +82,7 @@ internal sealed class WaitingEndpoints : IEndpoints
     {
         var outcome = await grains.WaitingQueries.List(caller, id, page.After, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, it => it.Place, WaitingResponse.From)
+            ? page.ToListResponse(outcome.Value, it => it.Place, WaitingResponse.From)
             : outcome.Refusal.ToProblem();
     }
 }

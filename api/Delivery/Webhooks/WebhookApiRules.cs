@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Webhooks;
 
 internal static class WebhookApiRules
 {
-    public static ApiRule Errors =>
+    public static ApiRule DeliveryErrors =>
         new(
             [WebhookOperations.ListDeliveries],
             """
@@ -13,7 +13,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Pauses =>
+    public static ApiRule DeliveryPauses =>
         new(
             [WebhookOperations.ListDeliveries],
             """
@@ -29,7 +29,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Rotation =>
+    public static ApiRule SecretRotationOverlap =>
         new(
             [WebhookOperations.RotateWebhookSecret],
             """
@@ -37,7 +37,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Selections =>
+    public static ApiRule ChangesDeliveredForASelection =>
         new(
             [WebhookOperations.RegisterWebhook, WebhookOperations.ChangeWebhook],
             """
@@ -60,7 +60,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Registering =>
+    public static ApiRule RegistrationOwnerUrlAndSecret =>
         new(
             [WebhookOperations.RegisterWebhook],
             """
@@ -72,7 +72,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Enabling =>
+    public static ApiRule DeliveriesAfterReenabling =>
         new(
             [WebhookOperations.ChangeWebhook],
             """
@@ -81,7 +81,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Filters =>
+    public static ApiRule FilteringByTypeAndSelection =>
         new(
             [WebhookOperations.RegisterWebhook],
             """
@@ -103,7 +103,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Retries =>
+    public static ApiRule DeliveryRetrySchedule =>
         new(
             [WebhookOperations.ListDeliveries],
             """
@@ -112,7 +112,7 @@ internal static class WebhookApiRules
             """
         );
 
-    public static ApiRule Managing =>
+    public static ApiRule DeliveriesAndReplays =>
         new(
             [WebhookOperations.ChangeWebhook],
             """

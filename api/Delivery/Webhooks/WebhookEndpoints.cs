@@ -22,17 +22,17 @@ internal sealed class WebhookEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/webhooks").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(WebhookOperations.ListWebhooks);
-        group.MapPost("", Register).Is(WebhookOperations.RegisterWebhook);
-        group.MapMethods("/{webhook}", Endpoints.Read, Get).Is(WebhookOperations.GetWebhook);
-        group.MapPatch("/{webhook}", Change).Is(WebhookOperations.ChangeWebhook);
-        group.MapDelete("/{webhook}", Remove).Is(WebhookOperations.RemoveWebhook);
-        group.MapPost("/{webhook}/rotate", Rotate).Is(WebhookOperations.RotateWebhookSecret);
-        group.MapPost("/{webhook}/test", Test).Is(WebhookOperations.TestWebhook);
-        group.MapMethods("/{webhook}/deliveries", Endpoints.Read, Deliveries).Is(WebhookOperations.ListDeliveries);
-        group.MapPost("/{webhook}/deliveries/{delivery}/replay", Replay).Is(WebhookOperations.ReplayDelivery);
-        group.MapPost("/{webhook}/replay", ReplaySince).Is(WebhookOperations.ReplayDeliveries);
+        var group = routes.V1.MapGroup("/webhooks").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(WebhookOperations.ListWebhooks);
+        group.MapPost("", Register).WithOperation(WebhookOperations.RegisterWebhook);
+        group.MapMethods("/{webhook}", Endpoints.ReadMethods, Get).WithOperation(WebhookOperations.GetWebhook);
+        group.MapPatch("/{webhook}", Change).WithOperation(WebhookOperations.ChangeWebhook);
+        group.MapDelete("/{webhook}", Remove).WithOperation(WebhookOperations.RemoveWebhook);
+        group.MapPost("/{webhook}/rotate", RotateSecret).WithOperation(WebhookOperations.RotateWebhookSecret);
+        group.MapPost("/{webhook}/test", SendTestDelivery).WithOperation(WebhookOperations.TestWebhook);
+        group.MapMethods("/{webhook}/deliveries", Endpoints.ReadMethods, ListDeliveries).WithOperation(WebhookOperations.ListDeliveries);
+        group.MapPost("/{webhook}/deliveries/{delivery}/replay", ReplayDelivery).WithOperation(WebhookOperations.ReplayDelivery);
+        group.MapPost("/{webhook}/replay", ReplayChangesSince).WithOperation(WebhookOperations.ReplayDeliveries);
     }
 
     private static async Task<ApiResult<ListResponse<WebhookResponse>>> List(
@@ -50,7 +50,7 @@ internal sealed class WebhookEndpoints : IEndpoints
             cancellation
         );
         return outcome.Succeeded
-            ? filter.Page.Of(outcome.Value, it => it.Id.Value, WebhookResponse.From)
+            ? filter.Page.ToListResponse(outcome.Value, it => it.Id.Value, WebhookResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
@@ -62,7 +62,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (await Unknown(write.Body.Selection, contexts, grains, request.HttpContext) is { } problem)
+        if (await CheckSelectionNames(write.Body.Selection, contexts, grains, request.HttpContext) is { } problem)
         {
             return problem;
         }
@@ -75,7 +75,7 @@ internal sealed class WebhookEndpoints : IEndpoints
             $"{request.Scheme}://{request.Host}/v1/changes",
             write.Body.Selection
         );
-        return Shown(await grains.Webhook(id).Register(write.Command, draft, cancellation)) with
+        return ToResultWithSecret(await grains.Webhook(id).Register(write.Command, draft, cancellation)) with
         {
             Location = $"/v1/webhooks/{id}",
         };
@@ -96,7 +96,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await Unknown(write.Body.Selection, contexts, grains, http) is { } problem)
+        if (await CheckSelectionNames(write.Body.Selection, contexts, grains, http) is { } problem)
         {
             return problem;
         }
@@ -110,15 +110,15 @@ internal sealed class WebhookEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Webhook(webhook).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Webhook(webhook).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
-    private static async Task<ApiResult<WebhookResponse>> Rotate(
+    private static async Task<ApiResult<WebhookResponse>> RotateSecret(
         WebhookId webhook,
         Write<SecretRotation> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Shown(
+        ToResultWithSecret(
             await grains
                 .Webhook(webhook)
                 .Rotate(
@@ -131,7 +131,7 @@ internal sealed class WebhookEndpoints : IEndpoints
     /// <summary>
     /// Releases the request slot while waiting for the webhook's server, so that the call does not count towards the limit of concurrent requests.
     /// </summary>
-    private static async Task<ApiResult<DeliveryResponse>> Test(
+    private static async Task<ApiResult<DeliveryResponse>> SendTestDelivery(
         WebhookId webhook,
         Write<Nothing> write,
         HttpContext http,
@@ -139,11 +139,11 @@ internal sealed class WebhookEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        http.Features.Get<RequestSlot>()?.Leave();
+        http.Features.Get<RequestSlot>()?.Release();
         return (await grains.Webhook(webhook).Test(write.Command.By, cancellation)).ToResult(DeliveryResponse.From);
     }
 
-    private static async Task<ApiResult<ListResponse<DeliveryResponse>>> Deliveries(
+    private static async Task<ApiResult<ListResponse<DeliveryResponse>>> ListDeliveries(
         WebhookId webhook,
         DeliveryListFilter filter,
         Caller caller,
@@ -155,11 +155,11 @@ internal sealed class WebhookEndpoints : IEndpoints
             .Webhook(webhook)
             .Deliveries(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
-            ? filter.Page.Of(outcome.Value, DeliveryListFilter.Key, DeliveryResponse.From)
+            ? filter.Page.ToListResponse(outcome.Value, DeliveryListFilter.CursorKeyOf, DeliveryResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<DeliveryResponse>> Replay(
+    private static async Task<ApiResult<DeliveryResponse>> ReplayDelivery(
         WebhookId webhook,
         string delivery,
         Write<Nothing> write,
@@ -171,7 +171,7 @@ internal sealed class WebhookEndpoints : IEndpoints
         return outcome.ToResult(DeliveryResponse.From);
     }
 
-    private static async Task<ApiResult<WebhookResponse>> ReplaySince(
+    private static async Task<ApiResult<WebhookResponse>> ReplayChangesSince(
         WebhookId webhook,
         Write<ReplayRequest> write,
         IGrainFactory grains,
@@ -183,7 +183,7 @@ internal sealed class WebhookEndpoints : IEndpoints
     }
 
     /// <summary>Refuses a selection that its feed would refuse for a misspelt name. The webhook would otherwise stay silent.</summary>
-    private static async Task<Problem?> Unknown(
+    private static async Task<Problem?> CheckSelectionNames(
         string? address,
         SelectionContexts contexts,
         IGrainFactory grains,
@@ -195,18 +195,18 @@ internal sealed class WebhookEndpoints : IEndpoints
             return null;
         }
 
-        var invalid = Explanations.Problem("webhook.selection_invalid");
+        var invalid = Explanations.ProblemFor("webhook.selection_invalid");
         if (list.Feed is { } feed && !await grains.FeedQueries.MayRead(Caller.Public, feed, http.RequestAborted))
         {
             return invalid with { Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all." };
         }
 
-        var at = await contexts.Of(selection, http);
-        return SelectionContexts.Unknown(selection, at, _ => invalid);
+        var at = await contexts.LoadSiteContext(selection, http);
+        return SelectionContexts.CheckNamedItemsExist(selection, at, _ => invalid);
     }
 
     /// <summary>A repeated request whose secret is no longer valid returns a problem, instead of a secret that cannot be used.</summary>
-    private static ApiResult<WebhookResponse> Shown(Outcome<WebhookView> outcome) =>
+    private static ApiResult<WebhookResponse> ToResultWithSecret(Outcome<WebhookView> outcome) =>
         outcome is { Replayed: true, Value.Secret: null } ? SecretGone : outcome.ToResult(WebhookResponse.From);
 
     private static Problem SecretGone { get; } =

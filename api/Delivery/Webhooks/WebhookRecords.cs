@@ -95,7 +95,7 @@ internal sealed record WebhookResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<WebhookId>? SameUrl,
     DateTimeOffset? PausedUntil,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Selection
-) : ITagged, ISensitive
+) : IHasEntityTag, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -167,7 +167,7 @@ internal sealed record DeliveryResponse(
 
 /// <summary>The filter and page of a list of webhooks.</summary>
 internal sealed record WebhookListFilter(OrganisationId? Organisation, Page Page)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
@@ -175,23 +175,23 @@ internal sealed record WebhookListFilter(OrganisationId? Organisation, Page Page
     public static ValueTask<WebhookListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new WebhookListFilter(query.Id<OrganisationId>("organisation"), query.Page()));
+        return new(new WebhookListFilter(query.ReadId<OrganisationId>("organisation"), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes(
+        builder.TakesQueryParameter(
             "organisation",
             "The organisation that owns the webhooks. Default: your own organisation, or all for operators.",
             typeof(OrganisationId)
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 }
 
 /// <summary>The filter and page of a list of deliveries.</summary>
 internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, DeliveryPlace? After)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public Problem? Problem =>
@@ -200,21 +200,21 @@ internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, Deliv
     public static ValueTask<DeliveryListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var state = query.Word<DeliveryState>("state");
-        var page = query.Page();
-        return new(new DeliveryListFilter(state, page, Place(page.After)));
+        var state = query.ReadEnum<DeliveryState>("state");
+        var page = query.ReadPage();
+        return new(new DeliveryListFilter(state, page, ParseCursor(page.After)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("state", "Only deliveries in this state.", typeof(DeliveryState));
-        builder.TakesPage();
+        builder.TakesQueryParameter("state", "Only deliveries in this state.", typeof(DeliveryState));
+        builder.TakesPagination();
     }
 
-    public static string Key(DeliveryView delivery) =>
+    public static string CursorKeyOf(DeliveryView delivery) =>
         string.Create(CultureInfo.InvariantCulture, $"{delivery.Created.UtcTicks} {delivery.Id}");
 
-    private static DeliveryPlace? Place(string? key) =>
+    private static DeliveryPlace? ParseCursor(string? key) =>
         key?.Split(' ') is [var ticks, var id]
         && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var at)
         && at <= DateTimeOffset.MaxValue.UtcTicks

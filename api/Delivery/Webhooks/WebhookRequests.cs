@@ -132,7 +132,7 @@ internal sealed class WebhookRequests : IExamples
         "One signature for each valid secret, separated by spaces. Each is `v1,` and the base64 HMAC-SHA256 of webhook-id, webhook-timestamp and the body, "
         + "joined by full stops.";
 
-    public IReadOnlyDictionary<Type, string> Schemas { get; } =
+    public IReadOnlyDictionary<Type, string> BodiesByType { get; } =
         new Dictionary<Type, string>
         {
             [typeof(ChangeEvent)] = """
@@ -168,7 +168,7 @@ internal sealed class WebhookRequests : IExamples
                 """,
         };
 
-    public static async Task Describe(
+    public static async Task AddToOpenApiDocument(
         OpenApiDocument document,
         OpenApiDocumentTransformerContext context,
         CancellationToken cancellation
@@ -230,18 +230,18 @@ internal sealed class WebhookRequests : IExamples
                         Security = [],
                         Parameters =
                         [
-                            Header(
+                            RequiredHeaderParameter(
                                 "webhook-id",
                                 "The id of the message. It is the same for every attempt.",
                                 "chg-0-42"
                             ),
-                            Header(
+                            RequiredHeaderParameter(
                                 "webhook-timestamp",
                                 "The time of this attempt, as a Unix timestamp in seconds.",
                                 ExampleTime
                             ),
-                            Header("webhook-signature", Signature, ExampleSignature),
-                            Header(
+                            RequiredHeaderParameter("webhook-signature", Signature, ExampleSignature),
+                            RequiredHeaderParameter(
                                 "webhook-endpoint",
                                 "The id of the webhook. It tells you which secret to use if you have several.",
                                 "whk-k3v9x2m7q4w8"
@@ -255,7 +255,7 @@ internal sealed class WebhookRequests : IExamples
                                 ["application/cloudevents+json"] = new()
                                 {
                                     Schema = new OpenApiSchemaReference(typeof(T).Name, document),
-                                    Example = examples.Of(typeof(T)),
+                                    Example = examples.ResponseExampleFor(typeof(T)),
                                 },
                             },
                         },
@@ -279,7 +279,7 @@ internal sealed class WebhookRequests : IExamples
         }
     }
 
-    private static OpenApiParameter Header(string name, string description, string example) =>
+    private static OpenApiParameter RequiredHeaderParameter(string name, string description, string example) =>
         new()
         {
             Name = name,

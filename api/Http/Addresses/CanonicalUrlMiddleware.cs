@@ -15,9 +15,9 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
     public Task InvokeAsync(HttpContext http)
     {
         var request = http.Request;
-        if (!IsPlain(request.Path.Value) && !ExternalIdPath.Matches(request.Path.Value!))
+        if (!IsCanonicalPath(request.Path.Value) && !ExternalIdPath.EndsInExternalId(request.Path.Value!))
         {
-            if (PageWithoutSlash(request) is not { } page)
+            if (PagePathWithoutSlash(request) is not { } page)
             {
                 return GatewayProblems.RouteNotFound.ExecuteAsync(http);
             }
@@ -30,7 +30,7 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
     }
 
     /// <summary>The path of a page without its trailing slash; null for API clients, which get a 404.</summary>
-    private static string? PageWithoutSlash(HttpRequest request)
+    private static string? PagePathWithoutSlash(HttpRequest request)
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
         if (!isRead || request.Path.StartsWithSegments("/v1", StringComparison.OrdinalIgnoreCase))
@@ -39,10 +39,10 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
         }
 
         var path = request.Path.Value!.TrimEnd('/');
-        return path.Length > 0 && IsPlain(path) ? path : null;
+        return path.Length > 0 && IsCanonicalPath(path) ? path : null;
     }
 
-    internal static bool IsPlain(string? path) =>
+    internal static bool IsCanonicalPath(string? path) =>
         path is null or "" or "/"
         || (path[^1] != '/' && !path.Contains("//", StringComparison.Ordinal) && path.AsSpan().IndexOfAny(Strange) < 0);
 
@@ -57,11 +57,11 @@ internal sealed record TrailingSlash(string Without);
 internal sealed class PathCaseMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http) =>
-        http.GetEndpoint() is RouteEndpoint endpoint && !IsAsWritten(endpoint.RoutePattern, http.Request.Path.Value!)
+        http.GetEndpoint() is RouteEndpoint endpoint && !MatchesRouteCase(endpoint.RoutePattern, http.Request.Path.Value!)
             ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
             : next(http);
 
-    internal static bool IsAsWritten(RoutePattern pattern, string path)
+    internal static bool MatchesRouteCase(RoutePattern pattern, string path)
     {
         if (!path.Any(char.IsAsciiLetterUpper))
         {
@@ -83,13 +83,13 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
         var isAcceptable =
             http.Request.Headers.Accept.Count == 0
             || http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is null
-            || TakesJson(http.Request)
-            || IsFile(http)
-            || TakesOnlyPossibleBody(http);
+            || AcceptsJson(http.Request)
+            || IsFileEndpoint(http)
+            || AcceptsProblemAsOnlyBody(http);
         return isAcceptable ? next(http) : GatewayProblems.NotAcceptable.ExecuteAsync(http);
     }
 
-    internal static bool TakesJson(HttpRequest request)
+    internal static bool AcceptsJson(HttpRequest request)
     {
         var accept = request.Headers.Accept;
         if (accept.Count == 1 && accept[0] is "*/*" or "application/json")
@@ -104,11 +104,11 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
         }
 
         // The most specific media range decides (RFC 9110, 12.5.1).
-        var best = ranges.Where(Matches).OrderByDescending(Specificity).FirstOrDefault();
+        var best = ranges.Where(MatchesJson).OrderByDescending(SpecificityOf).FirstOrDefault();
         return best is not null && best.Quality != 0;
     }
 
-    private static int Specificity(MediaTypeHeaderValue range) =>
+    private static int SpecificityOf(MediaTypeHeaderValue range) =>
         range switch
         {
             { MatchesAllTypes: true } => 0,
@@ -120,20 +120,20 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
     /// True for endpoints that return a file. Its path names the format, and clients request feeds, calendars and figures with many media types
     /// (<c>text/xml</c>), so <c>Accept</c> is ignored, as RFC 9110 (12.5.1) allows.
     /// </summary>
-    private static bool IsFile(HttpContext http) =>
+    private static bool IsFileEndpoint(HttpContext http) =>
         http.GetEndpoint()!
             .Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>()
             .Any(it => it.Type == typeof(Stream));
 
     /// <summary>Where success has no body, generated clients accept only the media type of errors.</summary>
-    private static bool TakesOnlyPossibleBody(HttpContext http) =>
+    private static bool AcceptsProblemAsOnlyBody(HttpContext http) =>
         !http.GetEndpoint()!
             .Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>()
             .Any(it => it.ContentTypes.Contains("application/json"))
         && http.Request.GetTypedHeaders()
             .Accept.Any(it => it.MediaType.Equals("application/problem+json", StringComparison.OrdinalIgnoreCase));
 
-    private static bool Matches(MediaTypeHeaderValue range) =>
+    private static bool MatchesJson(MediaTypeHeaderValue range) =>
         range.MatchesAllTypes
         || (
             range.Type.Equals("application", StringComparison.OrdinalIgnoreCase)

@@ -24,7 +24,7 @@ internal sealed class HostHeaderMiddleware(RequestDelegate next)
         {
             if (!Uri.TryCreate($"http://{host}/", UriKind.Absolute, out _))
             {
-                return GatewayProblems.OfStatus(StatusCodes.Status400BadRequest).ExecuteAsync(http);
+                return GatewayProblems.ForStatus(StatusCodes.Status400BadRequest).ExecuteAsync(http);
             }
 
             usual = host;

@@ -32,7 +32,7 @@ internal static class TrackingParameters
     }.ToFrozenSet(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Removes them from a read, before anything else reads the query.</summary>
-    public static void Remove(HttpRequest request)
+    public static void RemoveFromRequest(HttpRequest request)
     {
         if (!request.QueryString.HasValue || !(HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)))
         {
@@ -40,7 +40,7 @@ internal static class TrackingParameters
         }
 
         var query = request.QueryString.Value!;
-        var kept = Without(query);
+        var kept = RemoveFromQuery(query);
         if (kept.Length == query.Length)
         {
             return;
@@ -57,12 +57,12 @@ internal static class TrackingParameters
     }
 
     /// <summary>The query without them: with its question mark, or empty.</summary>
-    internal static string Without(string query)
+    internal static string RemoveFromQuery(string query)
     {
         // Links are copied from HTML, where & is written as &amp;.
         query = query.Replace("&amp;", "&", StringComparison.Ordinal);
         var all = query[1..].Split('&');
-        var kept = all.Where(it => !Is(it.Split('=', 2)[0])).ToArray();
+        var kept = all.Where(it => !IsTrackingParameter(it.Split('=', 2)[0])).ToArray();
         if (kept.Length == all.Length)
         {
             return query;
@@ -72,7 +72,7 @@ internal static class TrackingParameters
     }
 
     /// <summary>True for the name of such a parameter, as written in the URL.</summary>
-    internal static bool Is(string written)
+    internal static bool IsTrackingParameter(string written)
     {
         var name = Uri.UnescapeDataString(written);
         return names.Contains(name) || beginnings.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase));

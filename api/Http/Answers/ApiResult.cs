@@ -13,7 +13,7 @@ using NetworkBackend.Outcomes;
 namespace NetworkBackend.Api.Http.Answers;
 
 /// <summary>A response record of a versioned resource.</summary>
-internal interface ITagged
+internal interface IHasEntityTag
 {
     /// <summary>The <c>ETag</c> of this representation. Not serialised.</summary>
     EntityTag Tag { get; }
@@ -24,7 +24,7 @@ internal interface ISensitive;
 
 /// <summary>The result of an endpoint, a representation or a problem, with the headers that all responses need.</summary>
 /// <typeparam name="T">The response record.</typeparam>
-internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataProvider
+internal sealed record ApiResult<T> : IResult, IPreparableResult, IEndpointMetadataProvider
     where T : class
 {
     public T? Value { get; init; }
@@ -64,20 +64,20 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
             return Problem.ExecuteAsync(http);
         }
 
-        return isRead ? Show(http, Value!) : Confirm(http, Value!);
+        return isRead ? SendReadResponse(http, Value!) : SendWriteResponse(http, Value!);
     }
 
     public PreparedResponse? Prepare() =>
-        Problem is null && Value is not (ISensitive or ITagged) ? Serialise(Value!, tag: null) : null;
+        Problem is null && Value is not (ISensitive or IHasEntityTag) ? PrepareJsonResponse(Value!, tag: null) : null;
 
-    private static async Task Show(HttpContext http, T value)
+    private static async Task SendReadResponse(HttpContext http, T value)
     {
-        var response = Serialise(value, value is ITagged tagged ? await TagOf(http, tagged) : null);
+        var response = PrepareJsonResponse(value, value is IHasEntityTag tagged ? await TagWithRestoreTime(http, tagged) : null);
         http.Response.Headers.Link = response.Links;
         await (value is ISensitive ? response.Representation.Serve(http, "no-store") : response.ExecuteAsync(http));
     }
 
-    private static PreparedResponse Serialise(T value, EntityTag? tag)
+    private static PreparedResponse PrepareJsonResponse(T value, EntityTag? tag)
     {
         var body = JsonSerializer.SerializeToUtf8Bytes(value, Json.Options);
         return new(new Representation(body, "application/json", tag ?? EntityTag.Of(body)))
@@ -86,19 +86,19 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
         };
     }
 
-    private static ValueTask<EntityTag> TagOf(HttpContext http, ITagged tagged) =>
-        http.RequestServices.GetRequiredService<RestoreTime>().Mark(tagged.Tag, http.RequestAborted);
+    private static ValueTask<EntityTag> TagWithRestoreTime(HttpContext http, IHasEntityTag tagged) =>
+        http.RequestServices.GetRequiredService<RestoreTime>().AddToEntityTag(tagged.Tag, http.RequestAborted);
 
-    private async Task Confirm(HttpContext http, T value)
+    private async Task SendWriteResponse(HttpContext http, T value)
     {
         var response = http.Response;
         var operation = http.GetEndpoint()?.Metadata.GetMetadata<Operation>();
         response.StatusCode = Status ?? operation?.Status ?? StatusCodes.Status200OK;
         response.Headers.CacheControl = "no-store";
         response.Headers.Location = Location;
-        if (value is ITagged tagged)
+        if (value is IHasEntityTag tagged)
         {
-            response.Headers.ETag = (await TagOf(http, tagged)).Value;
+            response.Headers.ETag = (await TagWithRestoreTime(http, tagged)).Value;
             if (operation?.Precondition == PreconditionRule.MatchOrCreate)
             {
                 // The server may normalise a body, so the ETag belongs to the representation in this response and not to the request (RFC 9110, 9.3.4 and 8.7).

@@ -17,7 +17,7 @@ internal static class ContentCodings
     public const int Smallest = 1024;
 
     /// <summary>The best coding that the client accepts.</summary>
-    public static ContentCoding Choose(StringValues acceptEncoding)
+    public static ContentCoding Negotiate(StringValues acceptEncoding)
     {
         var best = ContentCoding.Identity;
         foreach (var line in acceptEncoding)
@@ -28,7 +28,7 @@ internal static class ContentCodings
                 var semicolon = part.IndexOf(';');
                 var name = semicolon < 0 ? part : part[..semicolon].TrimEnd();
                 var coding = Parse(name);
-                if (coding > best && (semicolon < 0 || !IsZero(part[(semicolon + 1)..])))
+                if (coding > best && (semicolon < 0 || !IsZeroQuality(part[(semicolon + 1)..])))
                 {
                     best = coding;
                 }
@@ -48,7 +48,7 @@ internal static class ContentCodings
         return name.Equals("gzip", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Gzip : ContentCoding.Identity;
     }
 
-    public static string? Name(ContentCoding coding) =>
+    public static string? HeaderValueOf(ContentCoding coding) =>
         coding switch
         {
             ContentCoding.Gzip => "gzip",
@@ -56,7 +56,7 @@ internal static class ContentCodings
             _ => null,
         };
 
-    public static byte[] Pack(byte[] body, ContentCoding coding, CompressionLevel level)
+    public static byte[] Compress(byte[] body, ContentCoding coding, CompressionLevel level)
     {
         using var packed = new MemoryStream(body.Length / 3);
         using (
@@ -70,7 +70,7 @@ internal static class ContentCodings
         return packed.ToArray();
     }
 
-    private static bool IsZero(ReadOnlySpan<char> parameter)
+    private static bool IsZeroQuality(ReadOnlySpan<char> parameter)
     {
         var text = parameter.Trim();
         return text.StartsWith("q=", StringComparison.OrdinalIgnoreCase)

@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Http.Answers;
 /// <param name="Problem">The problem, if there is no file.</param>
 internal sealed record FileResult(byte[] Content, string MediaType, string Name, EntityTag Tag, Problem? Problem = null)
     : IResult,
-        IPreparable
+        IPreparableResult
 {
     /// <summary>True for personal data, which no cache may store.</summary>
     public bool IsSensitive { get; init; }
@@ -31,8 +31,8 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
         }
 
         SecurityHeaders.WriteForDocument(http);
-        http.Response.Headers.ContentDisposition = Disposition();
-        return new Representation(Content, MediaType, Tag).Serve(http, CacheControl(http));
+        http.Response.Headers.ContentDisposition = FormatContentDisposition();
+        return new Representation(Content, MediaType, Tag).Serve(http, CacheControlFor(http));
     }
 
     public PreparedResponse? Prepare()
@@ -45,21 +45,21 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
         return new(new Representation(Content, MediaType, Tag))
         {
             WritePolicy = SecurityHeaders.WriteForDocument,
-            Disposition = Disposition(),
+            Disposition = FormatContentDisposition(),
         };
     }
 
-    private string CacheControl(HttpContext http)
+    private string CacheControlFor(HttpContext http)
     {
         if (IsSensitive)
         {
             return "no-store";
         }
 
-        return http.HasCredential() ? "private, no-cache" : "public, no-cache";
+        return http.HasValidCredential() ? "private, no-cache" : "public, no-cache";
     }
 
-    private string Disposition()
+    private string FormatContentDisposition()
     {
         ContentDispositionHeaderValue disposition = new(IsDownload ? "attachment" : "inline");
         disposition.SetHttpFileName(Name);
@@ -70,6 +70,6 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
 internal static class FileResults
 {
     /// <summary>Describes an endpoint that returns a file.</summary>
-    public static RouteHandlerBuilder AnswersFile(this RouteHandlerBuilder endpoint, params string[] mediaTypes) =>
+    public static RouteHandlerBuilder ProducesFile(this RouteHandlerBuilder endpoint, params string[] mediaTypes) =>
         endpoint.WithMetadata(new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(Stream), mediaTypes));
 }

@@ -3,5 +3,5 @@ namespace NetworkBackend.Api.Http.Answers;
 /// <summary>The value of a response without a body.</summary>
 internal sealed record NoContent
 {
-    public static NoContent It { get; } = new();
+    public static NoContent Instance { get; } = new();
 }

@@ -5,14 +5,14 @@ using NetworkBackend.Api.Http.Conditionals;
 namespace NetworkBackend.Api.Http.Answers;
 
 /// <summary>The result of a read that can be turned into bytes before it is sent.</summary>
-internal interface IPreparable
+internal interface IPreparableResult
 {
     /// <summary>The response; null for a problem, and for what must not be cached.</summary>
     PreparedResponse? Prepare();
 }
 
 /// <summary>A successful read with all its headers. It knows no request, so it can answer many. Thread-safe.</summary>
-internal sealed record PreparedResponse(Representation Representation) : IResult, IPreparable
+internal sealed record PreparedResponse(Representation Representation) : IResult, IPreparableResult
 {
     /// <summary>Writes another content security policy than the strictest.</summary>
     public Action<HttpContext>? WritePolicy { get; init; }
@@ -50,7 +50,7 @@ internal sealed record PreparedResponse(Representation Representation) : IResult
 
     public PreparedResponse Prepare() => this;
 
-    public Task ExecuteAsync(HttpContext http) => Serve(http, http.HasCredential());
+    public Task ExecuteAsync(HttpContext http) => Serve(http, http.HasValidCredential());
 
     public Task Serve(HttpContext http, bool isPrivate)
     {

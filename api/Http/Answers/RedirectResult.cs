@@ -12,7 +12,7 @@ internal sealed record RedirectResult(string Location, bool IsPermanent = false)
         http.Response.StatusCode = IsPermanent ? StatusCodes.Status301MovedPermanently : StatusCodes.Status302Found;
         http.Response.Headers.Location = Location;
         http.Response.Headers.CacheControl =
-            $"{(http.HasCredential() ? "private" : "public")}, {(IsPermanent ? "max-age=86400" : "no-cache")}";
+            $"{(http.HasValidCredential() ? "private" : "public")}, {(IsPermanent ? "max-age=86400" : "no-cache")}";
         return Task.CompletedTask;
     }
 }

@@ -15,10 +15,10 @@ internal sealed class Representation(
 )
 {
     public static readonly StringValues Vary = "Authorization, Acting-For, Accept-Encoding";
-    private readonly Variant plain = new(body, null, tag);
+    private readonly EncodedVariant plain = new(body, null, tag);
     private readonly StringValues type = contentType;
-    private Variant? gzip;
-    private Variant? brotli;
+    private EncodedVariant? gzip;
+    private EncodedVariant? brotli;
 
     /// <summary>The uncompressed bytes.</summary>
     public byte[] Body => body;
@@ -35,12 +35,12 @@ internal sealed class Representation(
         var request = http.Request.Headers;
         var response = http.Response;
         var headers = response.Headers;
-        var variant = Choose(ContentCodings.Choose(request.AcceptEncoding));
+        var variant = VariantFor(ContentCodings.Negotiate(request.AcceptEncoding));
         headers.CacheControl = cacheControl;
         headers.Vary = Vary;
         headers.LastModified = LastModified?.Header ?? default;
-        var matched = MatchedTag(request, variant);
-        headers.ETag = matched.Count > 0 ? matched : variant.Tag; // a 304 names the client's version, which may have another coding
+        var matched = MatchedClientTag(request, variant);
+        headers.ETag = matched.Count > 0 ? matched : variant.ETagHeader; // a 304 names the client's version, which may have another coding
         if (matched.Count > 0)
         {
             response.StatusCode = StatusCodes.Status304NotModified;
@@ -48,33 +48,33 @@ internal sealed class Representation(
         }
 
         headers.ContentType = type;
-        headers.ContentEncoding = variant.Coding;
+        headers.ContentEncoding = variant.ContentEncodingHeader;
         headers.ContentLength = variant.Body.Length;
         if (HttpMethods.IsHead(http.Request.Method))
         {
             return Task.CompletedTask;
         }
 
-        return ClientTimeouts.Send(http, variant.Body);
+        return ClientTimeouts.SendOrAbortSlowClient(http, variant.Body);
     }
 
     /// <summary>The tag of the client's copy if that is current; otherwise empty.</summary>
-    private StringValues MatchedTag(IHeaderDictionary request, Variant variant)
+    private StringValues MatchedClientTag(IHeaderDictionary request, EncodedVariant variant)
     {
         if (request.IfNoneMatch is { Count: > 0 } ifNoneMatch)
         {
-            return variant.Is(ifNoneMatch) ? variant.Tag : tag.Named(ifNoneMatch);
+            return variant.HasExactTag(ifNoneMatch) ? variant.ETagHeader : tag.FindMatchIn(ifNoneMatch);
         }
 
-        return IsAsOf(request.IfModifiedSince) ? variant.Tag : default;
+        return IsNotModifiedSince(request.IfModifiedSince) ? variant.ETagHeader : default;
     }
 
     /// <summary>
     /// Compares <c>If-Modified-Since</c>, which counts only without an <c>ETag</c> (RFC 9110, 13.1.3), in any of the three date formats (5.6.7).
     /// </summary>
-    private bool IsAsOf(StringValues ifModifiedSince) => LastModified?.Matches(ifModifiedSince) == true;
+    private bool IsNotModifiedSince(StringValues ifModifiedSince) => LastModified?.MatchesIfModifiedSince(ifModifiedSince) == true;
 
-    private Variant Choose(ContentCoding coding)
+    private EncodedVariant VariantFor(ContentCoding coding)
     {
         if (body.Length < ContentCodings.Smallest)
         {
@@ -83,24 +83,24 @@ internal sealed class Representation(
 
         return coding switch
         {
-            ContentCoding.Brotli => brotli ??= Pack(coding),
-            ContentCoding.Gzip => gzip ??= Pack(coding),
+            ContentCoding.Brotli => brotli ??= CreateCompressedVariant(coding),
+            ContentCoding.Gzip => gzip ??= CreateCompressedVariant(coding),
             _ => plain,
         };
     }
 
-    private Variant Pack(ContentCoding coding) =>
-        new(ContentCodings.Pack(body, coding, level), ContentCodings.Name(coding), tag);
+    private EncodedVariant CreateCompressedVariant(ContentCoding coding) =>
+        new(ContentCodings.Compress(body, coding, level), ContentCodings.HeaderValueOf(coding), tag);
 
-    private sealed class Variant(byte[] body, string? coding, EntityTag tag)
+    private sealed class EncodedVariant(byte[] body, string? coding, EntityTag tag)
     {
         public byte[] Body => body;
 
-        public StringValues Coding { get; } = coding;
+        public StringValues ContentEncodingHeader { get; } = coding;
 
-        public StringValues Tag { get; } = tag.In(coding).Value;
+        public StringValues ETagHeader { get; } = tag.WithContentCoding(coding).Value;
 
         /// <summary>A fast path for the usual case, in which the client repeats the <c>ETag</c> unchanged.</summary>
-        public bool Is(StringValues ifNoneMatch) => ifNoneMatch.Count == 1 && ifNoneMatch[0] == Tag[0];
+        public bool HasExactTag(StringValues ifNoneMatch) => ifNoneMatch.Count == 1 && ifNoneMatch[0] == ETagHeader[0];
     }
 }

@@ -14,17 +14,17 @@ internal static class StreamReconnects
     private const int Latest = 10_000;
 
     /// <summary>The reconnection delay, with jitter, so that clients do not all return in the same second after a restart.</summary>
-    public static int Milliseconds() => RandomNumberGenerator.GetInt32(Soonest, Latest);
+    public static int RandomDelayMilliseconds() => RandomNumberGenerator.GetInt32(Soonest, Latest);
 
     /// <summary>True for a temporary error of a request from <c>EventSource</c>, which accepts only event streams.</summary>
-    public static bool IsNeeded(HttpRequest request, int status) =>
+    public static bool ShouldReconnect(HttpRequest request, int status) =>
         status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable
         && HttpMethods.IsGet(request.Method)
         && request.Headers.Accept is [MediaTypeNames.Text.EventStream];
 
     /// <summary>Sends an empty stream with a reconnection delay.</summary>
     /// <param name="afterSeconds">The minimum delay.</param>
-    public static Task Ask(HttpContext http, int afterSeconds)
+    public static Task SendRetryDelay(HttpContext http, int afterSeconds)
     {
         var response = http.Response;
         response.StatusCode = StatusCodes.Status200OK;
@@ -32,7 +32,7 @@ internal static class StreamReconnects
         response.Headers.CacheControl = "no-store";
         response.Headers["X-Accel-Buffering"] = "no";
         return response.WriteAsync(
-            string.Create(CultureInfo.InvariantCulture, $"retry: {(afterSeconds * 1000) + Milliseconds()}\n\n"),
+            string.Create(CultureInfo.InvariantCulture, $"retry: {(afterSeconds * 1000) + RandomDelayMilliseconds()}\n\n"),
             http.RequestAborted
         );
     }

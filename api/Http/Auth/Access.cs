@@ -13,10 +13,10 @@ internal sealed record Access(Role Own, Role Other, string Whose)
     public static Access Operators { get; } = new(Role.Operator, Role.Operator, "the installation's");
 
     /// <summary>Leaders of any organisation. What they see or change is limited to their own.</summary>
-    public static Access Leaders { get; } = new(Role.Leader, Role.Leader, "any organisation");
+    public static Access LeadersOfAnyOrganisation { get; } = new(Role.Leader, Role.Leader, "any organisation");
 
     /// <summary>Everybody with a credential, for themselves.</summary>
-    public static Access Persons { get; } = new(Role.Reader, Role.Reader, "any organisation");
+    public static Access AnyCredential { get; } = new(Role.Reader, Role.Reader, "any organisation");
 
     /// <summary>True if the person whom the resource is about may do it, too, in any role.</summary>
     public bool Oneself { get; init; }
@@ -31,5 +31,5 @@ internal sealed record Access(Role Own, Role Other, string Whose)
     public bool Allows(Role role, bool isOwn) => role == Role.Operator ? !NotOperators : role >= (isOwn ? Own : Other);
 
     /// <summary>A role in one organisation, and operators.</summary>
-    public static Access Of(Role own, string whose) => new(own, Role.Operator, whose);
+    public static Access RoleInOrganisation(Role own, string whose) => new(own, Role.Operator, whose);
 }

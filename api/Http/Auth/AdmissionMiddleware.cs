@@ -15,48 +15,48 @@ internal sealed class AdmissionMiddleware(
 )
 {
     public Task InvokeAsync(HttpContext http) =>
-        http.GetEndpoint()?.Metadata.GetMetadata<Unlimited>() is not null ? next(http) : Admit(http);
+        http.GetEndpoint()?.Metadata.GetMetadata<ExemptFromLimits>() is not null ? next(http) : AdmitOrRejectRequest(http);
 
-    private async Task Admit(HttpContext http)
+    private async Task AdmitOrRejectRequest(HttpContext http)
     {
-        var slot = limiter.For(http);
+        var slot = limiter.CreateSlot(http);
         try
         {
-            var problem = LimitAnonymous(http) ?? LimitFailures(http);
-            if (problem is null && !await slot.Take())
+            var problem = CheckAnonymousRateLimit(http) ?? CheckFailedAuthenticationLimit(http);
+            if (problem is null && !await slot.TryAcquire())
             {
                 problem = GatewayProblems.Overloaded;
             }
 
-            problem ??= await Authenticate(http) ?? CheckPermission(http);
+            problem ??= await AuthenticateAndChargeRateLimit(http) ?? CheckPermission(http);
             await (problem?.ExecuteAsync(http) ?? next(http));
         }
         finally
         {
-            slot.Leave();
+            slot.Release();
         }
     }
 
     /// <summary>Applies the rate limit by IP address to requests without a credential, before they take up capacity.</summary>
-    private Problem? LimitAnonymous(HttpContext http) =>
-        http.Request.Headers.Authorization.Count == 0 ? Spend(http) : null;
+    private Problem? CheckAnonymousRateLimit(HttpContext http) =>
+        http.Request.Headers.Authorization.Count == 0 ? ChargeRateLimit(http) : null;
 
     /// <summary>
     /// After too many failed authentications from an IP address, unknown credentials are rejected without a lookup, so that guesses activate no grains and
     /// cause no queries. Credentials that were valid before still work, because many clients may share the address. Concurrent requests can slightly exceed the
     /// limit.
     /// </summary>
-    private Problem? LimitFailures(HttpContext http) =>
+    private Problem? CheckFailedAuthenticationLimit(HttpContext http) =>
         http.Request.Headers.Authorization is { Count: > 0 } presented
-        && limits.IsSpent(http, RateLimitKind.Rejection)
-        && !credentials.WasValid(presented)
-            ? CountFailure(http)
+        && limits.IsExhausted(http, RateLimitKind.Rejection)
+        && !credentials.WasValidAtLastLookup(presented)
+            ? CountFailedAuthentication(http)
             : null;
 
-    private Problem? CountFailure(HttpContext http) =>
-        limits.Take(http, RateLimitKind.Rejection) is > 0 and var seconds ? GatewayProblems.TooMany(seconds) : null;
+    private Problem? CountFailedAuthentication(HttpContext http) =>
+        limits.TakeTokens(http, RateLimitKind.Rejection) is > 0 and var seconds ? GatewayProblems.TooManyRequests(seconds) : null;
 
-    private async ValueTask<Problem?> Authenticate(HttpContext http)
+    private async ValueTask<Problem?> AuthenticateAndChargeRateLimit(HttpContext http)
     {
         var presented = http.Request.Headers.Authorization;
         if (presented.Count == 0)
@@ -65,7 +65,7 @@ internal sealed class AdmissionMiddleware(
         }
 
         var (caller, problem) = await credentials.Authenticate(http.Request.Headers, http.RequestAborted);
-        if (caller is { IsOldSession: true } && http.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is null)
+        if (caller is { IsOldSession: true } && http.GetEndpoint()?.Metadata.GetMetadata<BrowserEndpoint>() is null)
         {
             caller = null;
             problem = GatewayProblems.AuthInvalid;
@@ -74,37 +74,37 @@ internal sealed class AdmissionMiddleware(
         if (caller is not null)
         {
             http.RequestServices.GetRequiredService<CallerOfRequest>().Caller = caller;
-            return Spend(http);
+            return ChargeRateLimit(http);
         }
 
         // Only failed authentications count here, so clients with a valid credential are not slowed down by others at the same IP address.
-        var overLimit = problem!.Status == StatusCodes.Status401Unauthorized ? CountFailure(http) : Spend(http);
+        var overLimit = problem!.Status == StatusCodes.Status401Unauthorized ? CountFailedAuthentication(http) : ChargeRateLimit(http);
         if (overLimit is not null)
         {
             return overLimit;
         }
 
         // At the desk, people with an expired session see the sign-in page.
-        return http.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is null ? problem : null;
+        return http.GetEndpoint()?.Metadata.GetMetadata<BrowserEndpoint>() is null ? problem : null;
     }
 
-    private Problem? Spend(HttpContext http)
+    private Problem? ChargeRateLimit(HttpContext http)
     {
-        var seconds = RateLimits.IsRead(http.Request)
-            ? limits.Take(http, RateLimitKind.Read, http.Caller(), RequestCosts.Of(http))
-            : limits.Take(http, RateLimitKind.Write, http.Caller());
-        return seconds > 0 ? GatewayProblems.TooMany(seconds) : null;
+        var seconds = RateLimits.IsReadOnlyRequest(http.Request)
+            ? limits.TakeTokens(http, RateLimitKind.Read, http.Caller(), RequestCosts.RateLimitTokensFor(http))
+            : limits.TakeTokens(http, RateLimitKind.Write, http.Caller());
+        return seconds > 0 ? GatewayProblems.TooManyRequests(seconds) : null;
     }
 
     private static Problem? CheckPermission(HttpContext http) =>
         http.GetEndpoint()?.Metadata.GetMetadata<Operation>() switch
         {
-            { Permission: not null, NeedsNoKey: false } or { NeedsKey: true } when !http.HasCredential() =>
+            { Permission: not null, NeedsNoKey: false } or { NeedsKey: true } when !http.HasValidCredential() =>
                 GatewayProblems.AuthRequired,
-            { } operation when !operation.IsWithin(http.Caller()) => GatewayProblems.OutOfScope,
+            { } operation when !operation.IsWithinScopesOf(http.Caller()) => GatewayProblems.OutOfScope,
             _ => null,
         };
 }
 
 /// <summary>Exempts an endpoint from all limits, for health checks.</summary>
-internal sealed class Unlimited;
+internal sealed class ExemptFromLimits;

@@ -12,12 +12,12 @@ internal sealed class ApiOperations(IEnumerable<Operation> all)
     public ImmutableArray<Operation> All { get; } = [.. all];
 
     /// <summary>The permissions of all operations.</summary>
-    public IReadOnlyList<string> Permissions { get; } = Of(all);
+    public IReadOnlyList<string> Permissions { get; } = DistinctPermissionsOf(all);
 
     /// <summary>The permissions that a credential of this role can be limited to: those of all operations that its holder may call.</summary>
-    public IReadOnlyList<string> PermissionsOf(Role role) => permissions.GetOrAdd(
-        role, holder => Of(All.Where(it => it.Access.Allows(holder, isOwn: true) || (it.Access.Oneself && holder > Role.None))));
+    public IReadOnlyList<string> GrantablePermissionsFor(Role role) => permissions.GetOrAdd(
+        role, holder => DistinctPermissionsOf(All.Where(it => it.Access.Allows(holder, isOwn: true) || (it.Access.Oneself && holder > Role.None))));
 
-    private static ImmutableArray<string> Of(IEnumerable<Operation> operations) =>
+    private static ImmutableArray<string> DistinctPermissionsOf(IEnumerable<Operation> operations) =>
         [.. operations.SelectMany(it => new[] { it.Permission, it.PermissionForMore }).OfType<string>().Distinct().Order(StringComparer.Ordinal)];
 }

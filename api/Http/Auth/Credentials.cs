@@ -16,7 +16,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
     private const string Scheme = "Bearer ";
     private const string ActingFor = "Acting-For";
 
-    private readonly KnownTokens known = new();
+    private readonly ValidCredentialCache known = new();
     private readonly TokenCallers bearers = new(grains, operations);
 
     /// <summary>Returns the caller, or the problem with the credential.</summary>
@@ -25,33 +25,33 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         CancellationToken cancellation
     )
     {
-        var text = TokenIn(headers.Authorization);
+        var text = BearerTokenIn(headers.Authorization);
         if (!TryReadActingFor(headers[ActingFor], out var actingFor))
         {
-            return (null, TokenCallers.NotActingFor);
+            return (null, TokenCallers.NotActingForOrganisation);
         }
 
-        var (caller, problem) = TokenReader.IsToken(text)
-            ? await Token(text, actingFor, cancellation)
-            : await Key(text, actingFor, cancellation);
-        known.Remember(text, problem is not { Status: StatusCodes.Status401Unauthorized });
+        var (caller, problem) = TokenReader.HasJwtFormat(text)
+            ? await AuthenticateToken(text, actingFor, cancellation)
+            : await AuthenticateApiKey(text, actingFor, cancellation);
+        known.RecordValidity(text, problem is not { Status: StatusCodes.Status401Unauthorized });
         return (caller, problem);
     }
 
     /// <summary>True if the same credential was valid at its last lookup here. It may be invalid by now.</summary>
-    public bool WasValid(StringValues field) => known.Contains(TokenIn(field));
+    public bool WasValidAtLastLookup(StringValues field) => known.Contains(BearerTokenIn(field));
 
-    private async ValueTask<(Caller? Caller, Problem? Problem)> Token(
+    private async ValueTask<(Caller? Caller, Problem? Problem)> AuthenticateToken(
         string text,
         OrganisationId? actingFor,
         CancellationToken cancellation
     )
     {
-        var (presented, problem) = await tokens.Read(text, cancellation);
-        return presented is null ? (null, problem) : await bearers.Acting(presented, actingFor, cancellation);
+        var (presented, problem) = await tokens.Validate(text, cancellation);
+        return presented is null ? (null, problem) : await bearers.ResolveCaller(presented, actingFor, cancellation);
     }
 
-    private async ValueTask<(Caller? Caller, Problem? Problem)> Key(
+    private async ValueTask<(Caller? Caller, Problem? Problem)> AuthenticateApiKey(
         string text,
         OrganisationId? actingFor,
         CancellationToken cancellation
@@ -70,7 +70,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
 
         if (actingFor is { } chosen && chosen != outcome.Value.Organisation)
         {
-            return (null, TokenCallers.NotActingFor);
+            return (null, TokenCallers.NotActingForOrganisation);
         }
 
         return (outcome.Value, null);
@@ -83,7 +83,7 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
         return field.Count == 0 || organisation is not null;
     }
 
-    private static string TokenIn(StringValues field)
+    private static string BearerTokenIn(StringValues field)
     {
         var text = field.Count == 1 ? field[0]! : "";
         return text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && text.Length <= Longest

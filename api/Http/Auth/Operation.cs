@@ -66,12 +66,12 @@ internal sealed record Operation(
     /// <summary>The dates of its deprecation, which each response contains; null for none.</summary>
     public Deprecation? Deprecated { get; init; }
 
-    /// <summary>A read; public unless it is <see cref="For"/> certain roles.</summary>
-    public static Operation Read(string name, string summary, string? permission = null) =>
+    /// <summary>A read; public unless it is <see cref="WithAccess"/> certain roles.</summary>
+    public static Operation CreateRead(string name, string summary, string? permission = null) =>
         new(name, summary, permission);
 
-    /// <summary>A write; only for operators unless it is <see cref="For"/> other roles.</summary>
-    public static Operation Write(
+    /// <summary>A write; only for operators unless it is <see cref="WithAccess"/> other roles.</summary>
+    public static Operation CreateWrite(
         string name,
         string summary,
         string permission,
@@ -79,24 +79,24 @@ internal sealed record Operation(
     ) => new(name, summary, permission, status) { Access = Access.Operators };
 
     /// <summary>A write that needs the version on which it is based, as <c>If-Match</c>.</summary>
-    public static Operation Change(
+    public static Operation ConditionalWrite(
         string name,
         string summary,
         string permission,
         int status = StatusCodes.Status200OK
-    ) => Write(name, summary, permission, status) with { Precondition = PreconditionRule.Match };
+    ) => CreateWrite(name, summary, permission, status) with { Precondition = PreconditionRule.Match };
 
     /// <summary>A write that creates a resource, or replaces the version in <c>If-Match</c>.</summary>
-    public static Operation Put(string name, string summary, string permission) =>
-        Write(name, summary, permission) with
+    public static Operation CreateConditionalPut(string name, string summary, string permission) =>
+        CreateWrite(name, summary, permission) with
         {
             Precondition = PreconditionRule.MatchOrCreate,
         };
 
     /// <summary>The same operation for these roles.</summary>
-    public Operation For(Access access) => this with { Access = access };
+    public Operation WithAccess(Access access) => this with { Access = access };
 
     /// <summary>True if the caller's scopes allow it. What the role allows is decided by the grain.</summary>
-    public bool IsWithin(Caller caller) =>
+    public bool IsWithinScopesOf(Caller caller) =>
         Permission is null || caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(Permission);
 }

@@ -8,22 +8,22 @@ namespace NetworkBackend.Api.Http.Bodies;
 /// <summary>Checks a value of the right type against an annotation of its request record.</summary>
 internal static class AnnotationRules
 {
-    public static string? Error(JsonElement value, Type type, object attribute) =>
+    public static string? FindError(JsonElement value, Type type, object attribute) =>
         value.ValueKind switch
         {
-            JsonValueKind.Array => ArrayError(value, attribute),
-            JsonValueKind.String => StringError(value, type, attribute),
-            JsonValueKind.Number when attribute is RangeAttribute range && !IsWithin(range, value.GetDouble()) =>
+            JsonValueKind.Array => FindArrayError(value, attribute),
+            JsonValueKind.String => FindStringError(value, type, attribute),
+            JsonValueKind.Number when attribute is RangeAttribute range && !IsWithinRange(range, value.GetDouble()) =>
                 $"must be from {range.Minimum} to {range.Maximum}",
             _ => null,
         };
 
     /// <summary>Compares by value, for all numeric types.</summary>
-    private static bool IsWithin(RangeAttribute range, double number) =>
+    private static bool IsWithinRange(RangeAttribute range, double number) =>
         number >= Convert.ToDouble(range.Minimum, CultureInfo.InvariantCulture)
         && number <= Convert.ToDouble(range.Maximum, CultureInfo.InvariantCulture);
 
-    public static string? LengthError(string text, int shortest, int longest)
+    public static string? FindLengthError(string text, int shortest, int longest)
     {
         if (text.Length < shortest)
         {
@@ -38,31 +38,31 @@ internal static class AnnotationRules
         return shortest > 0 && string.IsNullOrWhiteSpace(text) ? "must not be blank" : null;
     }
 
-    private static string? ArrayError(JsonElement value, object attribute) =>
+    private static string? FindArrayError(JsonElement value, object attribute) =>
         attribute switch
         {
             MaxLengthAttribute max when value.GetArrayLength() > max.Length =>
                 $"must have at most {max.Length} elements",
             MinLengthAttribute min when value.GetArrayLength() < min.Length =>
                 $"must have at least {min.Length} elements",
-            DistinctAttribute when Repeats(value) => "must not repeat an element",
+            DistinctAttribute when HasDuplicates(value) => "must not repeat an element",
             _ => null,
         };
 
-    private static string? StringError(JsonElement value, Type type, object attribute) =>
+    private static string? FindStringError(JsonElement value, Type type, object attribute) =>
         attribute switch
         {
-            StringLengthAttribute length => LengthError(value.GetString()!, length.MinimumLength, length.MaximumLength),
-            RegularExpressionAttribute pattern when !Fits(value.GetString()!, pattern) => MessageOf(pattern),
+            StringLengthAttribute length => FindLengthError(value.GetString()!, length.MinimumLength, length.MaximumLength),
+            RegularExpressionAttribute pattern when !MatchesPattern(value.GetString()!, pattern) => ErrorMessageOf(pattern),
             OneOfAttribute words when !words.IsValid(value.GetString()) => words.FormatErrorMessage(type.Name),
             _ => null,
         };
 
-    private static string MessageOf(RegularExpressionAttribute pattern) =>
+    private static string ErrorMessageOf(RegularExpressionAttribute pattern) =>
         pattern.ErrorMessage
         ?? (pattern is TimeInNorwayAttribute ? pattern.FormatErrorMessage("") : "has the wrong format");
 
-    private static bool Repeats(JsonElement list)
+    private static bool HasDuplicates(JsonElement list)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         return list.EnumerateArray()
@@ -70,6 +70,6 @@ internal static class AnnotationRules
     }
 
     /// <summary>Also applies the pattern to an empty text, which the attribute itself ignores.</summary>
-    private static bool Fits(string text, RegularExpressionAttribute pattern) =>
+    private static bool MatchesPattern(string text, RegularExpressionAttribute pattern) =>
         text.Length == 0 ? Regex.IsMatch(text, pattern.Pattern) : pattern.IsValid(text);
 }

@@ -7,9 +7,9 @@ namespace NetworkBackend.Api.Http.Bodies;
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class EachAttribute(int shortest, int longest) : Attribute
 {
-    public int Shortest => shortest;
+    public int MinimumLength => shortest;
 
-    public int Longest => longest;
+    public int MaximumLength => longest;
 }
 
 /// <summary>A list whose items are validated one by one when they are used, so that one with an error does not refuse the others.</summary>
@@ -17,14 +17,14 @@ internal sealed class EachAttribute(int shortest, int longest) : Attribute
 internal sealed class ItemsLikeAttribute(Type type) : Attribute
 {
     /// <summary>The request record of one item.</summary>
-    public Type Type => type;
+    public Type ItemType => type;
 }
 
 /// <summary>The allowed texts.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal class OneOfAttribute(params string[] words) : ValidationAttribute
 {
-    public IReadOnlyList<string> Words => words;
+    public IReadOnlyList<string> AllowedValues => words;
 
     public override bool IsValid(object? value) =>
         value is null || (value is string text && words.Contains(text, StringComparer.Ordinal));
@@ -37,7 +37,7 @@ internal class OneOfAttribute(params string[] words) : ValidationAttribute
 internal sealed class TimeInNorwayAttribute()
     : RegularExpressionAttribute(@"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,7})?)?(Z|[+-]\d{2}:\d{2})?$")
 {
-    public static Moment MomentOf(string text) =>
+    public static Moment ParseMoment(string text) =>
         Moment.TryParse(text, out var moment) ? moment : throw new FormatException("is no time");
 
     public override bool IsValid(object? value) =>
@@ -60,5 +60,5 @@ internal abstract class VocabularyAttribute(string description, IEnumerable<stri
 {
     public string Description => description;
 
-    public IEnumerable<string> Words => words;
+    public IEnumerable<string> AllowedValues => words;
 }

@@ -22,8 +22,8 @@ internal static class BodyPipe
             }
 
             // Releases the slot before waiting: waiting sends "100 Continue", after which the client may send another request.
-            http.Features.Get<RequestSlot>()?.Leave();
-            return await Wait(http, cancellation);
+            http.Features.Get<RequestSlot>()?.Release();
+            return await WaitForData(http, cancellation);
         }
         catch (IOException failure) when (failure is not BadHttpRequestException)
         {
@@ -37,7 +37,7 @@ internal static class BodyPipe
         }
     }
 
-    private static async Task<ReadResult> Wait(HttpContext http, CancellationToken cancellation)
+    private static async Task<ReadResult> WaitForData(HttpContext http, CancellationToken cancellation)
     {
         var reader = http.Request.BodyReader;
         var reading = reader.ReadAsync(http.RequestAborted).AsTask();

@@ -23,10 +23,10 @@ internal static class BodyReader
 {
     public const int Largest = 1024 * 1024;
 
-    public static async ValueTask<ReadBody> Read(HttpRequest request)
+    public static async ValueTask<ReadBody> ReadJson(HttpRequest request)
     {
         var (bytes, problem) = await ReadBytes(request, IsJson, GatewayProblems.MediaType);
-        return problem ?? (bytes.Length == 0 ? default : Parse(WithoutMark(bytes)));
+        return problem ?? (bytes.Length == 0 ? default : Parse(WithoutByteOrderMark(bytes)));
     }
 
     /// <summary>Reads a body of another media type within the same limits. Empty without a body.</summary>
@@ -48,14 +48,14 @@ internal static class BodyReader
         var place = request.HttpContext.Features.Get<RequestSlot>();
         using var share = request
             .HttpContext.RequestServices.GetRequiredService<BodyMemoryLimiter>()
-            .For(request.HttpContext);
+            .CreateShare(request.HttpContext);
         var (bytes, refused) = await ReadInTime(request.HttpContext, share, largest);
         if (refused is not null)
         {
             return ([], refused);
         }
 
-        if (place is not null && !await place.Return())
+        if (place is not null && !await place.TryReacquire())
         {
             return ([], GatewayProblems.Overloaded);
         }
@@ -102,10 +102,10 @@ internal static class BodyReader
         int largest
     )
     {
-        using var timeout = share.Timeout();
+        using var timeout = share.StartTimeout();
         try
         {
-            return await ReadAll(http, share, largest, timeout.Token);
+            return await ReadAllWithinLimits(http, share, largest, timeout.Token);
         }
         catch (OperationCanceledException) when (!http.RequestAborted.IsCancellationRequested)
         {
@@ -116,7 +116,7 @@ internal static class BodyReader
     }
 
     /// <summary>Reads the whole body. Only received bytes count towards the memory limit, not the announced length.</summary>
-    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAll(
+    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAllWithinLimits(
         HttpContext http,
         BodyMemoryShare share,
         int largest,
@@ -127,7 +127,7 @@ internal static class BodyReader
         while (true)
         {
             var read = await BodyPipe.Read(http, timeout);
-            var problem = Reserve(share, read.Buffer.Length, largest);
+            var problem = ReserveMemory(share, read.Buffer.Length, largest);
             if (problem is not null || read.IsCompleted)
             {
                 var bytes = problem is null ? read.Buffer.ToArray() : [];
@@ -140,18 +140,18 @@ internal static class BodyReader
     }
 
     /// <summary>Reserves memory for the bytes received so far; null if that succeeds.</summary>
-    private static Problem? Reserve(BodyMemoryShare share, long received, int largest)
+    private static Problem? ReserveMemory(BodyMemoryShare share, long received, int largest)
     {
         if (received > largest)
         {
             return GatewayProblems.TooLargeFor(largest);
         }
 
-        return share.Grow(received) ? null : GatewayProblems.Overloaded;
+        return share.TryGrowTo(received) ? null : GatewayProblems.Overloaded;
     }
 
     /// <summary>Windows programs begin a file with a byte order mark, which nobody sees. RFC 8259, section 8.1, allows to ignore it.</summary>
-    private static byte[] WithoutMark(byte[] bytes) =>
+    private static byte[] WithoutByteOrderMark(byte[] bytes) =>
         bytes.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
 
     private static ReadBody Parse(byte[] bytes)
@@ -160,7 +160,7 @@ internal static class BodyReader
         {
             return Utf8.IsValid(bytes)
                 ? new ReadBody(JsonElement.Parse(bytes, new JsonDocumentOptions { MaxDepth = Json.Depth }), null)
-                : NotUtf8(bytes);
+                : InvalidUtf8Problem(bytes);
         }
         catch (JsonException failure)
         {
@@ -170,7 +170,7 @@ internal static class BodyReader
         }
     }
 
-    private static Problem NotUtf8(ReadOnlySpan<byte> bytes)
+    private static Problem InvalidUtf8Problem(ReadOnlySpan<byte> bytes)
     {
         Utf8.ToUtf16(bytes, new char[bytes.Length], out var valid, out _, replaceInvalidSequences: false);
         var read = bytes[..valid];

@@ -27,22 +27,22 @@ internal sealed class BodyValidator
     /// <summary>Returns the problem with a body, or null. A null in a merge patch has its own error code.</summary>
     /// <param name="type">The request record.</param>
     /// <param name="stored">The resource as it is now, if known. Its texts pass every limit and pattern.</param>
-    public static Problem? Of(JsonElement body, Type type, JsonElement stored = default)
+    public static Problem? Validate(JsonElement body, Type type, JsonElement stored = default)
     {
         var shape = new BodyValidator();
-        shape.storedTexts.UnionWith(TextsIn(stored, "$"));
-        shape.Value(body, Json.Options.GetTypeInfo(type), "$", type.IsAssignableTo(typeof(IMergePatch)));
+        shape.storedTexts.UnionWith(StringValuesWithPaths(stored, "$"));
+        shape.ValidateValue(body, Json.Options.GetTypeInfo(type), "$", type.IsAssignableTo(typeof(IMergePatch)));
         return shape.errors.Count == 0
             ? null
-            : (shape.nullInPatch ? GatewayProblems.NullInPatch : GatewayProblems.Shape).With(shape.errors);
+            : (shape.nullInPatch ? GatewayProblems.NullInPatch : GatewayProblems.Shape).WithErrors(shape.errors);
     }
 
-    private void Value(JsonElement value, JsonTypeInfo type, string path, bool isPatch = false)
+    private void ValidateValue(JsonElement value, JsonTypeInfo type, string path, bool isPatch = false)
     {
         switch (type.Kind)
         {
             case JsonTypeInfoKind.Object when value.ValueKind == JsonValueKind.Object:
-                Members(value, type, path, isPatch);
+                ValidateMembers(value, type, path, isPatch);
                 break;
             case JsonTypeInfoKind.Object:
                 Add(path, "must be an object");
@@ -51,7 +51,7 @@ internal sealed class BodyValidator
                 var index = 0;
                 foreach (var item in value.EnumerateArray().TakeWhile(_ => errors.Count < MaxErrors))
                 {
-                    Element(item, Json.Options.GetTypeInfo(type.ElementType!), $"{path}[{index++}]");
+                    ValidateElement(item, Json.Options.GetTypeInfo(type.ElementType!), $"{path}[{index++}]");
                 }
 
                 break;
@@ -59,7 +59,7 @@ internal sealed class BodyValidator
                 Add(path, "must be an array");
                 break;
             default:
-                if (ValueValidator.Error(value, type) is { } error)
+                if (ValueValidator.FindError(value, type) is { } error)
                 {
                     Add(path, error);
                 }
@@ -68,7 +68,7 @@ internal sealed class BodyValidator
         }
     }
 
-    private void Element(JsonElement value, JsonTypeInfo type, string path)
+    private void ValidateElement(JsonElement value, JsonTypeInfo type, string path)
     {
         if (value.ValueKind == JsonValueKind.Null)
         {
@@ -76,15 +76,15 @@ internal sealed class BodyValidator
             return;
         }
 
-        Value(value, type, path);
+        ValidateValue(value, type, path);
     }
 
-    private void Members(JsonElement value, JsonTypeInfo type, string path, bool isPatch)
+    private void ValidateMembers(JsonElement value, JsonTypeInfo type, string path, bool isPatch)
     {
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var member in value.EnumerateObject())
         {
-            if (!ValueValidator.TryName(member, out var name))
+            if (!ValueValidator.TryGetName(member, out var name))
             {
                 Add(path, "has a field whose name is not valid Unicode");
                 continue;
@@ -104,7 +104,7 @@ internal sealed class BodyValidator
             }
             else
             {
-                Member(member.Value, property, inner, isPatch);
+                ValidateMember(member.Value, property, inner, isPatch);
             }
         }
 
@@ -114,7 +114,7 @@ internal sealed class BodyValidator
         }
     }
 
-    private void Member(JsonElement value, JsonPropertyInfo property, string path, bool isPatch)
+    private void ValidateMember(JsonElement value, JsonPropertyInfo property, string path, bool isPatch)
     {
         if (value.ValueKind == JsonValueKind.Null)
         {
@@ -128,9 +128,9 @@ internal sealed class BodyValidator
         }
 
         // First, so that a list that is too long is not validated item by item.
-        var tooLong = Attributes(property)
+        var tooLong = GetCachedAttributes(property)
             .OfType<MaxLengthAttribute>()
-            .Select(it => AnnotationRules.Error(value, property.PropertyType, it))
+            .Select(it => AnnotationRules.FindError(value, property.PropertyType, it))
             .FirstOrDefault();
         if (tooLong is not null)
         {
@@ -140,18 +140,18 @@ internal sealed class BodyValidator
 
         var before = errors.Count;
         var type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
-        Value(value, Json.Options.GetTypeInfo(type), path, type.IsAssignableTo(typeof(IMergePatch)));
-        if (errors.Count == before && before < MaxErrors && !IsStored(value, path))
+        ValidateValue(value, Json.Options.GetTypeInfo(type), path, type.IsAssignableTo(typeof(IMergePatch)));
+        if (errors.Count == before && before < MaxErrors && !IsStoredText(value, path))
         {
-            Annotations(value, property, path);
+            ValidateAnnotations(value, property, path);
         }
     }
 
-    private void Annotations(JsonElement value, JsonPropertyInfo property, string path)
+    private void ValidateAnnotations(JsonElement value, JsonPropertyInfo property, string path)
     {
-        foreach (var attribute in Attributes(property))
+        foreach (var attribute in GetCachedAttributes(property))
         {
-            if (AnnotationRules.Error(value, property.PropertyType, attribute) is { } error)
+            if (AnnotationRules.FindError(value, property.PropertyType, attribute) is { } error)
             {
                 Add(path, error);
             }
@@ -161,7 +161,7 @@ internal sealed class BodyValidator
                 var index = 0;
                 foreach (var item in value.EnumerateArray())
                 {
-                    if (AnnotationRules.LengthError(item.GetString()!, each.Shortest, each.Longest) is { } wrong)
+                    if (AnnotationRules.FindLengthError(item.GetString()!, each.MinimumLength, each.MaximumLength) is { } wrong)
                     {
                         Add($"{path}[{index}]", wrong);
                     }
@@ -172,21 +172,21 @@ internal sealed class BodyValidator
         }
     }
 
-    private bool IsStored(JsonElement value, string path) =>
+    private bool IsStoredText(JsonElement value, string path) =>
         storedTexts.Count > 0
         && value.ValueKind == JsonValueKind.String
         && storedTexts.Contains((path, value.GetString()!));
 
-    private static IEnumerable<(string Path, string Text)> TextsIn(JsonElement json, string path) =>
+    private static IEnumerable<(string Path, string Text)> StringValuesWithPaths(JsonElement json, string path) =>
         json.ValueKind switch
         {
-            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => TextsIn(it.Value, $"{path}.{it.Name}")),
-            JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => TextsIn(item, $"{path}[{index}]")),
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => StringValuesWithPaths(it.Value, $"{path}.{it.Name}")),
+            JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => StringValuesWithPaths(item, $"{path}[{index}]")),
             JsonValueKind.String => [(path, json.GetString()!)],
             _ => [],
         };
 
-    private static object[] Attributes(JsonPropertyInfo property) =>
+    private static object[] GetCachedAttributes(JsonPropertyInfo property) =>
         property.AttributeProvider is { } provider
             ? AttributesOf.GetOrAdd(provider, static it => it.GetCustomAttributes(inherit: true))
             : [];

@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Http.Bodies;
 /// <summary>Writes JSON in a canonical form, so that equal values give equal bytes: fields sorted by name, no white space, uniform escapes.</summary>
 internal static class CanonicalJson
 {
-    public static ReadOnlySpan<byte> Of(JsonElement element)
+    public static ReadOnlySpan<byte> Serialise(JsonElement element)
     {
         var bytes = new ArrayBufferWriter<byte>();
         using (var writer = new Utf8JsonWriter(bytes, new JsonWriterOptions { SkipValidation = true }))

@@ -11,26 +11,26 @@ internal static class EnumNames
         where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
     /// <summary>All names of an enum.</summary>
-    public static IReadOnlyList<string> All(Type type) =>
-        [.. Enum.GetNames(type).Select(JsonNamingPolicy.KebabCaseLower.ConvertName).Where(IsShown)];
+    public static IReadOnlyList<string> AllOf(Type type) =>
+        [.. Enum.GetNames(type).Select(JsonNamingPolicy.KebabCaseLower.ConvertName).Where(IsShownInApi)];
 
     /// <summary>False for the names of values that say that there is nothing, or nothing any more. The API then has null, or a refusal.</summary>
-    public static bool IsShown(string name) => name is not ("none" or "unknown" or "deleted");
+    public static bool IsShownInApi(string name) => name is not ("none" or "unknown" or "deleted");
 
     /// <summary>The value for a name.</summary>
-    public static bool TryRead<T>(string word, out T value)
-        where T : struct, Enum => Table<T>.Values.TryGetValue(word, out value);
+    public static bool TryParse<T>(string word, out T value)
+        where T : struct, Enum => ValuesByName<T>.Values.TryGetValue(word, out value);
 
     /// <summary>The value for a name that must be valid.</summary>
-    public static T Read<T>(string word)
+    public static T Parse<T>(string word)
         where T : struct, Enum =>
-        TryRead(word, out T value) ? value : throw new InvalidOperationException($"'{word}' is no {typeof(T).Name}");
+        TryParse(word, out T value) ? value : throw new InvalidOperationException($"'{word}' is no {typeof(T).Name}");
 
-    private static class Table<T>
+    private static class ValuesByName<T>
         where T : struct, Enum
     {
         public static readonly FrozenDictionary<string, T> Values = Enum.GetValues<T>()
-            .Where(it => IsShown(Of(it)))
+            .Where(it => IsShownInApi(Of(it)))
             .ToFrozenDictionary(Of, StringComparer.Ordinal);
     }
 }

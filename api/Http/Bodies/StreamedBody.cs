@@ -26,7 +26,7 @@ internal sealed class StreamedBody : Stream
         this.http = http;
         limiter = http.RequestServices.GetRequiredService<BodyMemoryLimiter>();
         clock = http.RequestServices.GetRequiredService<TimeProvider>();
-        share = limiter.For(http);
+        share = limiter.CreateShare(http);
         began = clock.GetTimestamp();
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
         {
@@ -54,14 +54,14 @@ internal sealed class StreamedBody : Stream
     /// <exception cref="OperationCanceledException">The client sends too slowly, or there is not enough memory; see <see cref="Problem"/>.</exception>
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        if (!share.Grow(buffer.Length))
+        if (!share.TryGrowTo(buffer.Length))
         {
             Problem = GatewayProblems.Overloaded;
             throw new OperationCanceledException();
         }
 
-        http.Features.Get<RequestSlot>()?.Leave();
-        var left = (limiter.Longest * (1 + ((double)received / Megabyte))) - clock.GetElapsedTime(began);
+        http.Features.Get<RequestSlot>()?.Release();
+        var left = (limiter.BodyTimeout * (1 + ((double)received / Megabyte))) - clock.GetElapsedTime(began);
         using CancellationTokenSource late = new(left > TimeSpan.Zero ? left : TimeSpan.Zero, clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
@@ -89,8 +89,8 @@ internal sealed class StreamedBody : Stream
     public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
     /// <summary>Takes capacity for the rest of the request; a problem if there is none.</summary>
-    public async ValueTask<Problem?> Received() =>
-        http.Features.Get<RequestSlot>() is { } place && !await place.Return() ? GatewayProblems.Overloaded : null;
+    public async ValueTask<Problem?> ReacquireRequestSlot() =>
+        http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire() ? GatewayProblems.Overloaded : null;
 
     public override void Flush() { }
 

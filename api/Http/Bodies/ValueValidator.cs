@@ -21,12 +21,12 @@ internal static class ValueValidator
     private const string NotUnicode = "is not valid Unicode: it has an unpaired surrogate";
 
     /// <summary>The error, or null.</summary>
-    public static string? Error(JsonElement value, JsonTypeInfo type)
+    public static string? FindError(JsonElement value, JsonTypeInfo type)
     {
         var wanted = type.Type;
         if (value.ValueKind == JsonValueKind.String)
         {
-            if (!TryText(value, out var text))
+            if (!TryGetText(value, out var text))
             {
                 return NotUnicode;
             }
@@ -38,19 +38,19 @@ internal static class ValueValidator
 
             if (wanted.IsEnum)
             {
-                return EnumNames.All(wanted).Contains(text, StringComparer.Ordinal)
+                return EnumNames.AllOf(wanted).Contains(text, StringComparer.Ordinal)
                     ? null
-                    : $"must be one of {string.Join(", ", EnumNames.All(wanted))}";
+                    : $"must be one of {string.Join(", ", EnumNames.AllOf(wanted))}";
             }
 
-            if (wanted == typeof(DateTimeOffset) && !HasOffset(text))
+            if (wanted == typeof(DateTimeOffset) && !HasUtcOffset(text))
             {
-                return TypeError(wanted);
+                return WrongTypeMessageFor(wanted);
             }
         }
 
         // What an endpoint validates itself, such as the rows of a list, is read before that for the request's fingerprint.
-        if (wanted == typeof(JsonElement) && !IsUnicode(value))
+        if (wanted == typeof(JsonElement) && !IsValidUnicode(value))
         {
             return NotUnicode;
         }
@@ -62,12 +62,12 @@ internal static class ValueValidator
         }
         catch (Exception failure) when (failure is JsonException or FormatException or InvalidOperationException)
         {
-            return TypeError(wanted);
+            return WrongTypeMessageFor(wanted);
         }
     }
 
     /// <summary>The name of a field, if it is valid text.</summary>
-    public static bool TryName(JsonProperty member, [NotNullWhen(true)] out string? name)
+    public static bool TryGetName(JsonProperty member, [NotNullWhen(true)] out string? name)
     {
         try
         {
@@ -81,16 +81,16 @@ internal static class ValueValidator
         }
     }
 
-    private static bool IsUnicode(JsonElement value) =>
+    private static bool IsValidUnicode(JsonElement value) =>
         value.ValueKind switch
         {
-            JsonValueKind.Object => value.EnumerateObject().All(it => TryName(it, out _) && IsUnicode(it.Value)),
-            JsonValueKind.Array => value.EnumerateArray().All(IsUnicode),
-            JsonValueKind.String => TryText(value, out _),
+            JsonValueKind.Object => value.EnumerateObject().All(it => TryGetName(it, out _) && IsValidUnicode(it.Value)),
+            JsonValueKind.Array => value.EnumerateArray().All(IsValidUnicode),
+            JsonValueKind.String => TryGetText(value, out _),
             _ => true,
         };
 
-    private static bool TryText(JsonElement value, [NotNullWhen(true)] out string? text)
+    private static bool TryGetText(JsonElement value, [NotNullWhen(true)] out string? text)
     {
         try
         {
@@ -105,10 +105,10 @@ internal static class ValueValidator
         }
     }
 
-    private static bool HasOffset(string text) =>
+    private static bool HasUtcOffset(string text) =>
         text.EndsWith('Z') || (text.Length > 6 && text[^3] == ':' && text[^6] is '+' or '-');
 
-    private static string TypeError(Type type)
+    private static string WrongTypeMessageFor(Type type)
     {
         if (typeErrors.TryGetValue(type, out var error))
         {
@@ -117,12 +117,12 @@ internal static class ValueValidator
 
         if (type.IsEnum)
         {
-            return $"must be one of {string.Join(", ", EnumNames.All(type))}";
+            return $"must be one of {string.Join(", ", EnumNames.AllOf(type))}";
         }
 
         if (type.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary)
         {
-            return $"must be one of {string.Join(", ", vocabulary.Words)}";
+            return $"must be one of {string.Join(", ", vocabulary.AllowedValues)}";
         }
 
         return IdFormats.Of(type) is { } form ? $"must be an id: {form.Description}" : "has the wrong format";

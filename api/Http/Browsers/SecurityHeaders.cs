@@ -31,7 +31,7 @@ internal static class SecurityHeaders
     private static readonly StringValues OnlyTls = "max-age=31536000";
 
     /// <summary>Headers for every response.</summary>
-    public static void Write(HttpContext http)
+    public static void WriteDefaults(HttpContext http)
     {
         var headers = http.Response.Headers;
         headers.XContentTypeOptions = NoSniff;
@@ -55,7 +55,7 @@ internal static class SecurityHeaders
     }
 
     /// <summary>Headers for a page of the documentation: own styles only, no scripts or frames, and forms only to this server.</summary>
-    public static void WriteForPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = OwnStyle;
+    public static void WriteForDocsPage(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = OwnStyle;
 
     /// <summary>Headers for a page of the site: own styles and pictures, no scripts, and forms only to this server.</summary>
     public static void WriteForSite(HttpContext http) => http.Response.Headers.ContentSecurityPolicy = Site;

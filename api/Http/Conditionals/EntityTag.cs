@@ -29,15 +29,15 @@ internal readonly record struct EntityTag(string Value)
     }
 
     /// <summary>The tag of a representation with a further part, which can change within a version.</summary>
-    public EntityTag With(ReadOnlySpan<byte> part) => new($"{Value[..^1]}-{Of(part).Value[1..]}");
+    public EntityTag WithDigestOf(ReadOnlySpan<byte> part) => new($"{Value[..^1]}-{Of(part).Value[1..]}");
 
     /// <summary>The tag of the same representation with a content coding.</summary>
-    public EntityTag In(string? coding) => coding is null ? this : new($"{Value[..^1]}-{coding}\"");
+    public EntityTag WithContentCoding(string? coding) => coding is null ? this : new($"{Value[..^1]}-{coding}\"");
 
     /// <summary>
     /// The tag in <c>If-None-Match</c> that stands for this representation in any coding (weak comparison, RFC 9110, 13.1.2); null if there is none.
     /// </summary>
-    public string? Named(StringValues ifNoneMatch)
+    public string? FindMatchIn(StringValues ifNoneMatch)
     {
         foreach (var line in ifNoneMatch)
         {
@@ -45,7 +45,7 @@ internal readonly record struct EntityTag(string Value)
             {
                 var tag = line.AsSpan()[range].Trim();
                 tag = tag.StartsWith("W/") ? tag[2..] : tag;
-                if (tag.SequenceEqual("*") || IsThis(tag))
+                if (tag.SequenceEqual("*") || MatchesInAnyCoding(tag))
                 {
                     return tag.Length == 1 ? Value : tag.ToString();
                 }
@@ -55,7 +55,7 @@ internal readonly record struct EntityTag(string Value)
         return null;
     }
 
-    private bool IsThis(ReadOnlySpan<char> tag)
+    private bool MatchesInAnyCoding(ReadOnlySpan<char> tag)
     {
         var stem = Value.AsSpan(0, Value.Length - 1);
         return tag.StartsWith(stem) && tag[stem.Length..] is "\"" or "-gzip\"" or "-br\"";
@@ -65,18 +65,18 @@ internal readonly record struct EntityTag(string Value)
     /// The version in <c>If-Match</c> (RFC 9110, 13.1.1); -1 if no version can match; null if it is not a list of tags. Versions only rise, so of several tags
     /// only the highest can be current.
     /// </summary>
-    public static long? VersionAmong(StringValues ifMatch) =>
+    public static long? HighestVersionIn(StringValues ifMatch) =>
         EntityTagHeaderValue.TryParseStrictList(ifMatch, out var tags)
         && tags.Count > 0
         && !tags.Contains(EntityTagHeaderValue.Any)
-            ? tags.Max(it => VersionIn(it.ToString()) ?? -1)
+            ? tags.Max(it => ParseVersion(it.ToString()) ?? -1)
             : null;
 
     /// <summary>The version in a tag of this server; -1 for any other valid tag, which matches nothing; null for an invalid one.</summary>
     /// <remarks>
     /// RFC 9110 lets no weak tag match. But proxies weaken the tags of what they compress, and the version in one is still exact.
     /// </remarks>
-    public static long? VersionIn(string text)
+    public static long? ParseVersion(string text)
     {
         var tag = text.AsSpan().Trim();
         tag = tag.StartsWith("W/") ? tag[2..] : tag;

@@ -34,7 +34,7 @@ internal sealed class ModificationDate
         changed is { } time ? new(time, now) : null;
 
     /// <summary>True only for this very date. A later one can be of another clock, or from before a restore.</summary>
-    public bool Matches(StringValues ifModifiedSince) =>
+    public bool MatchesIfModifiedSince(StringValues ifModifiedSince) =>
         isSettled
         && ifModifiedSince.Count == 1
         && HeaderUtilities.TryParseDate(ifModifiedSince[0], out var since)

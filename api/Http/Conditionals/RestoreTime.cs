@@ -17,7 +17,7 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
 
     private volatile Known? known;
 
-    public static ValueTask<DateTimeOffset?> Of(HttpContext http) =>
+    public static ValueTask<DateTimeOffset?> GetForRequest(HttpContext http) =>
         http.RequestServices.GetRequiredService<RestoreTime>().Get(http.RequestAborted);
 
     /// <summary>Null if it never was.</summary>
@@ -41,7 +41,7 @@ internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILoc
     }
 
     /// <summary>A version's tag that differs from all before the restore. <c>If-Match</c> reads the same version from it.</summary>
-    public async ValueTask<EntityTag> Mark(EntityTag tag, CancellationToken cancellation) =>
+    public async ValueTask<EntityTag> AddToEntityTag(EntityTag tag, CancellationToken cancellation) =>
         await Get(cancellation) is { } restored ? new($"{tag.Value[..^1]}-r{restored.ToUnixTimeSeconds()}\"") : tag;
 
     private sealed record Known(DateTimeOffset? Time, long Asked);

@@ -13,18 +13,18 @@ namespace NetworkBackend.Api.Http.Documents;
 /// </summary>
 internal static partial class CodeComments
 {
-    private static readonly Lazy<FrozenDictionary<string, string>> all = new(Read);
+    private static readonly Lazy<FrozenDictionary<string, string>> all = new(LoadComments);
 
     /// <summary>The comment of a type; null if it has none.</summary>
-    public static string? Of(Type type) => all.Value.GetValueOrDefault($"T:{NameOf(type)}");
+    public static string? Of(Type type) => all.Value.GetValueOrDefault($"T:{DocumentationNameOf(type)}");
 
     /// <summary>The comment of a property; null if it has none.</summary>
     public static string? Of(MemberInfo property) =>
-        all.Value.GetValueOrDefault($"P:{NameOf(property.DeclaringType!)}.{property.Name}");
+        all.Value.GetValueOrDefault($"P:{DocumentationNameOf(property.DeclaringType!)}.{property.Name}");
 
-    private static string? NameOf(Type type) => type.FullName?.Replace('+', '.');
+    private static string? DocumentationNameOf(Type type) => type.FullName?.Replace('+', '.');
 
-    private static FrozenDictionary<string, string> Read()
+    private static FrozenDictionary<string, string> LoadComments()
     {
         var file = Path.Combine(AppContext.BaseDirectory, $"{typeof(CodeComments).Assembly.GetName().Name}.xml");
         if (!File.Exists(file))
@@ -36,12 +36,12 @@ internal static partial class CodeComments
             from member in XDocument.Load(file).Descendants("member")
             let name = member.Attribute("name")!.Value
             where name[0] is 'T' or 'P' && member.Element("summary") is not null
-            select KeyValuePair.Create(name, Blanks().Replace(Text(member.Element("summary")!), " ").Trim());
+            select KeyValuePair.Create(name, WhitespacePattern().Replace(ToMarkdown(member.Element("summary")!), " ").Trim());
         return summaries.ToFrozenDictionary();
     }
 
     /// <summary>The text, with backticks around code.</summary>
-    private static string Text(XElement comment)
+    private static string ToMarkdown(XElement comment)
     {
         StringBuilder text = new();
         foreach (var node in comment.Nodes())
@@ -52,8 +52,8 @@ internal static partial class CodeComments
                     XText plain => plain.Value,
                     XElement { Name.LocalName: "c" } element => $"`{element.Value}`",
                     XElement { Name.LocalName: "see" or "paramref" } element =>
-                        $"`{FieldOf(element.FirstAttribute!.Value)}`",
-                    XElement element => Text(element),
+                        $"`{JsonFieldNameOf(element.FirstAttribute!.Value)}`",
+                    XElement element => ToMarkdown(element),
                     _ => "",
                 }
             );
@@ -63,9 +63,9 @@ internal static partial class CodeComments
     }
 
     /// <summary>The field's name in JSON.</summary>
-    private static string FieldOf(string member) =>
+    private static string JsonFieldNameOf(string member) =>
         JsonNamingPolicy.CamelCase.ConvertName(member.Split('(')[0].Split('.')[^1]);
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex Blanks();
+    private static partial Regex WhitespacePattern();
 }

@@ -17,22 +17,22 @@ internal sealed class DocumentEndpoint([FromKeyedServices("v1")] IOpenApiDocumen
         MaxDepth = 256,
     };
 
-    private readonly SharedResult<Representation> generated = new();
+    private readonly SharedComputation<Representation> generated = new();
 
     /// <summary>The served document, parsed.</summary>
-    public async Task<JsonElement> Read(CancellationToken cancellation)
+    public async Task<JsonElement> GetParsedDocument(CancellationToken cancellation)
     {
-        var document = await generated.Get(Generate, cancellation);
+        var document = await generated.GetOrCompute(GenerateOpenApiDocument, cancellation);
         return JsonSerializer.Deserialize<JsonElement>(document.Body);
     }
 
-    public async Task Serve(HttpContext http)
+    public async Task ServeOpenApiDocument(HttpContext http)
     {
-        var document = await generated.Get(Generate, http.RequestAborted);
+        var document = await generated.GetOrCompute(GenerateOpenApiDocument, http.RequestAborted);
         await document.Serve(http, "public, no-cache");
     }
 
-    private async Task<Representation> Generate()
+    private async Task<Representation> GenerateOpenApiDocument()
     {
         var document = await provider.GetOpenApiDocumentAsync();
         var indented = await document.SerializeAsync(OpenApiSpecVersion.OpenApi3_1, OpenApiConstants.Json);

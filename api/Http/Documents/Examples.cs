@@ -11,10 +11,10 @@ namespace NetworkBackend.Api.Http.Documents;
 internal interface IExamples
 {
     /// <summary>Bodies by record.</summary>
-    IReadOnlyDictionary<Type, string> Schemas => ReadOnlyDictionary<Type, string>.Empty;
+    IReadOnlyDictionary<Type, string> BodiesByType => ReadOnlyDictionary<Type, string>.Empty;
 
     /// <summary>The event stream that an operation returns; null if the concept has none.</summary>
-    string? Stream(Operation operation, Examples examples) => null;
+    string? StreamExampleFor(Operation operation, Examples examples) => null;
 }
 
 /// <summary>
@@ -39,17 +39,17 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
     private readonly IExamples[] _concepts = [.. concepts];
 
     private readonly Dictionary<Type, string> _schemas = concepts
-        .SelectMany(it => it.Schemas)
+        .SelectMany(it => it.BodiesByType)
         .Append(KeyValuePair.Create(typeof(ProblemBody), Problem))
         .ToDictionary();
 
-    private readonly JsonElement _recorded = Read();
+    private readonly JsonElement _recorded = LoadRecordedExamples();
 
     /// <summary>An example of the body that an operation takes.</summary>
-    public JsonNode? OfRequest(string operation) => Recorded("requests", operation);
+    public JsonNode? RequestExampleFor(string operation) => FindRecordedExample("requests", operation);
 
     /// <summary>An example of a response. A list has one element.</summary>
-    public JsonNode? Of(Type response)
+    public JsonNode? ResponseExampleFor(Type response)
     {
         if (_schemas.TryGetValue(response, out var example))
         {
@@ -59,26 +59,26 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
         var isList = response.IsGenericType && response.GetGenericTypeDefinition() == typeof(ListResponse<>);
         if (!isList)
         {
-            return Recorded("responses", response.Name);
+            return FindRecordedExample("responses", response.Name);
         }
 
-        return Of(response.GetGenericArguments()[0]) is { } element
+        return ResponseExampleFor(response.GetGenericArguments()[0]) is { } element
             ? new JsonObject { ["items"] = new JsonArray(element), ["next"] = null }
             : null;
     }
 
     /// <summary>One request with its own response; null if none is recorded.</summary>
-    public RecordedCall? CallOf(string operation) =>
-        Recorded("calls", operation)?.Deserialize<RecordedCall>(JsonSerializerOptions.Web);
+    public RecordedCall? RecordedCallFor(string operation) =>
+        FindRecordedExample("calls", operation)?.Deserialize<RecordedCall>(JsonSerializerOptions.Web);
 
     /// <summary>An example of an event stream.</summary>
-    public string? StreamOf(Operation operation) =>
-        _concepts.Select(it => it.Stream(operation, this)).FirstOrDefault(it => it is not null);
+    public string? StreamExampleFor(Operation operation) =>
+        _concepts.Select(it => it.StreamExampleFor(operation, this)).FirstOrDefault(it => it is not null);
 
-    private JsonNode? Recorded(string part, string name) =>
+    private JsonNode? FindRecordedExample(string part, string name) =>
         _recorded.GetProperty(part).TryGetProperty(name, out var example) ? JsonNode.Parse(example.GetRawText()) : null;
 
-    private static JsonElement Read()
+    private static JsonElement LoadRecordedExamples()
     {
         using var stream = typeof(Examples).Assembly.GetManifestResourceStream("examples.json")!;
         return JsonSerializer.Deserialize<JsonElement>(stream);

@@ -9,13 +9,13 @@ namespace NetworkBackend.Api.Http.Idempotency;
 internal static class CommandIds
 {
     /// <summary>A hash of credential, method, path and idempotency key, so that no client gets the response of another; a random id without a key.</summary>
-    public static string Of(Caller caller, string method, string path, string? key, string? permission = null) =>
+    public static string Create(Caller caller, string method, string path, string? key, string? permission = null) =>
         key is null
             ? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32))
-            : Digest($"{ScopeOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
+            : Sha256Hex($"{IdempotencyScopeOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
 
     /// <summary>A hash of method, path and canonical body. It detects a key that is reused for another request.</summary>
-    public static string Fingerprint(string method, string path, ReadOnlySpan<byte> canonicalBody)
+    public static string FingerprintRequest(string method, string path, ReadOnlySpan<byte> canonicalBody)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes($"{method}\n{path}\n"));
@@ -24,7 +24,7 @@ internal static class CommandIds
     }
 
     /// <summary>An id for the resource that a command creates: a repeated command gets the same id.</summary>
-    public static string Made(string prefix, string commandId)
+    public static string DeriveResourceId(string prefix, string commandId)
     {
         const string letters = "abcdefghijklmnopqrstuvwxyz234567";
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"{prefix}\n{commandId}"));
@@ -39,7 +39,7 @@ internal static class CommandIds
     }
 
     /// <summary>The API key whose idempotency keys count. A rotation keeps it, so that a program's repeats stay repeats.</summary>
-    private static KeyId? ScopeOf(Caller caller, string? permission) =>
+    private static KeyId? IdempotencyScopeOf(Caller caller, string? permission) =>
         permission switch
         {
             // A repeat returns a secret, which the holder of the other key must not get.
@@ -50,6 +50,6 @@ internal static class CommandIds
             _ => caller.FirstKey ?? caller.Key,
         };
 
-    private static string Digest(string text) =>
+    private static string Sha256Hex(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

@@ -22,11 +22,11 @@ internal static class IdempotencyKey
             return false;
         }
 
-        key = text.StartsWith('"') ? Unquoted(text) : text;
+        key = text.StartsWith('"') ? Unquote(text) : text;
         return key is { Length: >= 1 and <= Longest } && key.All(c => c is > ' ' and < '\x7f');
     }
 
-    private static string? Unquoted(string text)
+    private static string? Unquote(string text)
     {
         if (text.Length < 2 || text[^1] != '"')
         {

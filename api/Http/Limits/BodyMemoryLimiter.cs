@@ -11,10 +11,10 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
     private long all;
 
     /// <summary>The time limit for a whole body.</summary>
-    public TimeSpan Longest { get; } = TimeSpan.FromSeconds(options.BodySeconds);
+    public TimeSpan BodyTimeout { get; } = TimeSpan.FromSeconds(options.BodySeconds);
 
     /// <summary>The number of keys and addresses that use memory now.</summary>
-    internal int Spenders
+    internal int ClientCount
     {
         get
         {
@@ -26,12 +26,12 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
     }
 
     /// <summary>Creates an empty share for one request.</summary>
-    public BodyMemoryShare For(HttpContext http) => For(RateLimits.Of(http, http.Caller()));
+    public BodyMemoryShare CreateShare(HttpContext http) => CreateShare(RateLimits.ClientKeyOf(http, http.Caller()));
 
-    internal BodyMemoryShare For(ClientKey client) => new(this, client, clock);
+    internal BodyMemoryShare CreateShare(ClientKey client) => new(this, client, clock);
 
     /// <summary>Takes memory; false if there is not enough.</summary>
-    internal bool Take(ClientKey client, long bytes)
+    internal bool TryReserve(ClientKey client, long bytes)
     {
         lock (gate)
         {
@@ -47,7 +47,7 @@ internal sealed class BodyMemoryLimiter(GatewayOptions options, TimeProvider clo
         }
     }
 
-    internal void Return(ClientKey client, long bytes)
+    internal void Release(ClientKey client, long bytes)
     {
         lock (gate)
         {
@@ -68,14 +68,14 @@ internal sealed class BodyMemoryShare(BodyMemoryLimiter room, ClientKey client, 
     private long has;
 
     /// <summary>Cancelled when the body takes too long.</summary>
-    public CancellationTokenSource Timeout() => new(room.Longest, clock);
+    public CancellationTokenSource StartTimeout() => new(room.BodyTimeout, clock);
 
     /// <summary>Takes memory for the given bytes; false if there is not enough.</summary>
-    public bool Grow(long bytes)
+    public bool TryGrowTo(long bytes)
     {
         if (bytes > has)
         {
-            if (!room.Take(client, bytes - has))
+            if (!room.TryReserve(client, bytes - has))
             {
                 return false;
             }
@@ -90,7 +90,7 @@ internal sealed class BodyMemoryShare(BodyMemoryLimiter room, ClientKey client, 
     {
         if (has > 0)
         {
-            room.Return(client, has);
+            room.Release(client, has);
             has = 0;
         }
     }

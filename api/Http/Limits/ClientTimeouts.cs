@@ -13,7 +13,7 @@ internal sealed record ClientTimeouts
     public TimeSpan BetweenPings { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>Writes bytes in pieces, and aborts the connection when the client does not read one in time.</summary>
-    public static Task Send(HttpContext http, ReadOnlyMemory<byte> bytes)
+    public static Task SendOrAbortSlowClient(HttpContext http, ReadOnlyMemory<byte> bytes)
     {
         if (bytes.Length <= Piece)
         {
@@ -23,20 +23,20 @@ internal sealed record ClientTimeouts
                 return Task.CompletedTask;
             }
 
-            return Of(http).Taken(http, write.AsTask(), CancellationToken.None);
+            return FromGatewayOptions(http).WaitOrAbortConnection(http, write.AsTask(), CancellationToken.None);
         }
 
-        return Of(http).SendPieces(http, bytes);
+        return FromGatewayOptions(http).SendPiecesWithTimeout(http, bytes);
     }
 
     /// <summary>Flushes what was written; false if the client did not read it in time and the connection was aborted.</summary>
-    public async Task<bool> Flush(HttpContext http, CancellationToken over) =>
-        await Taken(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
+    public async Task<bool> TryFlush(HttpContext http, CancellationToken over) =>
+        await WaitOrAbortConnection(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
 
-    private static ClientTimeouts Of(HttpContext http) =>
+    private static ClientTimeouts FromGatewayOptions(HttpContext http) =>
         http.RequestServices.GetRequiredService<GatewayOptions>().Timeouts;
 
-    private async Task SendPieces(HttpContext http, ReadOnlyMemory<byte> bytes)
+    private async Task SendPiecesWithTimeout(HttpContext http, ReadOnlyMemory<byte> bytes)
     {
         // When the client disconnects, the write ends immediately.
         for (
@@ -45,7 +45,7 @@ internal sealed record ClientTimeouts
             rest = rest[Math.Min(Piece, rest.Length)..]
         )
         {
-            await Taken(
+            await WaitOrAbortConnection(
                 http,
                 http.Response.BodyWriter.WriteAsync(rest[..Math.Min(Piece, rest.Length)]).AsTask(),
                 CancellationToken.None
@@ -53,7 +53,7 @@ internal sealed record ClientTimeouts
         }
     }
 
-    private async Task<bool> Taken(HttpContext http, Task handing, CancellationToken over)
+    private async Task<bool> WaitOrAbortConnection(HttpContext http, Task handing, CancellationToken over)
     {
         try
         {

@@ -13,10 +13,10 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     private readonly Dictionary<ClientKey, ClientQueue> queues = [];
 
     /// <summary>How long a request waits for others of its client, and then for those of other clients.</summary>
-    internal TimeSpan Longest { get; init; } = TimeSpan.FromSeconds(10);
+    internal TimeSpan MaximumWait { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The number of clients with requests here.</summary>
-    internal int Spenders
+    internal int ClientCount
     {
         get
         {
@@ -28,25 +28,25 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     }
 
     /// <summary>Waits for a slot, which is released when disposed; null if the queue or the wait was too long.</summary>
-    public Task<IDisposable?> Enter(HttpContext http)
+    public Task<IDisposable?> AcquireSlot(HttpContext http)
     {
         // A request that waits here does not keep its general request slot.
-        http.Features.Get<RequestSlot>()?.Leave();
-        return Enter(RateLimits.Of(http, http.Caller()), http.RequestAborted);
+        http.Features.Get<RequestSlot>()?.Release();
+        return AcquireSlot(RateLimits.ClientKeyOf(http, http.Caller()), http.RequestAborted);
     }
 
-    internal async Task<IDisposable?> Enter(ClientKey client, CancellationToken aborted)
+    internal async Task<IDisposable?> AcquireSlot(ClientKey client, CancellationToken aborted)
     {
-        if (TryAdd(client) is not { } queue)
+        if (TryJoinClientQueue(client) is not { } queue)
         {
             return null;
         }
 
-        Turn turn = new(this, client, queue);
+        SlotLease turn = new(this, client, queue);
         var isEntered = false;
         try
         {
-            isEntered = await turn.Wait(aborted);
+            isEntered = await turn.TryAcquire(aborted);
             return isEntered ? turn : null;
         }
         finally
@@ -64,7 +64,7 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
         GC.SuppressFinalize(this);
     }
 
-    private ClientQueue? TryAdd(ClientKey client)
+    private ClientQueue? TryJoinClientQueue(ClientKey client)
     {
         lock (queues)
         {
@@ -84,7 +84,7 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
         }
     }
 
-    private void Remove(ClientKey client, ClientQueue queue)
+    private void LeaveClientQueue(ClientKey client, ClientQueue queue)
     {
         lock (queues)
         {
@@ -98,25 +98,25 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
     /// <summary>The requests of one client.</summary>
     private sealed class ClientQueue
     {
-        public SemaphoreSlim Turns { get; } = new(1, 1);
+        public SemaphoreSlim OneAtATime { get; } = new(1, 1);
 
         public int Count { get; set; }
     }
 
-    private sealed class Turn(FairLimiter limiter, ClientKey client, ClientQueue queue) : IDisposable
+    private sealed class SlotLease(FairLimiter limiter, ClientKey client, ClientQueue queue) : IDisposable
     {
         private bool holdsClientTurn;
         private bool holdsSharedSlot;
 
-        public async Task<bool> Wait(CancellationToken aborted)
+        public async Task<bool> TryAcquire(CancellationToken aborted)
         {
-            holdsClientTurn = await queue.Turns.WaitAsync(limiter.Longest, aborted);
+            holdsClientTurn = await queue.OneAtATime.WaitAsync(limiter.MaximumWait, aborted);
             if (!holdsClientTurn)
             {
                 return false;
             }
 
-            holdsSharedSlot = await limiter.all.WaitAsync(limiter.Longest, aborted);
+            holdsSharedSlot = await limiter.all.WaitAsync(limiter.MaximumWait, aborted);
             return holdsSharedSlot;
         }
 
@@ -129,10 +129,10 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
 
             if (holdsClientTurn)
             {
-                queue.Turns.Release();
+                queue.OneAtATime.Release();
             }
 
-            limiter.Remove(client, queue);
+            limiter.LeaveClientQueue(client, queue);
         }
     }
 }

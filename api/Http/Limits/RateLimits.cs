@@ -33,23 +33,23 @@ internal sealed class RateLimits : IDisposable, ISingleton
 
     public RateLimits(GatewayOptions options, TimeProvider clock) =>
         buckets = [
-            TokenBuckets.Of("read", options.ReadsPerMinute, clock),
-            TokenBuckets.Of("write", options.WritesPerMinute, clock),
-            TokenBuckets.Of("rejection", options.RejectionsPerMinute, clock),
-            TokenBuckets.Of("signup", options.SignUpsPerMinute, clock),
+            TokenBuckets.CreateIfLimited("read", options.ReadsPerMinute, clock),
+            TokenBuckets.CreateIfLimited("write", options.WritesPerMinute, clock),
+            TokenBuckets.CreateIfLimited("rejection", options.RejectionsPerMinute, clock),
+            TokenBuckets.CreateIfLimited("signup", options.SignUpsPerMinute, clock),
         ];
 
     /// <summary>Takes the cost of a request and writes the headers; returns 0, or the seconds to wait.</summary>
-    public int Take(HttpContext http, RateLimitKind allowance, Caller? caller = null, int price = 1) =>
-        buckets[(int)allowance]?.Take(http, Of(http, caller), price) ?? 0;
+    public int TakeTokens(HttpContext http, RateLimitKind allowance, Caller? caller = null, int price = 1) =>
+        buckets[(int)allowance]?.TakeTokens(http, ClientKeyOf(http, caller), price) ?? 0;
 
     /// <summary>The same when the headers have been sent already.</summary>
-    public int Take(ClientKey client, RateLimitKind allowance, int price) =>
-        buckets[(int)allowance]?.Take(client, price, out _) ?? 0;
+    public int TakeTokens(ClientKey client, RateLimitKind allowance, int price) =>
+        buckets[(int)allowance]?.TakeTokens(client, price, out _) ?? 0;
 
     /// <summary>True when an address has no tokens left. Takes none.</summary>
-    public bool IsSpent(HttpContext http, RateLimitKind allowance) =>
-        buckets[(int)allowance]?.IsSpent(Of(http, null)) == true;
+    public bool IsExhausted(HttpContext http, RateLimitKind allowance) =>
+        buckets[(int)allowance]?.IsExhausted(ClientKeyOf(http, null)) == true;
 
     public void Dispose()
     {
@@ -60,15 +60,15 @@ internal sealed class RateLimits : IDisposable, ISingleton
     }
 
     /// <summary>True for methods that change nothing.</summary>
-    internal static bool IsRead(HttpRequest request) =>
+    internal static bool IsReadOnlyRequest(HttpRequest request) =>
         HttpMethods.IsGet(request.Method)
         || HttpMethods.IsHead(request.Method)
         || HttpMethods.IsOptions(request.Method);
 
-    internal static ClientKey Of(HttpContext http, Caller? caller) =>
-        caller?.Key is { } key ? new(key.Value, 0, 0) : Of(http.Connection.RemoteIpAddress);
+    internal static ClientKey ClientKeyOf(HttpContext http, Caller? caller) =>
+        caller?.Key is { } key ? new(key.Value, 0, 0) : ClientKeyOf(http.Connection.RemoteIpAddress);
 
-    internal static ClientKey Of(IPAddress? address)
+    internal static ClientKey ClientKeyOf(IPAddress? address)
     {
         if (address is null)
         {

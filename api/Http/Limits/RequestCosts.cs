@@ -12,7 +12,7 @@ internal static class RequestCosts
     public const int Page = 10;
 
     /// <summary>The text for the OpenAPI document; null for operations that cost one token.</summary>
-    public static string? Sentence(Operation operation) =>
+    public static string? DescribeCost(Operation operation) =>
         operation switch
         {
             { HasNewestInMemory: true } =>
@@ -22,7 +22,7 @@ internal static class RequestCosts
         };
 
     /// <summary>The cost of this request. The newest page of a feed is in memory; older pages and selections are not.</summary>
-    public static int Of(HttpContext http)
+    public static int RateLimitTokensFor(HttpContext http)
     {
         if (http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is not { } operation)
         {

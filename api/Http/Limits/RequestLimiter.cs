@@ -23,17 +23,17 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     {
         this.clock = clock;
         var room = options.RequestsAtOnce + options.RequestsWaiting;
-        most = new(room, ToRead(room));
-        mostOfOne = new(Math.Max(1, room / 2), ToRead(Math.Max(1, room / 2)));
+        most = new(room, ReadShareOf(room));
+        mostOfOne = new(Math.Max(1, room / 2), ReadShareOf(Math.Max(1, room / 2)));
         if (options.RequestsAtOnce > 0)
         {
-            capacity = Capacity(options.RequestsAtOnce, room);
-            readCapacity = Capacity(ToRead(options.RequestsAtOnce), room);
+            capacity = CreateConcurrencyLimiter(options.RequestsAtOnce, room);
+            readCapacity = CreateConcurrencyLimiter(ReadShareOf(options.RequestsAtOnce), room);
         }
     }
 
     /// <summary>The number of clients with requests here.</summary>
-    internal int Addresses
+    internal int ClientCount
     {
         get
         {
@@ -47,11 +47,11 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     internal bool IsUnlimited => capacity is null;
 
     /// <summary>Creates a slot for a request, which must then be taken.</summary>
-    public RequestSlot For(HttpContext http)
+    public RequestSlot CreateSlot(HttpContext http)
     {
-        RequestSlot slot = new(this, RateLimits.Of(http, null), RateLimits.IsRead(http.Request), http.RequestAborted);
+        RequestSlot slot = new(this, RateLimits.ClientKeyOf(http, null), RateLimits.IsReadOnlyRequest(http.Request), http.RequestAborted);
         http.Features.Set(slot);
-        http.Response.OnStarting(static it => ((RequestSlot)it).LeaveOnStart(), slot);
+        http.Response.OnStarting(static it => ((RequestSlot)it).ReleaseOnResponseStart(), slot);
         return slot;
     }
 
@@ -62,18 +62,18 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     }
 
     /// <summary>Waits for the capacity; null if there is none. Dispose it afterwards.</summary>
-    internal async ValueTask<RequestUsage?> Enter(ClientKey client, bool reads, CancellationToken aborted)
+    internal async ValueTask<CapacityLease?> AcquireCapacity(ClientKey client, bool reads, CancellationToken aborted)
     {
-        if (!TryAdd(client, reads))
+        if (!TryCountRequest(client, reads))
         {
             return null;
         }
 
-        RequestUsage usage = new(this, client, reads);
+        CapacityLease usage = new(this, client, reads);
         var isIn = false;
         try
         {
-            isIn = await Acquire(usage, reads, aborted);
+            isIn = await TryAcquireLeases(usage, reads, aborted);
             return isIn ? usage : null;
         }
         finally
@@ -86,9 +86,9 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     }
 
     /// <summary>Three quarters, so that at least one of two remains for writes.</summary>
-    private static int ToRead(int capacity) => Math.Max(1, capacity - Math.Max(1, capacity / 4));
+    private static int ReadShareOf(int capacity) => Math.Max(1, capacity - Math.Max(1, capacity / 4));
 
-    private static ConcurrencyLimiter Capacity(int number, int waiting) =>
+    private static ConcurrencyLimiter CreateConcurrencyLimiter(int number, int waiting) =>
         new(
             new ConcurrencyLimiterOptions()
             {
@@ -98,28 +98,28 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
             }
         );
 
-    private bool TryAdd(ClientKey client, bool reads)
+    private bool TryCountRequest(ClientKey client, bool reads)
     {
         lock (gate)
         {
             var one = present.GetValueOrDefault(client);
-            if (!all.HasRoom(most, reads) || !one.HasRoom(mostOfOne, reads))
+            if (!all.HasRoomForRequest(most, reads) || !one.HasRoomForRequest(mostOfOne, reads))
             {
                 return false;
             }
 
-            all = all.With(1, reads);
-            present[client] = one.With(1, reads);
+            all = all.AddRequests(1, reads);
+            present[client] = one.AddRequests(1, reads);
             return true;
         }
     }
 
-    private void Remove(ClientKey client, bool reads)
+    private void UncountRequest(ClientKey client, bool reads)
     {
         lock (gate)
         {
-            var left = present[client].With(-1, reads);
-            all = all.With(-1, reads);
+            var left = present[client].AddRequests(-1, reads);
+            all = all.AddRequests(-1, reads);
             if (left.Number == 0)
             {
                 present.Remove(client);
@@ -132,9 +132,9 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     }
 
     /// <summary>Reads first wait for the capacity of reads and then for the total, so that they never hold what a write could use.</summary>
-    private async ValueTask<bool> Acquire(RequestUsage usage, bool reads, CancellationToken aborted)
+    private async ValueTask<bool> TryAcquireLeases(CapacityLease usage, bool reads, CancellationToken aborted)
     {
-        if ((!reads || usage.Hold(readCapacity!.AttemptAcquire())) && usage.Hold(capacity!.AttemptAcquire()))
+        if ((!reads || usage.TryHoldLease(readCapacity!.AttemptAcquire())) && usage.TryHoldLease(capacity!.AttemptAcquire()))
         {
             return true;
         }
@@ -143,8 +143,8 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, aborted);
         try
         {
-            return (!reads || usage.HasLease || usage.Hold(await readCapacity!.AcquireAsync(1, either.Token)))
-                && usage.Hold(await capacity!.AcquireAsync(1, either.Token));
+            return (!reads || usage.HasLease || usage.TryHoldLease(await readCapacity!.AcquireAsync(1, either.Token)))
+                && usage.TryHoldLease(await capacity!.AcquireAsync(1, either.Token));
         }
         catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
         {
@@ -155,13 +155,13 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     /// <summary>The number of requests, and how many of them read.</summary>
     private readonly record struct Present(int Number, int Reading)
     {
-        public bool HasRoom(Present most, bool reads) => Number < most.Number && (!reads || Reading < most.Reading);
+        public bool HasRoomForRequest(Present most, bool reads) => Number < most.Number && (!reads || Reading < most.Reading);
 
-        public Present With(int number, bool reads) => new(Number + number, Reading + (reads ? number : 0));
+        public Present AddRequests(int number, bool reads) => new(Number + number, Reading + (reads ? number : 0));
     }
 
     /// <summary>The capacity that a request holds.</summary>
-    internal sealed class RequestUsage(RequestLimiter limiter, ClientKey client, bool reads) : IDisposable
+    internal sealed class CapacityLease(RequestLimiter limiter, ClientKey client, bool reads) : IDisposable
     {
         private RateLimitLease? first;
         private RateLimitLease? second;
@@ -170,7 +170,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         public bool HasLease => first is not null;
 
         /// <summary>Keeps the lease until the request ends; false if it was not granted.</summary>
-        public bool Hold(RateLimitLease lease)
+        public bool TryHoldLease(RateLimitLease lease)
         {
             if (!lease.IsAcquired)
             {
@@ -187,7 +187,7 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         {
             first?.Dispose();
             second?.Dispose();
-            limiter.Remove(client, reads);
+            limiter.UncountRequest(client, reads);
         }
     }
 }
@@ -195,28 +195,28 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
 /// <summary>A request's slot. It is released while the body is received and while the response is sent, so that slow clients block nobody.</summary>
 internal sealed class RequestSlot(RequestLimiter limiter, ClientKey client, bool reads, CancellationToken aborted)
 {
-    private RequestLimiter.RequestUsage? usage;
+    private RequestLimiter.CapacityLease? usage;
 
     /// <summary>Takes the slot; false if there is no capacity.</summary>
-    public async ValueTask<bool> Take()
+    public async ValueTask<bool> TryAcquire()
     {
         if (limiter.IsUnlimited)
         {
             return true;
         }
 
-        usage = await limiter.Enter(client, reads, aborted);
+        usage = await limiter.AcquireCapacity(client, reads, aborted);
         return usage is not null;
     }
 
     /// <summary>Takes the slot again after it was released.</summary>
-    public ValueTask<bool> Return() => usage is null ? Take() : new(true);
+    public ValueTask<bool> TryReacquire() => usage is null ? TryAcquire() : new(true);
 
-    public void Leave() => Interlocked.Exchange(ref usage, null)?.Dispose();
+    public void Release() => Interlocked.Exchange(ref usage, null)?.Dispose();
 
-    public Task LeaveOnStart()
+    public Task ReleaseOnResponseStart()
     {
-        Leave();
+        Release();
         return Task.CompletedTask;
     }
 }

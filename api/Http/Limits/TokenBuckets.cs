@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Http.Limits;
 internal sealed class TokenBuckets : IDisposable
 {
     private readonly ConcurrentDictionary<ClientKey, TokenBucketRateLimiter> buckets = new();
-    private readonly RateLimitFields fields;
+    private readonly RateLimitHeaders fields;
     private readonly TokenBucketRateLimiterOptions options;
     private readonly Func<ClientKey, TokenBucketRateLimiter> make;
     private readonly ITimer tending;
@@ -29,43 +29,43 @@ internal sealed class TokenBuckets : IDisposable
             AutoReplenishment = false,
         };
         make = _ => new(options);
-        tending = clock.CreateTimer(_ => Tend(), null, period, period);
+        tending = clock.CreateTimer(_ => RefillAndPrune(), null, period, period);
     }
 
     /// <summary>The number of clients that have used tokens.</summary>
     internal int Count => buckets.Count;
 
     /// <summary>The buckets of one limit; null for no limit.</summary>
-    public static TokenBuckets? Of(string name, int perMinute, TimeProvider clock) =>
+    public static TokenBuckets? CreateIfLimited(string name, int perMinute, TimeProvider clock) =>
         perMinute > 0 ? new(name, perMinute, clock) : null;
 
     /// <summary>Takes the cost of a request and returns the remaining tokens; 0, or the seconds to wait.</summary>
-    public int Take(HttpContext http, ClientKey client, int price = 1)
+    public int TakeTokens(HttpContext http, ClientKey client, int price = 1)
     {
-        var seconds = Take(client, price, out var left);
+        var seconds = TakeTokens(client, price, out var left);
         fields.Write(http.Response.Headers, left, seconds);
         return seconds;
     }
 
     /// <summary>Takes tokens; returns 0, or the seconds until they are available. A cost above the limit takes everything.</summary>
-    public int Take(ClientKey client, int price, out int left)
+    public int TakeTokens(ClientKey client, int price, out int left)
     {
         var bucket = buckets.GetOrAdd(client, make);
         price = Math.Min(price, options.TokenLimit);
         using var lease = bucket.AttemptAcquire(price);
-        left = Left(bucket);
-        return lease.IsAcquired ? 0 : fields.SecondsTo(Math.Max(1, price - left));
+        left = RemainingTokens(bucket);
+        return lease.IsAcquired ? 0 : fields.SecondsUntilAvailable(Math.Max(1, price - left));
     }
 
     /// <summary>True when the bucket is empty.</summary>
-    public bool IsSpent(ClientKey client) => buckets.TryGetValue(client, out var bucket) && Left(bucket) == 0;
+    public bool IsExhausted(ClientKey client) => buckets.TryGetValue(client, out var bucket) && RemainingTokens(bucket) == 0;
 
     public void Dispose() => tending.Dispose();
 
-    private static int Left(TokenBucketRateLimiter bucket) => (int)bucket.GetStatistics()!.CurrentAvailablePermits;
+    private static int RemainingTokens(TokenBucketRateLimiter bucket) => (int)bucket.GetStatistics()!.CurrentAvailablePermits;
 
     /// <summary>Refills the buckets and removes full ones, because a new bucket is full, too. A concurrent request may get one extra token.</summary>
-    internal void Tend()
+    internal void RefillAndPrune()
     {
         foreach (var (client, bucket) in buckets)
         {

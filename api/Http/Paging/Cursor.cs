@@ -17,18 +17,18 @@ internal static class Cursor
     private const byte Format = 1;
     private const int SumLength = 6;
 
-    public static string Write(string list, string key)
+    public static string Encode(string list, string key)
     {
         var text = Encoding.UTF8.GetBytes(key);
         var bytes = new byte[1 + SumLength + text.Length];
         bytes[0] = Format;
-        Sum(list, text, bytes.AsSpan(1, SumLength));
+        WriteChecksum(list, text, bytes.AsSpan(1, SumLength));
         text.CopyTo(bytes, 1 + SumLength);
         return Base64Url.EncodeToString(bytes);
     }
 
     /// <summary>The key; null if the cursor is damaged, in another format, or from another list.</summary>
-    public static string? Read(string list, string cursor)
+    public static string? Decode(string list, string cursor)
     {
         if (cursor.Length > Longest || !Base64Url.IsValid(cursor))
         {
@@ -43,7 +43,7 @@ internal static class Cursor
 
         var key = bytes.AsSpan(1 + SumLength);
         Span<byte> sum = stackalloc byte[SumLength];
-        Sum(list, key, sum);
+        WriteChecksum(list, key, sum);
 
         // The checksum is not a secret: a forged cursor only leads to another position. Databases cannot read a NUL.
         return sum.SequenceEqual(bytes.AsSpan(1, SumLength)) && Utf8.IsValid(key) && !key.Contains((byte)0)
@@ -51,7 +51,7 @@ internal static class Cursor
             : null;
     }
 
-    private static void Sum(string list, ReadOnlySpan<byte> key, Span<byte> sum)
+    private static void WriteChecksum(string list, ReadOnlySpan<byte> key, Span<byte> sum)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData([Format]);

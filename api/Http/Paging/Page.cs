@@ -27,7 +27,7 @@ internal sealed record ListResponse<T>(ImmutableArray<T> Items, string? Next) : 
 /// <param name="After">The key of the last element of the previous page.</param>
 /// <param name="Problem">The problem with the request.</param>
 internal sealed record Page(string Path, string Filter, int Limit, string? After, Problem? Problem = null)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public const int Usual = 20;
@@ -54,31 +54,31 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
         int.TryParse(After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Creates the page from the fetched elements.</summary>
-    public ListResponse<TResponse> Of<TView, TResponse>(
+    public ListResponse<TResponse> ToListResponse<TView, TResponse>(
         ImmutableArray<TView> fetched,
         Func<TView, string> key,
         Func<TView, TResponse> view
     ) =>
         fetched.Length <= Limit
             ? new([.. fetched.Select(view)], null)
-            : new([.. fetched.Take(Limit).Select(view)], Next(key(fetched[Limit - 1])));
+            : new([.. fetched.Take(Limit).Select(view)], NextPageUrl(key(fetched[Limit - 1])));
 
     /// <summary>The URL of the page after an element.</summary>
-    public string Next(string key, string parameter = "cursor")
+    public string NextPageUrl(string key, string parameter = "cursor")
     {
         var filter = Filter.Length == 0 ? "" : Filter + "&";
         var limit = Limit == UsualLimit ? "" : string.Create(CultureInfo.InvariantCulture, $"limit={Limit}&");
-        return $"{Path}?{filter}{limit}{parameter}={Cursor.Write(List(Path, Filter), key)}";
+        return $"{Path}?{filter}{limit}{parameter}={Cursor.Encode(CursorScopeOf(Path, Filter), key)}";
     }
 
     /// <summary>The list that a cursor is bound to.</summary>
-    public static string List(string path, string filter) => $"{path}?{filter}";
+    public static string CursorScopeOf(string path, string filter) => $"{path}?{filter}";
 
     public static ValueTask<Page?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(query.Page());
+        return new(query.ReadPage());
     }
 
-    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) => builder.TakesPage();
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) => builder.TakesPagination();
 }

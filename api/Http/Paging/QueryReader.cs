@@ -19,36 +19,36 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         : this(http.Request.Path.Value!, http.Request.Query) { }
 
     /// <summary>The problem with all errors; null if there are none.</summary>
-    public Problem? Problem => errors.Count == 0 ? null : GatewayProblems.Query.With(errors);
+    public Problem? ProblemWithAllErrors => errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);
 
     /// <summary>A text that filters the list.</summary>
-    public string? Text(string name, int longest = Longest, int shortest = 1) =>
-        Filter(name, text =>
+    public string? ReadText(string name, int longest = Longest, int shortest = 1) =>
+        ReadFilter(name, text =>
             text.Length < shortest || text.Length > longest ? $"must have {shortest} to {longest} characters" : null
         );
 
     /// <summary>A value of an enum.</summary>
-    public T? Word<T>(string name)
+    public T? ReadEnum<T>(string name)
         where T : struct, Enum
     {
         T value = default;
-        var text = Filter(name, text =>
-            Bodies.EnumNames.TryRead(text, out value)
+        var text = ReadFilter(name, text =>
+            Bodies.EnumNames.TryParse(text, out value)
                 ? null
-                : $"must be one of {string.Join(", ", Bodies.EnumNames.All(typeof(T)))}"
+                : $"must be one of {string.Join(", ", Bodies.EnumNames.AllOf(typeof(T)))}"
         );
         return text is null ? null : value;
     }
 
     /// <summary>One of the given values.</summary>
-    public string? OneOf(string name, IReadOnlyCollection<string> words) =>
-        Filter(name, text => words.Contains(text) ? null : $"must be one of {string.Join(", ", words)}");
+    public string? ReadOneOf(string name, IReadOnlyCollection<string> words) =>
+        ReadFilter(name, text => words.Contains(text) ? null : $"must be one of {string.Join(", ", words)}");
 
     /// <summary>A comma-separated list of the given values, without duplicates; empty if the parameter is missing.</summary>
-    public ImmutableArray<string> Words(string name, IReadOnlyCollection<string> words)
+    public ImmutableArray<string> ReadListOf(string name, IReadOnlyCollection<string> words)
     {
         ImmutableArray<string> given = [];
-        Filter(name, text =>
+        ReadFilter(name, text =>
         {
             given = [.. text.Split(',')];
             var isValid = given.All(words.Contains) && given.Distinct().Count() == given.Length;
@@ -59,18 +59,18 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         return given;
     }
 
-    public TId? Id<TId>(string name)
+    public TId? ReadId<TId>(string name)
         where TId : struct, IId<TId>
     {
         TId id = default;
-        var given = Filter(name, text =>
+        var given = ReadFilter(name, text =>
             TId.TryFrom(text, out id) ? null : $"must be an id: {IdFormats.Of(typeof(TId))!.Description}"
         );
         return given is null ? null : id;
     }
 
     /// <summary>The values of a parameter, for a parser with rules of its own.</summary>
-    public IEnumerable<string?> Values(string name) => query[name];
+    public IEnumerable<string?> RawValuesOf(string name) => query[name];
 
     /// <summary>Takes over what such a parser has read: the filters as <c>name=value</c>, and its errors by parameter.</summary>
     public void Add(IEnumerable<string> filters, IReadOnlyDictionary<string, string> wrong)
@@ -83,10 +83,10 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     }
 
     /// <summary>An integer, by default from 1.</summary>
-    public int? Number(string name, int least = 1)
+    public int? ReadInteger(string name, int least = 1)
     {
         var number = 0;
-        var text = Filter(name, text =>
+        var text = ReadFilter(name, text =>
             int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number >= least
                 ? null
                 : $"must be a whole number from {least}"
@@ -94,10 +94,10 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         return text is null ? null : number;
     }
 
-    public DateOnly? Day(string name)
+    public DateOnly? ReadDate(string name)
     {
         DateOnly day = default;
-        var text = Filter(name, text =>
+        var text = ReadFilter(name, text =>
             DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out day)
                 ? null
                 : "must be a date, e.g. 2026-05-17"
@@ -109,27 +109,27 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     /// <param name="parameter">The name of the cursor.</param>
     /// <param name="usual">The limit if none is given.</param>
     /// <param name="largest">The largest limit.</param>
-    public Page Page(string parameter = "cursor", int usual = Paging.Page.Usual, int largest = Paging.Page.Largest)
+    public Page ReadPage(string parameter = "cursor", int usual = Paging.Page.Usual, int largest = Paging.Page.Largest)
     {
-        var limit = Limit(usual, largest);
+        var limit = ReadLimit(usual, largest);
         var filters = string.Join('&', filter.Order(StringComparer.Ordinal));
-        var cursor = One(parameter);
-        var after = cursor is null ? null : Cursor.Read(Paging.Page.List(path, filters), cursor);
+        var cursor = ReadSingleValue(parameter);
+        var after = cursor is null ? null : Cursor.Decode(Paging.Page.CursorScopeOf(path, filters), cursor);
         return new(
             path,
             filters,
             limit,
             after,
-            Problem ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)
+            ProblemWithAllErrors ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)
         )
         {
             UsualLimit = usual,
         };
     }
 
-    private int Limit(int usual, int largest)
+    private int ReadLimit(int usual, int largest)
     {
-        var text = One("limit");
+        var text = ReadSingleValue("limit");
         if (text is null)
         {
             return usual;
@@ -148,9 +148,9 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         return usual;
     }
 
-    private string? Filter(string name, Func<string, string?> error)
+    private string? ReadFilter(string name, Func<string, string?> error)
     {
-        var text = One(name);
+        var text = ReadSingleValue(name);
         if (text is null)
         {
             return null;
@@ -166,7 +166,7 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         return text;
     }
 
-    private string? One(string name)
+    private string? ReadSingleValue(string name)
     {
         var values = query[name];
         if (values.Count > 1)

@@ -18,17 +18,17 @@ internal sealed class BindingErrorFilter : IEndpointFilter
         {
             // The framework itself binds only the ids in the path, so one of them is invalid.
             http.Response.StatusCode = StatusCodes.Status200OK;
-            return new(Misnamed(http));
+            return new(InvalidIdProblem(http));
         }
 
-        if (Unknown(http) is { } unknown)
+        if (CheckUnknownParameters(http) is { } unknown)
         {
             return new(unknown);
         }
 
         foreach (var argument in context.Arguments)
         {
-            if (argument is IBound { Problem: { } problem })
+            if (argument is IBoundParameter { Problem: { } problem })
             {
                 return new(problem);
             }
@@ -38,7 +38,7 @@ internal sealed class BindingErrorFilter : IEndpointFilter
     }
 
     /// <summary>Names the invalid id and its format.</summary>
-    private static Problem Misnamed(HttpContext http)
+    private static Problem InvalidIdProblem(HttpContext http)
     {
         var problem = HttpMethods.IsPut(http.Request.Method) ? GatewayProblems.IdInvalid : GatewayProblems.IdMalformed;
         var wrong =
@@ -50,9 +50,9 @@ internal sealed class BindingErrorFilter : IEndpointFilter
     }
 
     /// <summary>Refuses undocumented query parameters: a misspelled filter would otherwise return everything.</summary>
-    private static Problem? Unknown(HttpContext http)
+    private static Problem? CheckUnknownParameters(HttpContext http)
     {
-        if (http.Request.Query.Count == 0 || IsPageForPeople(http.Request))
+        if (http.Request.Query.Count == 0 || IsBrowserPage(http.Request))
         {
             return null;
         }
@@ -67,11 +67,11 @@ internal sealed class BindingErrorFilter : IEndpointFilter
             .Request.Query.Keys.Except(known, StringComparer.Ordinal)
             .Take(MaxErrors)
             .Select(name => KeyValuePair.Create(name.Length <= 40 ? name : name[..40] + "…", error));
-        return errors.Any() ? GatewayProblems.Query.With(errors.DistinctBy(it => it.Key)) : null;
+        return errors.Any() ? GatewayProblems.Query.WithErrors(errors.DistinctBy(it => it.Key)) : null;
     }
 
     /// <summary>True for pages that people open from links, which others may have extended with parameters.</summary>
-    private static bool IsPageForPeople(HttpRequest request) =>
+    private static bool IsBrowserPage(HttpRequest request) =>
         request.Path.Value is { } path
         && path.EndsWith(".html", StringComparison.Ordinal)
         && !path.StartsWith("/v1/", StringComparison.Ordinal);

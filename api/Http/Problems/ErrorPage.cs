@@ -102,12 +102,12 @@ internal static class ErrorPage
     );
 
     /// <summary>True for a browser that opens a page: it prefers HTML to JSON. A client that accepts anything gets JSON.</summary>
-    public static bool IsWantedBy(HttpRequest request)
+    public static bool IsPreferredBy(HttpRequest request)
     {
         var isPageRequest =
             HttpMethods.IsGet(request.Method)
             || HttpMethods.IsHead(request.Method)
-            || request.HttpContext.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is not null;
+            || request.HttpContext.GetEndpoint()?.Metadata.GetMetadata<BrowserEndpoint>() is not null;
         if (!isPageRequest || !MediaTypeHeaderValue.TryParseList(request.Headers.Accept, out var ranges))
         {
             return false;
@@ -152,8 +152,8 @@ internal static class ErrorPage
     {
         var ofPath = SiteWords.OfPrefix(request.Path.Value ?? "/")?.Language;
         var requested = ofPath
-            ?? Known(request.Query["lang"].FirstOrDefault())
-            ?? Known(request.Query["sprak"].FirstOrDefault());
+            ?? NearestSupportedLanguage(request.Query["lang"].FirstOrDefault())
+            ?? NearestSupportedLanguage(request.Query["sprak"].FirstOrDefault());
         if (requested is not null)
         {
             return requested;
@@ -168,7 +168,7 @@ internal static class ErrorPage
         var preferred = ranges
             .Where(it => it.Quality != 0)
             .OrderByDescending(it => it.Quality ?? 1)
-            .Select(it => Known(it.Value.Value))
+            .Select(it => NearestSupportedLanguage(it.Value.Value))
             .FirstOrDefault(it => it is not null);
         return preferred ?? english.Language;
     }
@@ -210,7 +210,7 @@ internal static class ErrorPage
                 <link rel="stylesheet" href="{SiteFiles.Style}">
                 </head>
                 <body>
-                {PageFrame.Top(site, site.SiteName, "", FrontIn)}<main id="innhold" lang="{words.Language}">
+                {PageFrame.Top(site, site.SiteName, "", FrontPageUrlIn)}<main id="innhold" lang="{words.Language}">
                 <div class="night street"><div class="wrap">
                 <h1>{title}</h1>
                 <p class="lead">{advice}</p>
@@ -221,7 +221,7 @@ internal static class ErrorPage
                 <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
                 {help}</div></div>
                 </main>
-                {PageFrame.Bottom(site, FrontIn)}</body>
+                {PageFrame.Bottom(site, FrontPageUrlIn)}</body>
                 </html>
 
                 """
@@ -229,7 +229,7 @@ internal static class ErrorPage
         );
     }
 
-    private static string FrontIn(SiteWords words) => new SiteLinks(words.Prefix).Front;
+    private static string FrontPageUrlIn(SiteWords words) => new SiteLinks(words.Prefix).Front;
 
     private static Words WordsFor(HttpRequest request) =>
         LanguageOf(request) switch
@@ -240,7 +240,7 @@ internal static class ErrorPage
         };
 
     /// <summary>The nearest available language. Readers of Sámi, Danish and Swedish get Bokmål.</summary>
-    private static string? Known(string? tag) =>
+    private static string? NearestSupportedLanguage(string? tag) =>
         tag?.Split('-')[0].ToLowerInvariant() switch
         {
             "nn" => "nn",

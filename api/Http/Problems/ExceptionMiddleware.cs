@@ -18,27 +18,27 @@ internal sealed partial class ExceptionMiddleware(RequestDelegate next, ILogger<
         }
         catch (Exception failure) when (!response.HasStarted)
         {
-            await Answer(http, Of(failure), failure);
+            await LogAndSendProblem(http, ProblemFor(failure), failure);
             return;
         }
 
         if (response is { HasStarted: false, StatusCode: >= 400, ContentType: null, ContentLength: null })
         {
-            await GatewayProblems.OfStatus(response.StatusCode).ExecuteAsync(http);
+            await GatewayProblems.ForStatus(response.StatusCode).ExecuteAsync(http);
         }
     }
 
     /// <summary>The problem for an exception: an outage that will pass, an unreadable request, or a bug.</summary>
-    internal static Problem Of(Exception failure) =>
+    internal static Problem ProblemFor(Exception failure) =>
         failure switch
         {
             StorageException storage => new(503, storage.Code, storage.Message) { RetryAfterSeconds = 2 },
             TimeoutException or OrleansException or OperationCanceledException => GatewayProblems.Unavailable,
-            BadHttpRequestException request => GatewayProblems.OfStatus(request.StatusCode),
+            BadHttpRequestException request => GatewayProblems.ForStatus(request.StatusCode),
             _ => GatewayProblems.Unexpected,
         };
 
-    private Task Answer(HttpContext http, Problem problem, Exception failure)
+    private Task LogAndSendProblem(HttpContext http, Problem problem, Exception failure)
     {
         if (problem.Status >= 500)
         {

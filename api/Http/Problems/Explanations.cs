@@ -19,12 +19,12 @@ internal sealed record Explanations(
     IReadOnlyDictionary<string, ImmutableArray<string>> Operations
 )
 {
-    public static Explanations All { get; } = Read();
+    public static Explanations All { get; } = LoadFromResource();
 
     /// <summary>The problem with this code, for errors that a grain declares and the gateway can detect itself.</summary>
-    public static Problem Problem(string code) => new(All.Errors[code].Status, code, All.Errors[code].Text);
+    public static Problem ProblemFor(string code) => new(All.Errors[code].Status, code, All.Errors[code].Text);
 
-    private static Explanations Read()
+    private static Explanations LoadFromResource()
     {
         using var stream = typeof(Explanations).Assembly.GetManifestResourceStream("problems.json")!;
         return JsonSerializer.Deserialize<Explanations>(stream, JsonSerializerOptions.Web)!;

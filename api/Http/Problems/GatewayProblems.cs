@@ -49,16 +49,16 @@ internal static class GatewayProblems
         PreconditionOrCreate with { Detail = "Send `If-Match` with the `ETag` of the version that you read." };
     public static Problem PreconditionInvalid { get; } = new(
         400, "precondition.invalid", "`If-Match` must be `*` or ETags in quotes, separated by commas. `If-None-Match` must be `*` for writes.");
-    public static Problem PreconditionFailed => Explanations.Problem("precondition.failed") with
+    public static Problem PreconditionFailed => Explanations.ProblemFor("precondition.failed") with
     {
         Detail = "The resource does not exist, so no version matches. To create it, leave `If-Match` out, or send `If-None-Match: *` with `PUT`.",
     };
     public static Problem PositionInvalid { get; } = new(400, "position.invalid", "`If-Position` must be a whole number from `X-Position`.");
     public static Problem PositionNotReached { get; } = new(
         503, "position.not_reached", "This server has not reached the position yet. Try again.") { RetryAfterSeconds = 1 };
-    public static Problem AuthRequired { get; } = new(401, "auth.required", "Send `Authorization: Bearer` with an API key.") { Challenge = Challenges.Plain };
+    public static Problem AuthRequired { get; } = new(401, "auth.required", "Send `Authorization: Bearer` with an API key.") { Challenge = AuthenticationChallenges.Plain };
     public static Problem AuthInvalid { get; } = new(
-        401, "auth.invalid", "The credential is invalid. Send `Authorization: Bearer` with a valid API key.") { Challenge = Challenges.Rejected };
+        401, "auth.invalid", "The credential is invalid. Send `Authorization: Bearer` with a valid API key.") { Challenge = AuthenticationChallenges.Rejected };
     public static Problem OutOfScope { get; } = new(
         403, "auth.out_of_scope",
         "The key's scopes do not include the permission in this response. Use a key with that scope, or one without scopes.") { NamesPermission = true };
@@ -76,11 +76,11 @@ internal static class GatewayProblems
     };
 
     /// <summary>The error for an exceeded rate limit.</summary>
-    public static Problem TooMany(int retryAfterSeconds) =>
+    public static Problem TooManyRequests(int retryAfterSeconds) =>
         new(429, "rate.limited", "The rate limit is exceeded. Try again after `Retry-After`.") { RetryAfterSeconds = retryAfterSeconds };
 
     /// <summary>The problem for a status that the framework returned without a body.</summary>
-    public static Problem OfStatus(int status) => status switch
+    public static Problem ForStatus(int status) => status switch
     {
         404 => RouteNotFound,
         405 => MethodNotAllowed,

@@ -34,29 +34,29 @@ internal static class OperationErrors
     ];
 
     /// <summary>The codes that many operations share, each group with the requests that can return it.</summary>
-    public static IReadOnlyList<(string Requests, string[] Codes)> Shared { get; } =
+    public static IReadOnlyList<(string Requests, string[] Codes)> SharedCodeGroups { get; } =
     [("all requests", ofEvery), ("protected requests", ofProtected), ("reads", ofReads), ("writes", ofWrites)];
 
     /// <summary>All error codes of an operation, its own first.</summary>
     /// <param name="method">Its HTTP method.</param>
     /// <param name="hasIds">True if its path has ids.</param>
-    public static IEnumerable<string> Of(Operation operation, string method, bool hasIds) =>
+    public static IEnumerable<string> AllCodesOf(Operation operation, string method, bool hasIds) =>
         new IEnumerable<string>[]
         {
             Explanations.All.Operations.GetValueOrDefault(operation.Name, []),
             hasIds ? [HttpMethods.IsPut(method) ? "id.invalid" : "id.malformed"] : [],
-            BasedOn(operation.Precondition),
+            CodesForPrecondition(operation.Precondition),
             HttpMethods.IsPatch(method) ? ["patch.null"] : [],
-            Common(operation, method),
+            SharedCodesOf(operation, method),
         }
             .SelectMany(it => it)
             .Distinct(StringComparer.Ordinal);
 
     /// <summary>The codes that all operations of the same kind share.</summary>
-    public static IEnumerable<string> Common(Operation operation, string method) =>
-        [.. ofEvery, .. OfAccess(operation), .. OfMethod(operation, method)];
+    public static IEnumerable<string> SharedCodesOf(Operation operation, string method) =>
+        [.. ofEvery, .. CodesForAccess(operation), .. CodesForMethod(operation, method)];
 
-    private static string[] OfAccess(Operation operation) =>
+    private static string[] CodesForAccess(Operation operation) =>
         operation switch
         {
             { Permission: not null, NeedsNoKey: false } => ofProtected,
@@ -64,7 +64,7 @@ internal static class OperationErrors
             _ => [],
         };
 
-    private static string[] OfMethod(Operation operation, string method)
+    private static string[] CodesForMethod(Operation operation, string method)
     {
         if (HttpMethods.IsGet(method))
         {
@@ -74,7 +74,7 @@ internal static class OperationErrors
         return operation.IsProtocol ? [] : ofWrites;
     }
 
-    private static string[] BasedOn(PreconditionRule rule) =>
+    private static string[] CodesForPrecondition(PreconditionRule rule) =>
         rule switch
         {
             PreconditionRule.Match => ["precondition.required"],

@@ -40,7 +40,7 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
     public bool NamesPermission { get; init; }
 
     /// <summary>The same problem with errors by JSON path.</summary>
-    public Problem With(IEnumerable<KeyValuePair<string, ImmutableArray<string>>> errors) =>
+    public Problem WithErrors(IEnumerable<KeyValuePair<string, ImmutableArray<string>>> errors) =>
         this with
         {
             Errors = errors.ToImmutableSortedDictionary(StringComparer.Ordinal),
@@ -48,9 +48,9 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
 
     public Task ExecuteAsync(HttpContext http)
     {
-        if (StreamReconnects.IsNeeded(http.Request, Status))
+        if (StreamReconnects.ShouldReconnect(http.Request, Status))
         {
-            return StreamReconnects.Ask(http, RetryAfterSeconds ?? 0);
+            return StreamReconnects.SendRetryDelay(http, RetryAfterSeconds ?? 0);
         }
 
         var response = http.Response;
@@ -61,9 +61,9 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
         headers.ETag = Current?.Value;
         headers.WWWAuthenticate = Challenge;
         headers.RetryAfter = RetryAfterSeconds?.ToString(CultureInfo.InvariantCulture);
-        if (ErrorPage.IsWantedBy(http.Request))
+        if (ErrorPage.IsPreferredBy(http.Request))
         {
-            return ErrorPage.Write(http, this, TraceIds.Of(http));
+            return ErrorPage.Write(http, this, TraceIds.GetOrAssign(http));
         }
 
         var permission = NamesPermission ? http.GetEndpoint()?.Metadata.GetMetadata<Operation>()?.Permission : null;
@@ -74,7 +74,7 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
             Detail: Detail,
             Instance: http.Request.Path.Value ?? "/",
             Code: Code,
-            TraceId: TraceIds.Of(http),
+            TraceId: TraceIds.GetOrAssign(http),
             Permission: permission,
             Errors: Errors,
             Since: Since,

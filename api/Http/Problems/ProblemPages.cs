@@ -11,11 +11,11 @@ internal static class ProblemPages
     // csharpier-ignore
     public static void MapProblemPages(this IEndpointRouteBuilder routes)
     {
-        routes.MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => Page(http, "Errors", List())).ExcludeFromDescription();
-        routes.MapMethods("/problems/{code}", ["GET", "HEAD"], Show).ExcludeFromDescription();
+        routes.MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => RenderPage(http, "Errors", RenderProblemList())).ExcludeFromDescription();
+        routes.MapMethods("/problems/{code}", ["GET", "HEAD"], ShowProblemPage).ExcludeFromDescription();
     }
 
-    private static IResult Show(string code, HttpContext http)
+    private static IResult ShowProblemPage(string code, HttpContext http)
     {
         if (!Explanations.All.Errors.TryGetValue(code, out var known))
         {
@@ -23,10 +23,10 @@ internal static class ProblemPages
         }
 
         var title = WebUtility.HtmlEncode(ProblemTitles.Of(known.Status));
-        return Page(http, code, $"<p>{known.Status} {title}</p><p>{Layout.Marked(known.Text)}</p>");
+        return RenderPage(http, code, $"<p>{known.Status} {title}</p><p>{DocsLayout.RenderInlineCode(known.Text)}</p>");
     }
 
-    private static string List()
+    private static string RenderProblemList()
     {
         var list = new StringBuilder("<dl>");
         foreach (var (code, known) in Explanations.All.Errors.OrderBy(it => it.Key, StringComparer.Ordinal))
@@ -38,17 +38,17 @@ internal static class ProblemPages
                 .Append("</a> ")
                 .Append(known.Status)
                 .Append("</dt>");
-            list.Append("<dd>").Append(Layout.Marked(known.Text)).Append("</dd>");
+            list.Append("<dd>").Append(DocsLayout.RenderInlineCode(known.Text)).Append("</dd>");
         }
 
         return list.Append("</dl>").ToString();
     }
 
-    private static IResult Page(HttpContext http, string title, string body)
+    private static IResult RenderPage(HttpContext http, string title, string body)
     {
-        SecurityHeaders.WriteForPage(http);
+        SecurityHeaders.WriteForDocsPage(http);
         return Results.Content(
-            Layout.Page(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, [Layout.MainLinks]),
+            DocsLayout.RenderPage(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, [DocsLayout.FirstMenuGroup]),
             "text/html; charset=utf-8"
         );
     }

@@ -10,7 +10,7 @@ namespace NetworkBackend.Api.Http.Writes;
 internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
 {
     /// <summary>Null if nothing can be read at that path.</summary>
-    public static ReadEndpoint? Beside(RouteEndpoint write, EndpointDataSource all) =>
+    public static ReadEndpoint? FindAtSamePath(RouteEndpoint write, EndpointDataSource all) =>
         (
             from endpoint in all.Endpoints.OfType<RouteEndpoint>()
             where endpoint.RoutePattern.RawText == write.RoutePattern.RawText
@@ -21,10 +21,10 @@ internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
         ).FirstOrDefault();
 
     /// <summary>What the caller of a write would read now; null if they would get an error.</summary>
-    public async Task<(JsonElement Body, long? Version)?> Read(HttpContext write)
+    public async Task<(JsonElement Body, long? Version)?> ReadAsCaller(HttpContext write)
     {
         // Otherwise a key that only writes could find out a value by guessing it.
-        if (!Endpoint.Metadata.GetRequiredMetadata<Operation>().IsWithin(write.Caller()))
+        if (!Endpoint.Metadata.GetRequiredMetadata<Operation>().IsWithinScopesOf(write.Caller()))
         {
             return null;
         }
@@ -46,7 +46,7 @@ internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
         await Endpoint.RequestDelegate!(read);
         await read.Response.CompleteAsync();
         return read.Response.StatusCode == StatusCodes.Status200OK
-            ? (JsonElement.Parse(body.ToArray()), EntityTag.VersionAmong(read.Response.Headers.ETag))
+            ? (JsonElement.Parse(body.ToArray()), EntityTag.HighestVersionIn(read.Response.Headers.ETag))
             : null;
     }
 }

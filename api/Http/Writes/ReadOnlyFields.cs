@@ -13,8 +13,8 @@ internal sealed class ReadOnlyFields
 
     public ReadOnlyFields(Type request, Type response)
     {
-        var written = ItemType(request);
-        var read = ItemType(response);
+        var written = ItemTypeOf(request);
+        var read = ItemTypeOf(response);
         if (written.Kind != JsonTypeInfoKind.Object || read.Kind != JsonTypeInfoKind.Object || written == read)
         {
             return;
@@ -44,13 +44,13 @@ internal sealed class ReadOnlyFields
         ArrayBufferWriter<byte> bytes = new();
         using (Utf8JsonWriter writer = new(bytes))
         {
-            Write(body, writer, alsoWithout);
+            WriteWritableFields(body, writer, alsoWithout);
         }
 
         return JsonElement.Parse(bytes.WrittenSpan);
     }
 
-    private void Write(JsonElement value, Utf8JsonWriter writer, params string[] alsoWithout)
+    private void WriteWritableFields(JsonElement value, Utf8JsonWriter writer, params string[] alsoWithout)
     {
         switch (value.ValueKind)
         {
@@ -60,7 +60,7 @@ internal sealed class ReadOnlyFields
                     var field in value.EnumerateObject().Where(it => !Contains(it) && !alsoWithout.Contains(it.Name))
                 )
                 {
-                    WriteField(field, writer);
+                    WriteFieldWithoutNestedReadOnly(field, writer);
                 }
 
                 writer.WriteEndObject();
@@ -69,7 +69,7 @@ internal sealed class ReadOnlyFields
                 writer.WriteStartArray();
                 foreach (var item in value.EnumerateArray())
                 {
-                    Write(item, writer);
+                    WriteWritableFields(item, writer);
                 }
 
                 writer.WriteEndArray();
@@ -80,12 +80,12 @@ internal sealed class ReadOnlyFields
         }
     }
 
-    private void WriteField(JsonProperty field, Utf8JsonWriter writer)
+    private void WriteFieldWithoutNestedReadOnly(JsonProperty field, Utf8JsonWriter writer)
     {
         if (_nested.TryGetValue(field.Name, out var nested))
         {
             writer.WritePropertyName(field.Name);
-            nested.Write(field.Value, writer);
+            nested.WriteWritableFields(field.Value, writer);
         }
         else
         {
@@ -94,9 +94,9 @@ internal sealed class ReadOnlyFields
     }
 
     /// <summary>The type itself, or that of the items of a list.</summary>
-    private static JsonTypeInfo ItemType(Type type)
+    private static JsonTypeInfo ItemTypeOf(Type type)
     {
         var info = Json.Options.GetTypeInfo(Nullable.GetUnderlyingType(type) ?? type);
-        return info.Kind == JsonTypeInfoKind.Enumerable ? ItemType(info.ElementType!) : info;
+        return info.Kind == JsonTypeInfoKind.Enumerable ? ItemTypeOf(info.ElementType!) : info;
     }
 }

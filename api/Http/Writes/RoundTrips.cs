@@ -25,7 +25,7 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
     private readonly ConcurrentDictionary<RouteEndpoint, (ReadEndpoint Get, ReadOnlyFields Fields)?> _pairs = new();
 
     /// <summary>A field of a body that was sent back, also a read-only one; undefined if there is none.</summary>
-    public static JsonElement SentBack(HttpContext http, string name) =>
+    public static JsonElement GetSentBackField(HttpContext http, string name) =>
         http.Items[typeof(RoundTrips)] is JsonElement body && body.TryGetProperty(name, out var field)
             ? field
             : default;
@@ -34,14 +34,14 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
     /// <param name="body">Its body, which does not match the request record as it is.</param>
     /// <param name="request">The request record.</param>
     /// <param name="expected">The version in <c>If-Match</c>.</param>
-    public async Task<ReadBody> Writable(HttpContext http, JsonElement body, Type request, long? expected)
+    public async Task<ReadBody> RemoveReadOnlyFields(HttpContext http, JsonElement body, Type request, long? expected)
     {
         var isPatch = HttpMethods.IsPatch(http.Request.Method);
         var applies =
             (isPatch || HttpMethods.IsPut(http.Request.Method))
             && body.ValueKind == JsonValueKind.Object
-            && IsUnicode(body);
-        if (!applies || _pairs.GetOrAdd((RouteEndpoint)http.GetEndpoint()!, Pair, request) is not var (get, fields))
+            && IsValidUnicode(body);
+        if (!applies || _pairs.GetOrAdd((RouteEndpoint)http.GetEndpoint()!, FindReadEndpointAndFields, request) is not var (get, fields))
         {
             return new(body, null);
         }
@@ -56,7 +56,7 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
         // A patch such as { "state": "withdrawn" } would succeed without doing what its sender believes.
         if (writable.GetPropertyCount() == 0)
         {
-            return OnlyReadOnly(body);
+            return OnlyReadOnlyFieldsProblem(body);
         }
 
         string[] refused =
@@ -64,20 +64,20 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             .. writable
                 .EnumerateObject()
                 .DistinctBy(it => it.Name)
-                .Where(it => IsRefused(it, request))
+                .Where(it => IsInvalidPatchField(it, request))
                 .Select(it => it.Name),
         ];
         var hasState = body.EnumerateObject().Any(it => it.NameEquals(State) && fields.Contains(it));
-        if ((refused.Length == 0 && !hasState) || await get.Read(http) is not var (current, version))
+        if ((refused.Length == 0 && !hasState) || await get.ReadAsCaller(http) is not var (current, version))
         {
             return new(writable, null);
         }
 
         // An older version cannot be compared, and need not be: the grain answers 412, or repeats its first response.
         var isStale = expected < version;
-        if (hasState && !isStale && !IsSame(State, body, current))
+        if (hasState && !isStale && !IsFieldUnchanged(State, body, current))
         {
-            return GatewayProblems.Shape.With([
+            return GatewayProblems.Shape.WithErrors([
                 new($"$.{State}", ["cannot be changed here: leave it out, and see /docs for the operation that does"]),
             ]);
         }
@@ -85,53 +85,53 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
         // Nulls, and values in the form of a response, are dropped if they are unchanged.
         var stored = fields.RemoveFrom(current);
         return new(
-            fields.RemoveFrom(writable, [.. refused.Where(it => isStale || IsSame(it, writable, stored))]),
+            fields.RemoveFrom(writable, [.. refused.Where(it => isStale || IsFieldUnchanged(it, writable, stored))]),
             null
         );
     }
 
     /// <summary>
-    /// The problem with the result of <see cref="Writable"/>, or null. The desk and imports can have stored a text that the
+    /// The problem with the result of <see cref="RemoveReadOnlyFields"/>, or null. The desk and imports can have stored a text that the
     /// request record does not allow, and whoever read it can send it back.
     /// </summary>
-    public async Task<Problem?> Validate(HttpContext http, JsonElement body, Type request)
+    public async Task<Problem?> ValidateAllowingStoredTexts(HttpContext http, JsonElement body, Type request)
     {
-        var problem = BodyValidator.Of(body, request);
+        var problem = BodyValidator.Validate(body, request);
         return
             problem is not null
             && _pairs.GetValueOrDefault((RouteEndpoint)http.GetEndpoint()!) is var (get, _)
-            && await get.Read(http) is var (stored, _)
-            ? BodyValidator.Of(body, request, stored)
+            && await get.ReadAsCaller(http) is var (stored, _)
+            ? BodyValidator.Validate(body, request, stored)
             : problem;
     }
 
-    private (ReadEndpoint, ReadOnlyFields)? Pair(RouteEndpoint write, Type request) =>
-        ReadEndpoint.Beside(write, endpoints) is { } get ? (get, new(request, get.Response)) : null;
+    private (ReadEndpoint, ReadOnlyFields)? FindReadEndpointAndFields(RouteEndpoint write, Type request) =>
+        ReadEndpoint.FindAtSamePath(write, endpoints) is { } get ? (get, new(request, get.Response)) : null;
 
     /// <summary>True for a known field with a value that the patch does not take.</summary>
-    private static bool IsRefused(JsonProperty field, Type patch) =>
+    private static bool IsInvalidPatchField(JsonProperty field, Type patch) =>
         Json.Options.GetTypeInfo(patch).Properties.Any(it => field.NameEquals(it.Name))
-        && BodyValidator.Of(JsonElement.Parse($"{{{field}}}"), patch) is not null;
+        && BodyValidator.Validate(JsonElement.Parse($"{{{field}}}"), patch) is not null;
 
-    private static bool IsSame(string name, JsonElement sent, JsonElement stored) =>
+    private static bool IsFieldUnchanged(string name, JsonElement sent, JsonElement stored) =>
         stored.TryGetProperty(name, out var value)
         && sent.EnumerateObject()
             .Where(it => it.NameEquals(name))
-            .All(it => CanonicalJson.Of(it.Value).SequenceEqual(CanonicalJson.Of(value)));
+            .All(it => CanonicalJson.Serialise(it.Value).SequenceEqual(CanonicalJson.Serialise(value)));
 
-    private static Problem OnlyReadOnly(JsonElement body)
+    private static Problem OnlyReadOnlyFieldsProblem(JsonElement body)
     {
         ImmutableArray<string> errors = ["is read-only, and the patch has no other field"];
         var fields = body.EnumerateObject().DistinctBy(it => it.Name);
-        return GatewayProblems.Shape.With(fields.Select(it => KeyValuePair.Create($"$.{it.Name}", errors)));
+        return GatewayProblems.Shape.WithErrors(fields.Select(it => KeyValuePair.Create($"$.{it.Name}", errors)));
     }
 
     /// <summary>False for a lone surrogate in a name or a text. JSON allows it, but it cannot be copied.</summary>
-    private static bool IsUnicode(JsonElement body)
+    private static bool IsValidUnicode(JsonElement body)
     {
         try
         {
-            return !CanonicalJson.Of(body).IsEmpty;
+            return !CanonicalJson.Serialise(body).IsEmpty;
         }
         catch (InvalidOperationException)
         {

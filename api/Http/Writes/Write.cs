@@ -19,7 +19,7 @@ internal sealed record Nothing : IOptionalBody;
 
 /// <summary>A request that changes something: its body, and the command for the grain.</summary>
 /// <typeparam name="TBody">The request record.</typeparam>
-internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
+internal sealed class Write<TBody> : IBoundParameter, IEndpointParameterMetadataProvider
     where TBody : class
 {
     private readonly TBody? body;
@@ -31,7 +31,7 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
     {
         this.body = body;
         this.command = command;
-        MustExist = mustExist;
+        RequiresExistingResource = mustExist;
     }
 
     public Problem? Problem { get; }
@@ -42,15 +42,15 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
     public Command Command => command ?? throw new InvalidOperationException("did not bind");
 
     /// <summary>True for <c>If-None-Match: *</c>.</summary>
-    public bool Creates => Command.Expected == 0;
+    public bool IsCreateOnly => Command.Expected == 0;
 
     /// <summary>True for <c>If-Match: *</c>.</summary>
-    public bool MustExist { get; }
+    public bool RequiresExistingResource { get; }
 
     /// <summary>The id of the resource that this request creates. A repeated request gets the same id.</summary>
     public TId DeriveId<TId>(string prefix)
         where TId : struct, IId<TId> =>
-        TId.TryFrom(CommandIds.Made(prefix, Command.Id), out var id)
+        TId.TryFrom(CommandIds.DeriveResourceId(prefix, Command.Id), out var id)
             ? id
             : throw new InvalidOperationException("made an id of the wrong shape");
 
@@ -64,8 +64,8 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
             return new(GatewayProblems.IdempotencyKey);
         }
 
-        var read = await BodyReader.Read(request);
-        var valid = await Validate(http, read, precondition.Expected);
+        var read = await BodyReader.ReadJson(request);
+        var valid = await ValidateWithoutReadOnlyFields(http, read, precondition.Expected);
         var problem = valid.Problem ?? precondition.Problem;
         if (problem is not null)
         {
@@ -74,11 +74,11 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
 
         var caller = http.Caller();
         var path = request.Path.Value!;
-        var id = CommandIds.Of(caller, request.Method, path, key, operation?.Permission);
-        var fingerprint = CommandIds.Fingerprint(
+        var id = CommandIds.Create(caller, request.Method, path, key, operation?.Permission);
+        var fingerprint = CommandIds.FingerprintRequest(
             request.Method,
             path,
-            read.IsAbsent ? [] : CanonicalJson.Of(read.Element)
+            read.IsAbsent ? [] : CanonicalJson.Serialise(read.Element)
         );
         return new(Deserialise(valid), new(caller, id, fingerprint, precondition.Expected), precondition.MustExist);
     }
@@ -87,38 +87,38 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
     {
         if (typeof(TBody) != typeof(Nothing))
         {
-            string[] types = IsPatch ? ["application/merge-patch+json", "application/json"] : ["application/json"];
-            builder.Metadata.Add(new AcceptsMetadata(types, typeof(TBody), IsOptional));
+            string[] types = IsMergePatch ? ["application/merge-patch+json", "application/json"] : ["application/json"];
+            builder.Metadata.Add(new AcceptsMetadata(types, typeof(TBody), IsBodyOptional));
         }
     }
 
     /// <summary>The body as the request record takes it, or its problem.</summary>
-    private static async ValueTask<ReadBody> Validate(HttpContext http, ReadBody read, long? expected)
+    private static async ValueTask<ReadBody> ValidateWithoutReadOnlyFields(HttpContext http, ReadBody read, long? expected)
     {
         if (read.IsAbsent)
         {
-            return read.Problem is not null || IsOptional ? read : GatewayProblems.Malformed;
+            return read.Problem is not null || IsBodyOptional ? read : GatewayProblems.Malformed;
         }
 
-        if (BodyValidator.Of(read.Element, typeof(TBody)) is null)
+        if (BodyValidator.Validate(read.Element, typeof(TBody)) is null)
         {
             return read;
         }
 
         var roundTrips = http.RequestServices.GetRequiredService<RoundTrips>();
-        var writable = await roundTrips.Writable(http, read.Element, typeof(TBody), expected);
+        var writable = await roundTrips.RemoveReadOnlyFields(http, read.Element, typeof(TBody), expected);
         return writable with
         {
-            Problem = writable.Problem ?? await roundTrips.Validate(http, writable.Element, typeof(TBody)),
+            Problem = writable.Problem ?? await roundTrips.ValidateAllowingStoredTexts(http, writable.Element, typeof(TBody)),
         };
     }
 
     private static TBody Deserialise(ReadBody read) =>
-        (read.IsAbsent ? Empty : read.Element).Deserialize<TBody>(Json.Options)!;
+        (read.IsAbsent ? EmptyObject : read.Element).Deserialize<TBody>(Json.Options)!;
 
-    private static bool IsOptional => typeof(TBody).IsAssignableTo(typeof(IOptionalBody));
+    private static bool IsBodyOptional => typeof(TBody).IsAssignableTo(typeof(IOptionalBody));
 
-    private static bool IsPatch => typeof(TBody).IsAssignableTo(typeof(IMergePatch));
+    private static bool IsMergePatch => typeof(TBody).IsAssignableTo(typeof(IMergePatch));
 
-    private static JsonElement Empty { get; } = JsonElement.Parse("{}"u8);
+    private static JsonElement EmptyObject { get; } = JsonElement.Parse("{}"u8);
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Files;
 
 internal static class FileApiRules
 {
-    public static ApiRule Download =>
+    public static ApiRule DownloadAccessAndResuming =>
         new(
             [FileOperations.DownloadFile],
             """
@@ -17,7 +17,7 @@ internal static class FileApiRules
             """
         );
 
-    public static ApiRule Extraction =>
+    public static ApiRule TextExtraction =>
         new(
             [FileOperations.UploadFile],
             """
@@ -34,7 +34,7 @@ internal static class FileApiRules
             """
         );
 
-    public static ApiRule Limits =>
+    public static ApiRule FileLimitsAndRetention =>
         new(
             [FileOperations.UploadFile],
             """
@@ -43,7 +43,7 @@ internal static class FileApiRules
             """
         );
 
-    public static ApiRule Replacing =>
+    public static ApiRule ReplacingAFile =>
         new(
             [FileOperations.UploadFile],
             """

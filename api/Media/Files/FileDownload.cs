@@ -36,13 +36,13 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         }
 
         // Android continues a download with If-Match instead of If-Range.
-        if (request.IfMatch.Count > 0 && tag.Named(request.IfMatch) is null)
+        if (request.IfMatch.Count > 0 && tag.FindMatchIn(request.IfMatch) is null)
         {
             await FileProblems.Changed.ExecuteAsync(http);
             return;
         }
 
-        if (tag.Named(request.IfNoneMatch) is not null)
+        if (tag.FindMatchIn(request.IfNoneMatch) is not null)
         {
             response.StatusCode = StatusCodes.Status304NotModified;
             return;
@@ -58,7 +58,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             && range.Ranges.Count == 1
         )
         {
-            (from, to) = Limits(range.Ranges.First());
+            (from, to) = ByteRangeOf(range.Ranges.First());
             if (from >= to)
             {
                 response.Headers.ContentRange = string.Create(CultureInfo.InvariantCulture, $"bytes */{file.Length}");
@@ -89,7 +89,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
     }
 
     /// <summary>The first byte, and the one after the last.</summary>
-    private (long From, long To) Limits(RangeItemHeaderValue range) =>
+    private (long From, long To) ByteRangeOf(RangeItemHeaderValue range) =>
         range switch
         {
             { From: null, To: { } last } => (Math.Max(0, file.Length - last), file.Length),
@@ -111,7 +111,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             }
 
             var count = (int)Math.Min(part.Length - skipped, to - from);
-            await ClientTimeouts.Send(http, part.AsMemory().Slice(skipped, count));
+            await ClientTimeouts.SendOrAbortSlowClient(http, part.AsMemory().Slice(skipped, count));
             from += count;
         }
     }

@@ -16,15 +16,15 @@ internal sealed class FileEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/files").Under(Chapter);
-        group.MapPost("", Upload).Is(FileOperations.UploadFile);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(FileOperations.GetFile);
-        group.MapDelete("/{id}", Delete).Is(FileOperations.DeleteFile);
+        var group = routes.V1.MapGroup("/files").InChapter(Chapter);
+        group.MapPost("", Upload).WithOperation(FileOperations.UploadFile);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(FileOperations.GetFile);
+        group.MapDelete("/{id}", Delete).WithOperation(FileOperations.DeleteFile);
         routes
-            .Files.MapMethods("/filer/{id}/{name}", Endpoints.Read, Download)
-            .Is(FileOperations.DownloadFile)
-            .AnswersFile([.. FileKind.All.Select(it => it.MediaType).Distinct()])
-            .Under(Chapter);
+            .Files.MapMethods("/filer/{id}/{name}", Endpoints.ReadMethods, Download)
+            .WithOperation(FileOperations.DownloadFile)
+            .ProducesFile([.. FileKind.All.Select(it => it.MediaType).Distinct()])
+            .InChapter(Chapter);
     }
 
     private static async Task<ApiResult<StoredFileResponse>> Upload(
@@ -34,7 +34,7 @@ internal sealed class FileEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var id = await upload.Id(grains, cancellation);
+        var id = await upload.DeriveFileId(grains, cancellation);
         var stored = await grains.File(id).Store(upload.Command!, upload.Draft!, cancellation);
 
         // A refused or repeated request has left parts that belong to no file. Those of a stored one stay.
@@ -49,14 +49,14 @@ internal sealed class FileEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.File(id).See(ForFiles(caller), cancellation)).ToResult(StoredFileResponse.From);
+    ) => (await grains.File(id).See(ScopedToFiles(caller), cancellation)).ToResult(StoredFileResponse.From);
 
     private static async Task<ApiResult<NoContent>> Delete(
         FileId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.File(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.File(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
     /// <param name="id">Any version.</param>
     /// <param name="name">For people and browsers; printed links have an old one.</param>
@@ -71,17 +71,17 @@ internal sealed class FileEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await grains.FileQueries.Serve(ForFiles(http.Caller()), id, wanted.Number, http.RequestAborted) is { } file)
+        if (await grains.FileQueries.Serve(ScopedToFiles(http.Caller()), id, wanted.Number, http.RequestAborted) is { } file)
         {
             await new FileDownload(file, grains).Send(http);
         }
         else
         {
-            await Explanations.Problem("file.not_found").ExecuteAsync(http);
+            await Explanations.ProblemFor("file.not_found").ExecuteAsync(http);
         }
     }
 
     /// <summary>A key without a scope for files or updates sees what the public sees.</summary>
-    private static Caller ForFiles(Caller caller) =>
-        FileOperations.DeleteFile.IsWithin(caller) || caller.MayReadUpdates() ? caller : Caller.Public;
+    private static Caller ScopedToFiles(Caller caller) =>
+        FileOperations.DeleteFile.IsWithinScopesOf(caller) || caller.MayReadUpdates() ? caller : Caller.Public;
 }

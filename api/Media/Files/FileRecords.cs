@@ -52,7 +52,7 @@ internal sealed record StoredFileResponse(
     string Url,
     string VersionUrl,
     FileReading TextRead
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

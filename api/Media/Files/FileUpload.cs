@@ -17,7 +17,7 @@ namespace NetworkBackend.Api.Files;
 
 /// <summary>An uploaded file. The request body is the file, and the query has its name.</summary>
 internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     /// <summary>That of any file is first, because generated clients send the first one.</summary>
@@ -30,10 +30,10 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     private string? ExternalId { get; init; }
 
     /// <summary>The id of the new version. A repeated request gets the same id.</summary>
-    public async Task<FileId> Id(IGrainFactory grains, CancellationToken cancellation) =>
+    public async Task<FileId> DeriveFileId(IGrainFactory grains, CancellationToken cancellation) =>
         new(
             ExternalId is null
-                ? CommandIds.Made("fil", Command!.Id)
+                ? CommandIds.DeriveResourceId("fil", Command!.Id)
                 : await grains.ExternalIds.Derive("fil", Draft!.Owner, ExternalId, cancellation)
         );
 
@@ -41,24 +41,24 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
     {
         var request = http.Request;
         QueryReader query = new(http);
-        var owner = query.Id<OrganisationId>("owner");
-        var replaces = query.Id<FileId>("replaces");
-        var name = query.Text("name", FileIntake.LongestName);
-        var externalId = query.Text("externalId", PictureUpload.LongestExternalId);
+        var owner = query.ReadId<OrganisationId>("owner");
+        var replaces = query.ReadId<FileId>("replaces");
+        var name = query.ReadText("name", FileIntake.LongestName);
+        var externalId = query.ReadText("externalId", PictureUpload.LongestExternalId);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
-            return Refused(GatewayProblems.IdempotencyKey);
+            return FromProblem(GatewayProblems.IdempotencyKey);
         }
 
-        var invalid = query.Problem ?? Missing(owner, name) ?? CheckContentHeaders(request);
+        var invalid = query.ProblemWithAllErrors ?? CheckRequiredParameters(owner, name) ?? CheckContentHeaders(request);
         if (invalid is not null)
         {
-            return Refused(invalid);
+            return FromProblem(invalid);
         }
 
         if (!http.Caller().MayEditFor(owner!.Value))
         {
-            return Refused(Explanations.Problem("file.not_editor"));
+            return FromProblem(Explanations.ProblemFor("file.not_editor"));
         }
 
         // One byte more, so that the file itself is refused and not its connection.
@@ -73,21 +73,21 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             );
             if (file.Fault is { } fault)
             {
-                return Refused(FileProblems.Of(fault));
+                return FromProblem(FileProblems.Of(fault));
             }
 
-            if (await body.Received() is { } overloaded)
+            if (await body.ReacquireRequestSlot() is { } overloaded)
             {
                 await intake.Discard(file.Parts!);
-                return Refused(overloaded);
+                return FromProblem(overloaded);
             }
 
             var path = request.Path.Value!;
             return new FileUpload(
                 new(
                     http.Caller(),
-                    CommandIds.Of(http.Caller(), request.Method, path, key),
-                    CommandIds.Fingerprint(
+                    CommandIds.Create(http.Caller(), request.Method, path, key),
+                    CommandIds.FingerprintRequest(
                         request.Method,
                         $"{path}{request.QueryString}",
                         Encoding.ASCII.GetBytes(file.Hash)
@@ -103,32 +103,32 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         }
         catch (OperationCanceledException) when (body.Problem is { } problem)
         {
-            return Refused(problem);
+            return FromProblem(problem);
         }
         catch (BadHttpRequestException tooLarge) when (tooLarge.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            return Refused(FileProblems.TooLarge);
+            return FromProblem(FileProblems.TooLarge);
         }
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
-        builder.Needs("owner", "The centre that owns the file.", typeof(OrganisationId));
-        builder.Needs("name", "The file name. Its ending says the type.", most: FileIntake.LongestName);
-        builder.Takes(
+        builder.RequiresQueryParameter("owner", "The centre that owns the file.", typeof(OrganisationId));
+        builder.RequiresQueryParameter("name", "The file name. Its ending says the type.", most: FileIntake.LongestName);
+        builder.TakesQueryParameter(
             "externalId",
             "Your own id for this version of the file, so that a repeat adds nothing.",
             most: PictureUpload.LongestExternalId
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "replaces",
             "The id of the version that this one replaces. The URL stays the same.",
             typeof(FileId)
         );
     }
 
-    private static Problem? Missing(OrganisationId? owner, string? name)
+    private static Problem? CheckRequiredParameters(OrganisationId? owner, string? name)
     {
         List<KeyValuePair<string, ImmutableArray<string>>> errors = [];
         if (owner is null)
@@ -141,10 +141,10 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
             errors.Add(new("name", ["is required: the file name, such as report.pdf"]));
         }
 
-        return errors.Count == 0 ? null : GatewayProblems.Query.With(errors);
+        return errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);
     }
 
-    private static FileUpload Refused(Problem problem) => new(Command: null, Draft: null, problem);
+    private static FileUpload FromProblem(Problem problem) => new(Command: null, Draft: null, problem);
 
     private static Problem? CheckContentHeaders(HttpRequest request)
     {

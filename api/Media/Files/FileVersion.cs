@@ -8,15 +8,15 @@ using NetworkBackend.Web.Materials;
 namespace NetworkBackend.Api.Files;
 
 /// <summary>The wanted version of a file; null for the newest.</summary>
-internal sealed record FileVersion(int? Number, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record FileVersion(int? Number, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<FileVersion?> BindAsync(HttpContext http)
     {
         QueryReader query = new(http);
-        var number = query.Number(FileUrls.Version, 1);
-        return new(new FileVersion(number, query.Problem));
+        var number = query.ReadInteger(FileUrls.Version, 1);
+        return new(new FileVersion(number, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes(FileUrls.Version, "The number of an earlier version.", typeof(int));
+        builder.TakesQueryParameter(FileUrls.Version, "The number of an earlier version.", typeof(int));
 }

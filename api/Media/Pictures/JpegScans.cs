@@ -11,7 +11,7 @@ internal static class JpegScans
     /// True if the picture comes in several scans, such as every progressive one. A decoder then keeps all of it in memory, up to 6 bytes for each pixel, also
     /// if it returns a smaller picture.
     /// </summary>
-    public static bool AreSeveral(ReadOnlySpan<byte> file)
+    public static bool HasMultipleScans(ReadOnlySpan<byte> file)
     {
         var components = 0;
         for (var at = 2; at + 10 <= file.Length; )
@@ -34,7 +34,7 @@ internal static class JpegScans
                 return file[at + 4] < components;
             }
 
-            if (IsFrame(marker))
+            if (IsStartOfFrame(marker))
             {
                 components = file[at + 9];
                 if ((marker & 3) == 2)
@@ -50,5 +50,5 @@ internal static class JpegScans
     }
 
     /// <summary>True for SOF0 to SOF15. Three numbers between them are other markers.</summary>
-    private static bool IsFrame(byte marker) => marker is >= 0xC0 and <= 0xCF and not (0xC4 or 0xC8 or 0xCC);
+    private static bool IsStartOfFrame(byte marker) => marker is >= 0xC0 and <= 0xCF and not (0xC4 or 0xC8 or 0xCC);
 }

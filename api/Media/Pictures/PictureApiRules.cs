@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Pictures;
 
 internal static class PictureApiRules
 {
-    public static ApiRule Erasure =>
+    public static ApiRule EffectsOfDeletingAPicture =>
         new(
             [PictureOperations.DeletePicture],
             """
@@ -13,7 +13,7 @@ internal static class PictureApiRules
             """
         );
 
-    public static ApiRule Limits =>
+    public static ApiRule PictureLimitsAndRetention =>
         new(
             [PictureOperations.UploadPicture],
             """
@@ -24,7 +24,7 @@ internal static class PictureApiRules
             """
         );
 
-    public static ApiRule Readers =>
+    public static ApiRule PictureVisibility =>
         new(
             [PictureOperations.GetPictureFile, PictureOperations.UploadPicture],
             """
@@ -35,7 +35,7 @@ internal static class PictureApiRules
             """
         );
 
-    public static ApiRule InUpdates =>
+    public static ApiRule PicturesInUpdates =>
         new(
             [PictureOperations.UploadPicture],
             """

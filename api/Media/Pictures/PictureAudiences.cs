@@ -18,19 +18,19 @@ internal sealed class PictureAudiences(IGrainFactory grains)
     private Task<ImmutableDictionary<PictureId, PictureAudience>>? next;
 
     /// <summary>Who may see a picture, after every change that was acknowledged before this call.</summary>
-    public async Task<PictureAudience> Of(PictureId picture, CancellationToken cancellation)
+    public async Task<PictureAudience> GetAudience(PictureId picture, CancellationToken cancellation)
     {
         Task<ImmutableDictionary<PictureId, PictureAudience>> answer;
         lock (gate)
         {
             asked.Add(picture);
-            answer = next ??= AskAfter(running);
+            answer = next ??= QueryBatchAfter(running);
         }
 
         return (await answer.WaitAsync(cancellation)).GetValueOrDefault(picture);
     }
 
-    private async Task<ImmutableDictionary<PictureId, PictureAudience>> AskAfter(Task before)
+    private async Task<ImmutableDictionary<PictureId, PictureAudience>> QueryBatchAfter(Task before)
     {
         // Yields, so that the caller has left the lock.
         await before

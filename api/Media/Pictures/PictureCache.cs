@@ -13,12 +13,12 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
     private readonly PictureAudiences audiences = new(grains);
     private readonly MemoryCache files = new(new MemoryCacheOptions { SizeLimit = MostBytes });
 
-    /// <inheritdoc cref="PictureAudiences.Of"/>
+    /// <inheritdoc cref="PictureAudiences.GetAudience"/>
     public Task<PictureAudience> AudienceOf(PictureId id, CancellationToken cancellation) =>
-        audiences.Of(id, cancellation);
+        audiences.GetAudience(id, cancellation);
 
     /// <summary>The version of a picture that is closest to a width; null if there is none. Only for those who may see it.</summary>
-    public async ValueTask<Representation?> Find(PictureId id, int width, CancellationToken cancellation)
+    public async ValueTask<Representation?> FindClosestWidth(PictureId id, int width, CancellationToken cancellation)
     {
         if (files.TryGetValue((id, width), out Representation? known))
         {

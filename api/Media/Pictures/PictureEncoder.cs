@@ -42,7 +42,7 @@ internal static class PictureEncoder
     private static readonly SemaphoreSlim turn = new(1, 1);
 
     /// <summary>Encodes a picture when all others are finished.</summary>
-    public static async Task<(ImmutableArray<PictureFile> Files, Problem? Problem)> EncodeInTurn(
+    public static async Task<(ImmutableArray<PictureFile> Files, Problem? Problem)> EncodeOneAtATime(
         byte[] uploaded,
         CancellationToken cancellation
     )
@@ -50,7 +50,7 @@ internal static class PictureEncoder
         await turn.WaitAsync(cancellation);
         try
         {
-            return await Task.Run(() => Encode(uploaded), cancellation);
+            return await Task.Run(() => EncodeJpegsInAllSizes(uploaded), cancellation);
         }
         finally
         {
@@ -59,7 +59,7 @@ internal static class PictureEncoder
     }
 
     /// <summary>The files from the smallest to the largest, or the error.</summary>
-    public static (ImmutableArray<PictureFile> Files, Problem? Problem) Encode(byte[] uploaded)
+    public static (ImmutableArray<PictureFile> Files, Problem? Problem) EncodeJpegsInAllSizes(byte[] uploaded)
     {
         using var data = SKData.CreateCopy(uploaded);
         using var codec = SKCodec.Create(data);
@@ -68,7 +68,7 @@ internal static class PictureEncoder
             return ([], Unreadable);
         }
 
-        var isInScans = codec.EncodedFormat == SKEncodedImageFormat.Jpeg && JpegScans.AreSeveral(uploaded);
+        var isInScans = codec.EncodedFormat == SKEncodedImageFormat.Jpeg && JpegScans.HasMultipleScans(uploaded);
         if ((long)size.Width * size.Height > (isInScans ? MostPixelsInScans : MostPixels))
         {
             return ([], TooManyPixels);
@@ -101,25 +101,25 @@ internal static class PictureEncoder
 
         bitmap.SetImmutable(); // else the next line copies it
         using var picture = SKImage.FromBitmap(bitmap);
-        var upright = IsTurned(codec.EncodedOrigin) ? new SKSizeI(read.Height, read.Width) : read;
+        var upright = SwapsWidthAndHeight(codec.EncodedOrigin) ? new SKSizeI(read.Height, read.Width) : read;
         var sizes = widths.Where(it => it < upright.Width).Append(Math.Min(upright.Width, widths[^1])).Distinct();
-        return ([.. sizes.Select(width => Resized(picture, codec.EncodedOrigin, upright, width))], null);
+        return ([.. sizes.Select(width => ResizeAndEncode(picture, codec.EncodedOrigin, upright, width))], null);
     }
 
-    private static bool IsTurned(SKEncodedOrigin origin) =>
+    private static bool SwapsWidthAndHeight(SKEncodedOrigin origin) =>
         origin
             is SKEncodedOrigin.LeftTop
                 or SKEncodedOrigin.RightTop
                 or SKEncodedOrigin.RightBottom
                 or SKEncodedOrigin.LeftBottom;
 
-    private static PictureFile Resized(SKImage picture, SKEncodedOrigin origin, SKSizeI upright, int width)
+    private static PictureFile ResizeAndEncode(SKImage picture, SKEncodedOrigin origin, SKSizeI upright, int width)
     {
         var height = Math.Max(1, (int)Math.Round((double)upright.Height * width / upright.Width));
         using var surface = SKSurface.Create(new SKImageInfo(width, height, SKColorType.Rgba8888, SKAlphaType.Premul));
         surface.Canvas.Clear(SKColors.White); // JPEG has no transparency
         surface.Canvas.Scale((float)width / upright.Width, (float)height / upright.Height);
-        surface.Canvas.Concat(Upright(origin, upright.Width, upright.Height));
+        surface.Canvas.Concat(OrientationMatrix(origin, upright.Width, upright.Height));
         surface.Canvas.DrawImage(picture, 0, 0, new SKSamplingOptions(SKFilterMode.Linear, SKMipmapMode.Linear));
         using var image = surface.Snapshot();
         using var file = image.Encode(SKEncodedImageFormat.Jpeg, Quality);
@@ -127,7 +127,7 @@ internal static class PictureEncoder
     }
 
     /// <summary>Turns the picture as its metadata says. Cameras store the orientation there, and the metadata is removed.</summary>
-    private static SKMatrix Upright(SKEncodedOrigin origin, int width, int height) =>
+    private static SKMatrix OrientationMatrix(SKEncodedOrigin origin, int width, int height) =>
         origin switch
         {
             SKEncodedOrigin.TopRight => new(-1, 0, width, 0, 1, 0, 0, 0, 1),

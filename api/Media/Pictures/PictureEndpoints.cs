@@ -28,16 +28,16 @@ internal sealed class PictureEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/pictures").Under(Chapter);
-        group.MapPost("", Upload).Is(PictureOperations.UploadPicture);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(PictureOperations.GetPicture);
-        group.MapPatch("/{id}", Describe).Is(PictureOperations.DescribePicture);
-        group.MapDelete("/{id}", Delete).Is(PictureOperations.DeletePicture);
+        var group = routes.V1.MapGroup("/pictures").InChapter(Chapter);
+        group.MapPost("", Upload).WithOperation(PictureOperations.UploadPicture);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PictureOperations.GetPicture);
+        group.MapPatch("/{id}", ChangeDescription).WithOperation(PictureOperations.DescribePicture);
+        group.MapDelete("/{id}", Delete).WithOperation(PictureOperations.DeletePicture);
         routes
-            .Files.MapMethods("/pictures/{id}-{width}.jpg", Endpoints.Read, GetFile)
-            .Is(PictureOperations.GetPictureFile)
-            .AnswersFile(MediaType)
-            .Under(Chapter);
+            .Files.MapMethods("/pictures/{id}-{width}.jpg", Endpoints.ReadMethods, GetFile)
+            .WithOperation(PictureOperations.GetPictureFile)
+            .ProducesFile(MediaType)
+            .InChapter(Chapter);
     }
 
     private static async Task<ApiResult<PictureResponse>> Upload(
@@ -67,9 +67,9 @@ internal sealed class PictureEndpoints : IEndpoints
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Picture(id).See(ForPictures(caller), cancellation)).ToResult(PictureResponse.From);
+    ) => (await grains.Picture(id).See(ScopedToPictures(caller), cancellation)).ToResult(PictureResponse.From);
 
-    private static async Task<ApiResult<PictureResponse>> Describe(
+    private static async Task<ApiResult<PictureResponse>> ChangeDescription(
         PictureId id,
         Write<PicturePatch> write,
         IGrainFactory grains,
@@ -82,7 +82,7 @@ internal sealed class PictureEndpoints : IEndpoints
             return current.Refusal.ToProblem();
         }
 
-        var caption = write.Body.Of(current.Value.Picture.Caption);
+        var caption = write.Body.ApplyToCaption(current.Value.Picture.Caption);
         var outcome = await grains.Picture(id).Describe(write.Command, caption, cancellation);
         return outcome.ToResult(PictureResponse.From);
     }
@@ -92,7 +92,7 @@ internal sealed class PictureEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Picture(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Picture(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
     private static async Task GetFile(
         PictureId id,
@@ -106,10 +106,10 @@ internal sealed class PictureEndpoints : IEndpoints
         var isSeen =
             audience >= PictureAudience.Members
             || (
-                http.HasCredential()
-                && (await grains.Picture(id).See(ForPictures(http.Caller()), http.RequestAborted)).Succeeded
+                http.HasValidCredential()
+                && (await grains.Picture(id).See(ScopedToPictures(http.Caller()), http.RequestAborted)).Succeeded
             );
-        if (!isSeen || await cache.Find(id, width, http.RequestAborted) is not { } picture)
+        if (!isSeen || await cache.FindClosestWidth(id, width, http.RequestAborted) is not { } picture)
         {
             await NotFound.ExecuteAsync(http);
             return;
@@ -128,12 +128,12 @@ internal sealed class PictureEndpoints : IEndpoints
     }
 
     /// <summary>A key without a scope for pictures, updates or activities sees what the public sees.</summary>
-    private static Caller ForPictures(Caller caller) =>
-        PictureOperations.DescribePicture.IsWithin(caller)
+    private static Caller ScopedToPictures(Caller caller) =>
+        PictureOperations.DescribePicture.IsWithinScopesOf(caller)
         || caller.MayReadUpdates()
-        || ActivityOperations.ProposeActivity.IsWithin(caller)
+        || ActivityOperations.ProposeActivity.IsWithinScopesOf(caller)
             ? caller
             : Caller.Public;
 
-    private static Problem NotFound => Explanations.Problem("picture.not_found");
+    private static Problem NotFound => Explanations.ProblemFor("picture.not_found");
 }

@@ -54,7 +54,7 @@ internal sealed record PictureResponse(
     ImmutableArray<int> Sizes,
     int Width,
     int Height
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -92,6 +92,6 @@ internal sealed record PicturePatch : IMergePatch
     [Range(0, 100)]
     public int? FocusY { get; init; }
 
-    public PictureCaption Of(PictureCaption current) =>
+    public PictureCaption ApplyToCaption(PictureCaption current) =>
         new(Alt ?? current.Alt, FocusX ?? current.FocusX, FocusY ?? current.FocusY);
 }

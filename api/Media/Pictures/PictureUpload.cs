@@ -21,7 +21,7 @@ internal sealed record PictureUpload(
     PictureCaption Caption,
     ImmutableArray<PictureFile> Files,
     Problem? Problem
-) : IBound, IEndpointParameterMetadataProvider
+) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     /// <summary>The maximum size in bytes. Telephones only exceed it in modes with 50 million pixels or more; the desk makes those smaller first.</summary>
     public const int Largest = 15 * 1024 * 1024;
@@ -54,22 +54,22 @@ internal sealed record PictureUpload(
     {
         var request = http.Request;
         QueryReader query = new(http);
-        var owner = query.Id<OrganisationId>("owner");
-        var externalId = query.Text("externalId", LongestExternalId);
+        var owner = query.ReadId<OrganisationId>("owner");
+        var externalId = query.ReadText("externalId", LongestExternalId);
         var caption = new PictureCaption(
-            query.Text("alt", LongestAlt, shortest: 0) ?? "",
-            query.Number("focusX", 0) ?? 50,
-            query.Number("focusY", 0) ?? 50
+            query.ReadText("alt", LongestAlt, shortest: 0) ?? "",
+            query.ReadInteger("focusX", 0) ?? 50,
+            query.ReadInteger("focusY", 0) ?? 50
         );
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
-            return Refused(GatewayProblems.IdempotencyKey);
+            return FromProblem(GatewayProblems.IdempotencyKey);
         }
 
-        var wrong = query.Problem ?? Missing(owner, request.Query.ContainsKey("alt"), caption);
+        var wrong = query.ProblemWithAllErrors ?? CheckParameters(owner, request.Query.ContainsKey("alt"), caption);
         if (wrong is not null)
         {
-            return Refused(wrong);
+            return FromProblem(wrong);
         }
 
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
@@ -77,55 +77,55 @@ internal sealed record PictureUpload(
             limit.MaxRequestBodySize = Largest;
         }
 
-        var (bytes, problem) = await BodyReader.ReadBytes(request, IsPicture, GatewayProblems.MediaType, Largest);
+        var (bytes, problem) = await BodyReader.ReadBytes(request, HasPictureContentType, GatewayProblems.MediaType, Largest);
         var refused = problem ?? (bytes.Length == 0 ? noFile : null);
         if (refused is not null)
         {
-            return Refused(refused);
+            return FromProblem(refused);
         }
 
         var path = request.Path.Value!;
         Command command = new(
             http.Caller(),
-            CommandIds.Of(http.Caller(), request.Method, path, key),
-            CommandIds.Fingerprint(request.Method, $"{path}{request.QueryString}", bytes),
+            CommandIds.Create(http.Caller(), request.Method, path, key),
+            CommandIds.FingerprintRequest(request.Method, $"{path}{request.QueryString}", bytes),
             null
         );
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
         PictureId id = new(
             externalId is null
-                ? CommandIds.Made("pic", command.Id)
+                ? CommandIds.DeriveResourceId("pic", command.Id)
                 : await grains.ExternalIds.Derive("pic", owner!.Value, externalId, http.RequestAborted)
         );
 
         // A mirror sends all its pictures every night, and encoding them would be most of the work.
         var isStored = externalId is not null && (await grains.Picture(id).Get(http.RequestAborted)).Succeeded;
-        var (files, unreadable) = isStored ? ([], null) : await PictureEncoder.EncodeInTurn(bytes, http.RequestAborted);
+        var (files, unreadable) = isStored ? ([], null) : await PictureEncoder.EncodeOneAtATime(bytes, http.RequestAborted);
         return new PictureUpload(command, owner!.Value, caption, files, unreadable) { Made = id };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
-        builder.Needs("owner", "The centre that owns the picture.", typeof(OrganisationId));
-        builder.Needs(
+        builder.RequiresQueryParameter("owner", "The centre that owns the picture.", typeof(OrganisationId));
+        builder.RequiresQueryParameter(
             "alt",
             "The alternative text for people who cannot see the picture. Empty for a decorative picture.",
             most: LongestAlt
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "externalId",
             "Your own id for the picture, such as its URL, so that a repeat adds nothing.",
             most: LongestExternalId
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "focusX",
             "The horizontal position of the focal point, in percent from the left edge. Default: 50.",
             typeof(int),
             100,
             least: 0
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "focusY",
             "The vertical position of the focal point, in percent from the top edge. Default: 50.",
             typeof(int),
@@ -134,7 +134,7 @@ internal sealed record PictureUpload(
         );
     }
 
-    private static Problem? Missing(OrganisationId? owner, bool hasAlt, PictureCaption caption)
+    private static Problem? CheckParameters(OrganisationId? owner, bool hasAlt, PictureCaption caption)
     {
         List<KeyValuePair<string, ImmutableArray<string>>> errors = [];
         void Add(string name, string error) => errors.Add(new(name, [error]));
@@ -158,12 +158,12 @@ internal sealed record PictureUpload(
             Add("focusY", "must be from 0 to 100");
         }
 
-        return errors.Count == 0 ? null : GatewayProblems.Query.With(errors);
+        return errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);
     }
 
-    private static bool IsPicture(HttpRequest request) =>
+    private static bool HasPictureContentType(HttpRequest request) =>
         request.ContentType?.Split(';')[0].Trim() is { } type
         && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
 
-    private static PictureUpload Refused(Problem problem) => new(Command: null, default, new(""), Files: [], problem);
+    private static PictureUpload FromProblem(Problem problem) => new(Command: null, default, new(""), Files: [], problem);
 }

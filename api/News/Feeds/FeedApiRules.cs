@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Feeds;
 
 internal static class FeedApiRules
 {
-    public static ApiRule Archives =>
+    public static ApiRule ArchivesAfterErasure =>
         new(
             [FeedOperations.GetFeedArchive, FeedOperations.GetFeedArchiveOf, FeedOperations.GetFeedArchiveOfMembers],
             """
@@ -15,7 +15,7 @@ internal static class FeedApiRules
             """
         );
 
-    public static ApiRule Documents =>
+    public static ApiRule EntryDatesLinksAndWithdrawals =>
         new(
             [FeedOperations.GetFeedFile, FeedOperations.GetFeedFileOf, FeedOperations.GetFeedFileOfMembers],
             """
@@ -38,7 +38,7 @@ internal static class FeedApiRules
             """
         );
 
-    public static ApiRule Pins =>
+    public static ApiRule PinExpiryAndPermissions =>
         new(
             [FeedOperations.PinEntry, FeedOperations.PinEntryOf, FeedOperations.PinEntryOfMembers],
             """
@@ -50,7 +50,7 @@ internal static class FeedApiRules
             """
         );
 
-    public static ApiRule Entries =>
+    public static ApiRule EntryFields =>
         new(
             [FeedOperations.GetFeedFile, FeedOperations.GetFeedFileOf, FeedOperations.GetFeedFileOfMembers],
             """
@@ -94,7 +94,7 @@ internal static class FeedApiRules
             """
         );
 
-    public static ApiRule FilteredPages =>
+    public static ApiRule PinnedEntriesAndFilteredFeeds =>
         new(
             [FeedOperations.GetFeed, FeedOperations.GetFeedOf, FeedOperations.GetFeedOfMembers],
             """
@@ -104,7 +104,7 @@ internal static class FeedApiRules
             """
         );
 
-    public static ApiRule Filters =>
+    public static ApiRule ParsingFilterParameters =>
         new(
             [FeedOperations.GetFeedFile],
             """
@@ -141,7 +141,7 @@ internal static class FeedApiRules
             """
         );
 
-    public static ApiRule Consultations =>
+    public static ApiRule ConsultationFeeds =>
         new(
             [
                 SelectionOperations.ListResponses,

@@ -15,16 +15,16 @@ internal sealed class FeedEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Feeds", "Updates in the order of publication: all, joint ones, and by centre, network and topic.");
 
-    public static Problem NotFound => Explanations.Problem("feed.not_found");
+    public static Problem NotFound => Explanations.ProblemFor("feed.not_found");
 
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/feeds").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(FeedOperations.ListFeeds);
-        group.MapMethods("/{feed}", Endpoints.Read, GetShared).Is(FeedOperations.GetFeed).Produces<FeedPageResponse>();
-        group.MapMethods("/{kind}/{key}", Endpoints.Read, GetOf).Is(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
-        group.MapMethods("/networks/{id}/members", Endpoints.Read, GetOfMembers).Is(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
+        var group = routes.V1.MapGroup("/feeds").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(FeedOperations.ListFeeds);
+        group.MapMethods("/{feed}", Endpoints.ReadMethods, GetGeneralFeed).WithOperation(FeedOperations.GetFeed).Produces<FeedPageResponse>();
+        group.MapMethods("/{kind}/{key}", Endpoints.ReadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
+        group.MapMethods("/networks/{id}/members", Endpoints.ReadMethods, GetMembersOnlyFeed).WithOperation(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
         group.MapPins();
     }
 
@@ -34,31 +34,31 @@ internal sealed class FeedEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        page.Of(
+        page.ToListResponse(
             await grains.FeedQueries.List(caller, page.After, page.Fetch, cancellation),
             feed => feed.Feed.Value,
             FeedResponse.From
         );
 
-    private static Task<IResult> GetShared(string feed, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
-        Get(feed, filter, reading, http);
+    private static Task<IResult> GetGeneralFeed(string feed, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
+        GetFeedByName(feed, filter, reading, http);
 
-    private static Task<IResult> GetOf(
+    private static Task<IResult> GetFeedByKindAndKey(
         string kind,
         string key,
         FeedFilter filter,
         FeedPageReader reading,
         HttpContext http
-    ) => Get($"{kind}/{key}", filter, reading, http);
+    ) => GetFeedByName($"{kind}/{key}", filter, reading, http);
 
-    private static Task<IResult> GetOfMembers(
+    private static Task<IResult> GetMembersOnlyFeed(
         NetworkId id,
         FeedFilter filter,
         FeedPageReader reading,
         HttpContext http
-    ) => Get(FeedId.OfMembers(id).Value, filter, reading, http);
+    ) => GetFeedByName(FeedId.OfMembers(id).Value, filter, reading, http);
 
-    private static async Task<IResult> Get(string name, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
+    private static async Task<IResult> GetFeedByName(string name, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
         FeedId.TryFrom(name, out var feed) && await reading.Read(feed, filter, http) is { } answer ? answer : NotFound;
 }
 
@@ -76,13 +76,13 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
         var selection = filter.Selection;
         if (
             !selection.IsAll
-            && SelectionContexts.UnknownToFeed(selection, await contexts.Of(selection, http)) is { } problem
+            && SelectionContexts.CheckFeedSelection(selection, await contexts.LoadSiteContext(selection, http)) is { } problem
         )
         {
             return problem;
         }
 
-        var page = await grains.FeedQueries.Read(filter.QueryOf(feed), http.RequestAborted);
+        var page = await grains.FeedQueries.Read(filter.ToQuery(feed), http.RequestAborted);
         ApiResult<FeedPageResponse> result = FeedPageResponse.Of(feed, page, filter);
         return result.Prepare()! with { Feed = feed.Value, Expires = DateTimeOffset.MaxValue };
     }

@@ -13,45 +13,45 @@ namespace NetworkBackend.Api.Feeds;
 
 /// <summary>The entries, page and language requested from a feed of news, in any format.</summary>
 /// <param name="Selection">The selected entries.</param>
-internal sealed record FeedFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record FeedFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public Problem? Problem =>
         Page.Problem
-        ?? (Page.After is not null && Place is null && Arrival is null ? GatewayProblems.CursorInvalid : null);
+        ?? (Page.After is not null && PositionCursor is null && ArrivalCursor is null ? GatewayProblems.CursorInvalid : null);
 
-    private long? Place =>
+    private long? PositionCursor =>
         long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
 
-    private UpdateCursor? Arrival =>
-        !Selection.IsAll && TimeKey.Read<UpdateId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
+    private UpdateCursor? ArrivalCursor =>
+        !Selection.IsAll && TimeCursorKey.Parse<UpdateId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
     public static ValueTask<FeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new FeedFilter(query.Selection(SelectionRules.News), query.Page()));
+        return new(new FeedFilter(query.ReadSelection(SelectionRules.News), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(
+        builder.DocumentSelectionAndEnableCache(
             SelectionRules.News,
             "first publication",
             ("centre", "An update is of all that publish it."),
             ("place", "News is where its centres are."),
             ("kind", "Only materials have a kind.")
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 
-    public FeedQuery QueryOf(FeedId feed) =>
-        new(feed, Selection, Page.After is null ? null : new(Place, Arrival), Page.Limit);
+    public FeedQuery ToQuery(FeedId feed) =>
+        new(feed, Selection, Page.After is null ? null : new(PositionCursor, ArrivalCursor), Page.Limit);
 
     /// <summary>The path of the page after a cursor; null for none.</summary>
-    public string? PathAfter(FeedCursor? cursor) =>
+    public string? NextPagePath(FeedCursor? cursor) =>
         cursor switch
         {
-            { Arrival: { } arrival } => Page.Next(TimeKey.Write(arrival.Dated, arrival.Id.Value)),
-            { Place: { } place } => Page.Next(place.ToString(CultureInfo.InvariantCulture)),
+            { Arrival: { } arrival } => Page.NextPageUrl(TimeCursorKey.Format(arrival.Dated, arrival.Id.Value)),
+            { Place: { } place } => Page.NextPageUrl(place.ToString(CultureInfo.InvariantCulture)),
             _ => null,
         };
 }

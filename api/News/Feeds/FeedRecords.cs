@@ -90,7 +90,7 @@ internal sealed record FeedEntryResponse(
             Picture: entry.Picture is { } picture ? ShownPictureResponse.From(picture) : null,
             Pictures: entry.Gallery.IsEmpty ? null : [.. entry.Gallery.Select(FigureResponse.From)],
             PinnedUntil: null,
-            Page: feed.MembersOf is null ? UpdateResponse.PageOf(entry.Update) : null
+            Page: feed.MembersOf is null ? UpdateResponse.PagePathOf(entry.Update) : null
         )
         {
             Activity = entry.Announces?.Activity,
@@ -129,7 +129,7 @@ internal sealed record FeedPageResponse(
             filter = filter with { Page = filter.Page with { Filter = $"lang={language}" } };
         }
 
-        return new(feed, page.Version, [.. pinned], [.. items], filter.PathAfter(page.Next));
+        return new(feed, page.Version, [.. pinned], [.. items], filter.NextPagePath(page.Next));
     }
 }
 

@@ -16,7 +16,7 @@ internal sealed record PinRequest
     [TimeInNorway]
     public required string Until { get; init; }
 
-    public Moment ToMoment() => TimeInNorwayAttribute.MomentOf(Until);
+    public Moment ToMoment() => TimeInNorwayAttribute.ParseMoment(Until);
 }
 
 /// <summary>A pinned entry.</summary>
@@ -29,15 +29,15 @@ internal static class PinEndpoints
 {
     public static void MapPins(this IEndpointRouteBuilder feeds)
     {
-        feeds.MapPut("/{feed}/pins/{update}", PutShared).Is(FeedOperations.PinEntry);
-        feeds.MapDelete("/{feed}/pins/{update}", DeleteShared).Is(FeedOperations.UnpinEntry);
-        feeds.MapPut("/{kind}/{key}/pins/{update}", PutOf).Is(FeedOperations.PinEntryOf);
-        feeds.MapDelete("/{kind}/{key}/pins/{update}", DeleteOf).Is(FeedOperations.UnpinEntryOf);
-        feeds.MapPut("/networks/{id}/members/pins/{update}", PutOfMembers).Is(FeedOperations.PinEntryOfMembers);
-        feeds.MapDelete("/networks/{id}/members/pins/{update}", DeleteOfMembers).Is(FeedOperations.UnpinEntryOfMembers);
+        feeds.MapPut("/{feed}/pins/{update}", PinInGeneralFeed).WithOperation(FeedOperations.PinEntry);
+        feeds.MapDelete("/{feed}/pins/{update}", UnpinFromGeneralFeed).WithOperation(FeedOperations.UnpinEntry);
+        feeds.MapPut("/{kind}/{key}/pins/{update}", PinByKindAndKey).WithOperation(FeedOperations.PinEntryOf);
+        feeds.MapDelete("/{kind}/{key}/pins/{update}", UnpinByKindAndKey).WithOperation(FeedOperations.UnpinEntryOf);
+        feeds.MapPut("/networks/{id}/members/pins/{update}", PinInMembersOnlyFeed).WithOperation(FeedOperations.PinEntryOfMembers);
+        feeds.MapDelete("/networks/{id}/members/pins/{update}", UnpinFromMembersOnlyFeed).WithOperation(FeedOperations.UnpinEntryOfMembers);
     }
 
-    private static Task<ApiResult<PinResponse>> PutShared(
+    private static Task<ApiResult<PinResponse>> PinInGeneralFeed(
         string feed,
         UpdateId update,
         Write<PinRequest> write,
@@ -45,7 +45,7 @@ internal static class PinEndpoints
         CancellationToken cancellation
     ) => pinner.Pin(feed, update, write, cancellation);
 
-    private static Task<ApiResult<NoContent>> DeleteShared(
+    private static Task<ApiResult<NoContent>> UnpinFromGeneralFeed(
         string feed,
         UpdateId update,
         Write<Nothing> write,
@@ -53,7 +53,7 @@ internal static class PinEndpoints
         CancellationToken cancellation
     ) => pinner.Unpin(feed, update, write, cancellation);
 
-    private static Task<ApiResult<PinResponse>> PutOf(
+    private static Task<ApiResult<PinResponse>> PinByKindAndKey(
         string kind,
         string key,
         UpdateId update,
@@ -62,7 +62,7 @@ internal static class PinEndpoints
         CancellationToken cancellation
     ) => pinner.Pin($"{kind}/{key}", update, write, cancellation);
 
-    private static Task<ApiResult<NoContent>> DeleteOf(
+    private static Task<ApiResult<NoContent>> UnpinByKindAndKey(
         string kind,
         string key,
         UpdateId update,
@@ -71,7 +71,7 @@ internal static class PinEndpoints
         CancellationToken cancellation
     ) => pinner.Unpin($"{kind}/{key}", update, write, cancellation);
 
-    private static Task<ApiResult<PinResponse>> PutOfMembers(
+    private static Task<ApiResult<PinResponse>> PinInMembersOnlyFeed(
         NetworkId id,
         UpdateId update,
         Write<PinRequest> write,
@@ -79,7 +79,7 @@ internal static class PinEndpoints
         CancellationToken cancellation
     ) => pinner.Pin(FeedId.OfMembers(id).Value, update, write, cancellation);
 
-    private static Task<ApiResult<NoContent>> DeleteOfMembers(
+    private static Task<ApiResult<NoContent>> UnpinFromMembersOnlyFeed(
         NetworkId id,
         UpdateId update,
         Write<Nothing> write,
@@ -119,6 +119,6 @@ internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
             return FeedEndpoints.NotFound;
         }
 
-        return (await grains.Feed(feed).Unpin(write.Command, update, cancellation)).ToResult(_ => NoContent.It);
+        return (await grains.Feed(feed).Unpin(write.Command, update, cancellation)).ToResult(_ => NoContent.Instance);
     }
 }

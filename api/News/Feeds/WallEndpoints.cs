@@ -14,17 +14,17 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Api.Feeds;
 
 /// <summary>The language of the overview.</summary>
-internal sealed record WallFilter(string? Language, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record WallFilter(string? Language, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<WallFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var language = query.OneOf("lang", Languages.Known);
-        return new(new WallFilter(Languages.Tag(language), query.Problem));
+        var language = query.ReadOneOf("lang", Languages.Known);
+        return new(new WallFilter(Languages.Tag(language), query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesWord(
+        builder.TakesOneOf(
             "lang",
             "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
             Languages.Known
@@ -75,10 +75,10 @@ internal sealed class WallEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/wall")
-            .Under(FeedEndpoints.Chapter)
-            .MapMethods("", Endpoints.Read, Get)
-            .Is(FeedOperations.GetWall)
-            .Cached();
+            .InChapter(FeedEndpoints.Chapter)
+            .MapMethods("", Endpoints.ReadMethods, Get)
+            .WithOperation(FeedOperations.GetWall)
+            .WithResponseCache();
 
     private static async Task<ApiResult<WallResponse>> Get(
         WallFilter filter,

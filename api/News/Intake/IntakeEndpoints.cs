@@ -23,12 +23,12 @@ internal sealed class IntakeEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/centres/{id}/merge-proposals").Under(SourceEndpoints.Chapter);
-        group.MapMethods("", Endpoints.Read, Proposals).Is(IntakeOperations.ListMergeProposals);
-        group.MapDelete("/{update}/{into}", Dismiss).Is(IntakeOperations.DismissMergeProposal);
+        var group = routes.V1.MapGroup("/centres/{id}/merge-proposals").InChapter(SourceEndpoints.Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, ListMergeProposals).WithOperation(IntakeOperations.ListMergeProposals);
+        group.MapDelete("/{update}/{into}", DismissMergeProposal).WithOperation(IntakeOperations.DismissMergeProposal);
     }
 
-    private static async Task<ApiResult<ListResponse<MergeProposalResponse>>> Proposals(
+    private static async Task<ApiResult<ListResponse<MergeProposalResponse>>> ListMergeProposals(
         OrganisationId id,
         Page page,
         Caller caller,
@@ -43,16 +43,16 @@ internal sealed class IntakeEndpoints : IEndpoints
 
         var outcome = await grains.IntakeQueries.Proposals(caller, id, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, it => it.Seq.ToString(CultureInfo.InvariantCulture), MergeProposalResponse.From)
+            ? page.ToListResponse(outcome.Value, it => it.Seq.ToString(CultureInfo.InvariantCulture), MergeProposalResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<NoContent>> Dismiss(
+    private static async Task<ApiResult<NoContent>> DismissMergeProposal(
         OrganisationId id,
         UpdateId update,
         UpdateId into,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Intake(id).Dismiss(write.Command, update, into, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Intake(id).Dismiss(write.Command, update, into, cancellation)).ToResult(_ => NoContent.Instance);
 }

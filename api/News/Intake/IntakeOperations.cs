@@ -7,12 +7,12 @@ namespace NetworkBackend.Api.Intake;
 /// <summary>The operations of possible duplicates of imported news.</summary>
 internal static class IntakeOperations
 {
-    private static readonly Access staff = Access.Of(Role.Reader, "the source's centre");
-    private static readonly Access editors = Access.Of(Role.Editor, "the source's centre");
+    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "the source's centre");
+    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the source's centre");
 
-    public static Operation ListMergeProposals { get; } = Operation.Read(
-        "listMergeProposals", "Lists imported updates that may duplicate the centre's own. Only for its staff.", "sources.read").For(staff)
+    public static Operation ListMergeProposals { get; } = Operation.CreateRead(
+        "listMergeProposals", "Lists imported updates that may duplicate the centre's own. Only for its staff.", "sources.read").WithAccess(staff)
         with { Cost = RequestCosts.Page };
-    public static Operation DismissMergeProposal { get; } = Operation.Write(
-        "dismissMergeProposal", "Records that two updates are not duplicates.", "sources.write", 204).For(editors);
+    public static Operation DismissMergeProposal { get; } = Operation.CreateWrite(
+        "dismissMergeProposal", "Records that two updates are not duplicates.", "sources.write", 204).WithAccess(editors);
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Pages;
 
 internal static class PageApiRules
 {
-    public static ApiRule Files =>
+    public static ApiRule AttachedFiles =>
         new(
             [PageOperations.PutPage],
             """
@@ -15,7 +15,7 @@ internal static class PageApiRules
             """
         );
 
-    public static ApiRule Writers =>
+    public static ApiRule WritePermissions =>
         new(
             [PageOperations.PutPage],
             """

@@ -14,16 +14,16 @@ internal sealed class PageEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Pages", "Static pages of the public site: about, contact, privacy, accessibility and others.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<PageView>(6, PageView.Changes, PageResponse.From);
+    public static ExportedKind ExportDefinition { get; } = ExportedKind.Of<PageView>(6, PageView.Changes, PageResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/pages").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(PageOperations.ListPages);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(PageOperations.GetPage);
-        group.MapPut("/{id}", Put).Is(PageOperations.PutPage);
-        group.MapPatch("/{id}", Patch).Is(PageOperations.PatchPage);
-        group.MapDelete("/{id}", Delete).Is(PageOperations.DeletePage);
+        var group = routes.V1.MapGroup("/pages").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(PageOperations.ListPages);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PageOperations.GetPage);
+        group.MapPut("/{id}", Put).WithOperation(PageOperations.PutPage);
+        group.MapPatch("/{id}", Patch).WithOperation(PageOperations.PatchPage);
+        group.MapDelete("/{id}", Delete).WithOperation(PageOperations.DeletePage);
     }
 
     private static async Task<ApiResult<ListResponse<PageResponse>>> List(
@@ -31,7 +31,7 @@ internal sealed class PageEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        page.Of(
+        page.ToListResponse(
             await grains.PageQueries.List(page.After, page.Fetch, cancellation),
             it => it.Id.Value,
             PageResponse.From
@@ -49,7 +49,7 @@ internal sealed class PageEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        write.Put(
+        write.CreateOrReplace(
             $"/v1/pages/{id}",
             () => grains.Page(id).Get(cancellation),
             () => grains.Page(id).Revise(write.Command, write.Body.ToChange(), cancellation),
@@ -61,7 +61,7 @@ internal sealed class PageEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Page(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Page(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
     private static Task<ApiResult<PageResponse>> Patch(
         PageId id,
@@ -69,7 +69,7 @@ internal sealed class PageEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        MergePatches.Apply(
+        MergePatches.ApplyAsPut(
             write.Command,
             () => grains.Page(id).Get(cancellation),
             PageResponse.From,

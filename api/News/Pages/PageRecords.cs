@@ -14,7 +14,7 @@ using NetworkBackend.Pages;
 namespace NetworkBackend.Api.Pages;
 
 /// <summary>A page of the site, as its editors write it.</summary>
-internal sealed record PageRequest : IIdentified
+internal sealed record PageRequest : IBodyWithId
 {
     /// <summary>Optional. If present, it must be the id in the URL.</summary>
     [StringLength(64)]
@@ -54,7 +54,7 @@ internal sealed record PageResponse(
     DateTimeOffset Changed,
     OrganisationId? Centre,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<FileId>? Files
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

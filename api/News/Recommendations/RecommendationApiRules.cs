@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Recommendations;
 
 internal static class RecommendationApiRules
 {
-    public static ApiRule Answering =>
+    public static ApiRule RecordingAnswerAndFollowUpDay =>
         new(
             [RecommendationOperations.AnswerRecommendation],
             """
@@ -13,7 +13,7 @@ internal static class RecommendationApiRules
             """
         );
 
-    public static ApiRule Erasing =>
+    public static ApiRule ErasingEarlierTexts =>
         new(
             [RecommendationOperations.PutRecommendations, RecommendationOperations.AnswerRecommendation],
             """
@@ -21,7 +21,7 @@ internal static class RecommendationApiRules
             """
         );
 
-    public static ApiRule Writing =>
+    public static ApiRule WritingTheList =>
         new(
             [RecommendationOperations.PutRecommendations],
             """
@@ -33,7 +33,7 @@ internal static class RecommendationApiRules
             """
         );
 
-    public static ApiRule Steps =>
+    public static ApiRule RecommendationWorkflow =>
         new(
             [RecommendationOperations.PutRecommendations],
             """

@@ -13,17 +13,17 @@ namespace NetworkBackend.Api.Recommendations;
 
 internal sealed class RecommendationEndpoints : IEndpoints
 {
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<RecommendationsView>(10, RecommendationsView.Changes, RecommendationsResponse.From);
 
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/updates").Under(UpdateEndpoints.Chapter);
-        group.MapMethods("/{id}/recommendations", Endpoints.Read, Get).Is(RecommendationOperations.GetRecommendations);
-        group.MapPut("/{id}/recommendations", Put).Is(RecommendationOperations.PutRecommendations);
-        group.MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer).Is(RecommendationOperations.AnswerRecommendation);
-        group.MapPost("/{id}/recommendations/{number:int:min(1)}/seen", See).Is(RecommendationOperations.SeeRecommendation);
+        var group = routes.V1.MapGroup("/updates").InChapter(UpdateEndpoints.Chapter);
+        group.MapMethods("/{id}/recommendations", Endpoints.ReadMethods, Get).WithOperation(RecommendationOperations.GetRecommendations);
+        group.MapPut("/{id}/recommendations", Put).WithOperation(RecommendationOperations.PutRecommendations);
+        group.MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer).WithOperation(RecommendationOperations.AnswerRecommendation);
+        group.MapPost("/{id}/recommendations/{number:int:min(1)}/seen", RecordFollowUp).WithOperation(RecommendationOperations.SeeRecommendation);
     }
 
     private static async Task<ApiResult<RecommendationsResponse>> Get(
@@ -40,7 +40,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (write.MustExist && !(await grains.Recommendations(id).Get(write.Command.By, cancellation)).Succeeded)
+        if (write.RequiresExistingResource && !(await grains.Recommendations(id).Get(write.Command.By, cancellation)).Succeeded)
         {
             return GatewayProblems.PreconditionFailed;
         }
@@ -49,7 +49,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
             .Recommendations(id)
             .Write(write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
         var answer = outcome.ToResult(RecommendationsResponse.From);
-        if (!write.Creates)
+        if (!write.IsCreateOnly)
         {
             return answer;
         }
@@ -75,7 +75,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
         return outcome.ToResult(RecommendationsResponse.From);
     }
 
-    private static async Task<ApiResult<RecommendationsResponse>> See(
+    private static async Task<ApiResult<RecommendationsResponse>> RecordFollowUp(
         UpdateId id,
         int number,
         Write<RecommendationSeenRequest> write,
@@ -83,7 +83,7 @@ internal sealed class RecommendationEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var again = DayAttribute.Read(write.Body.Again);
+        var again = DayAttribute.ParseOrNull(write.Body.Again);
         var outcome = await grains
             .Recommendations(id)
             .See(write.Command, number, write.Body.Text, again, write.Body.EraseEarlier, cancellation);

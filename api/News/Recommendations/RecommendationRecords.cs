@@ -58,7 +58,7 @@ internal sealed record RecommendationAnswerRequest
     /// <summary>True to erase the texts of earlier answers to this recommendation permanently.</summary>
     public bool EraseEarlier { get; init; }
 
-    public RecommendationAnswer ToAnswer() => new(Answer, Text, DayAttribute.Read(Again));
+    public RecommendationAnswer ToAnswer() => new(Answer, Text, DayAttribute.ParseOrNull(Again));
 }
 
 /// <summary>What became of a recommendation.</summary>
@@ -134,7 +134,7 @@ internal sealed record RecommendationsResponse(
     UpdateId Id,
     OrganisationId Owner,
     ImmutableArray<RecommendationResponse> Items
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Sources;
 
 internal static class SourceApiRules
 {
-    public static ApiRule Fetching =>
+    public static ApiRule AllowedUrlsAndPolling =>
         new(
             [SourceOperations.RegisterSource],
             """
@@ -22,7 +22,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule Health =>
+    public static ApiRule HealthStatesAndCodes =>
         new(
             [SourceOperations.GetSourceHealth],
             """
@@ -39,7 +39,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule Importing =>
+    public static ApiRule CleaningImportedContent =>
         new(
             [SourceOperations.RegisterSource],
             """
@@ -55,7 +55,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule ImportedItems =>
+    public static ApiRule HowItemsBecomeUpdates =>
         new(
             [SourceOperations.RegisterSource],
             """
@@ -80,7 +80,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule Moving =>
+    public static ApiRule ChangingTheAddress =>
         new(
             [SourceOperations.ChangeSource, SourceOperations.RemoveSource],
             """
@@ -95,7 +95,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule Notices =>
+    public static ApiRule FlawsAndNotices =>
         new(
             [SourceOperations.GetSourceHealth],
             """
@@ -105,7 +105,7 @@ internal static class SourceApiRules
             """
         );
 
-    public static ApiRule Duplicates =>
+    public static ApiRule DetectingAndMergingDuplicates =>
         new(
             [IntakeOperations.ListMergeProposals],
             """

@@ -17,15 +17,15 @@ internal sealed class SourceEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var centres = routes.V1.MapGroup("/centres/{id}").Under(Chapter);
-        centres.MapMethods("/sources", Endpoints.Read, List).Is(SourceOperations.ListSources);
-        centres.MapPost("/sources", Register).Is(SourceOperations.RegisterSource);
-        var group = routes.V1.MapGroup("/sources").Under(Chapter);
-        group.MapMethods("/{source}", Endpoints.Read, Get).Is(SourceOperations.GetSource);
-        group.MapPatch("/{source}", Change).Is(SourceOperations.ChangeSource);
-        group.MapDelete("/{source}", Remove).Is(SourceOperations.RemoveSource);
-        group.MapPost("/{source}/poll", Poll).Is(SourceOperations.PollSource);
-        group.MapMethods("/{source}/health", Endpoints.Read, Health).Is(SourceOperations.GetSourceHealth);
+        var centres = routes.V1.MapGroup("/centres/{id}").InChapter(Chapter);
+        centres.MapMethods("/sources", Endpoints.ReadMethods, List).WithOperation(SourceOperations.ListSources);
+        centres.MapPost("/sources", Register).WithOperation(SourceOperations.RegisterSource);
+        var group = routes.V1.MapGroup("/sources").InChapter(Chapter);
+        group.MapMethods("/{source}", Endpoints.ReadMethods, Get).WithOperation(SourceOperations.GetSource);
+        group.MapPatch("/{source}", Change).WithOperation(SourceOperations.ChangeSource);
+        group.MapDelete("/{source}", Remove).WithOperation(SourceOperations.RemoveSource);
+        group.MapPost("/{source}/poll", Poll).WithOperation(SourceOperations.PollSource);
+        group.MapMethods("/{source}/health", Endpoints.ReadMethods, GetHealth).WithOperation(SourceOperations.GetSourceHealth);
     }
 
     private static async Task<ApiResult<ListResponse<NewsSourceResponse>>> List(
@@ -38,7 +38,7 @@ internal sealed class SourceEndpoints : IEndpoints
     {
         var outcome = await grains.SourceQueries.List(caller, id, page.After, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, it => it.Id.Value, NewsSourceResponse.From)
+            ? page.ToListResponse(outcome.Value, it => it.Id.Value, NewsSourceResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
@@ -77,7 +77,7 @@ internal sealed class SourceEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Source(source).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Source(source).Remove(write.Command, cancellation)).ToResult(_ => NoContent.Instance);
 
     /// <summary>
     /// Releases the request slot while waiting for the source's server, so that the call does not count towards the limit of concurrent requests.
@@ -90,11 +90,11 @@ internal sealed class SourceEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        http.Features.Get<RequestSlot>()?.Leave();
+        http.Features.Get<RequestSlot>()?.Release();
         return (await grains.Source(source).Poll(write.Command.By, cancellation)).ToResult(SourceHealthResponse.From);
     }
 
-    private static async Task<ApiResult<SourceHealthResponse>> Health(
+    private static async Task<ApiResult<SourceHealthResponse>> GetHealth(
         SourceId source,
         Caller caller,
         IGrainFactory grains,

@@ -65,7 +65,7 @@ internal sealed record NewsSourceResponse(
     SourceState State,
     string? Reason,
     DateTimeOffset Registered
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

@@ -40,9 +40,9 @@ internal sealed class EventStream(
 
     public async Task ExecuteAsync(HttpContext http)
     {
-        if (!readers.Enter(http))
+        if (!readers.TryReserveStream(http))
         {
-            await StreamLimiter.TooMany.ExecuteAsync(http);
+            await StreamLimiter.TooManyStreams.ExecuteAsync(http);
             return;
         }
 
@@ -52,7 +52,7 @@ internal sealed class EventStream(
         }
         finally
         {
-            readers.Leave(http);
+            readers.ReleaseStream(http);
         }
     }
 
@@ -68,7 +68,7 @@ internal sealed class EventStream(
         }
 
         // Releases the request slot, because a stream is idle most of the time.
-        http.Features.Get<RequestSlot>()?.Leave();
+        http.Features.Get<RequestSlot>()?.Release();
         using var over = CancellationTokenSource.CreateLinkedTokenSource(
             http.RequestAborted,
             lifetime.ApplicationStopping
@@ -78,10 +78,10 @@ internal sealed class EventStream(
             over.CancelAfter(longestWithKey);
         }
 
-        var tail = tails.Join(following.Feed, following.Language);
+        var tail = tails.Subscribe(following.Feed, following.Language);
         try
         {
-            await Follow(http, tail, over.Token);
+            await SendEventsUntilDisconnected(http, tail, over.Token);
         }
         catch (OperationCanceledException) when (over.IsCancellationRequested)
         {
@@ -89,24 +89,24 @@ internal sealed class EventStream(
         }
         finally
         {
-            tails.Leave(following.Feed, following.Language);
+            tails.Unsubscribe(following.Feed, following.Language);
         }
     }
 
-    private async Task Follow(HttpContext http, Tail tail, CancellationToken over)
+    private async Task SendEventsUntilDisconnected(HttpContext http, StreamTail tail, CancellationToken over)
     {
         var epoch = await grains.Installation.Epoch(over);
-        var head = await tail.Head(over);
+        var head = await tail.GetLastReadSequence(over);
 
         // The position is from before a restored backup, or beyond the end. The client has to resync.
         var isLost =
-            following.From is { } from && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.End(over)));
+            following.From is { } from && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.GetLastStoredSequence(over)));
         var place = new StreamPosition(epoch, isLost ? head : following.From?.Seq ?? head);
         Write(
             http.Response.BodyWriter,
-            $"retry: {StreamReconnects.Milliseconds()}\nid: {place}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n"
+            $"retry: {StreamReconnects.RandomDelayMilliseconds()}\nid: {place}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n"
         );
-        if (!await readers.Timeouts.Flush(http, over))
+        if (!await readers.Timeouts.TryFlush(http, over))
         {
             return;
         }
@@ -114,8 +114,8 @@ internal sealed class EventStream(
         var written = clock.GetTimestamp();
         while (true)
         {
-            var frames = tail.Recent(place.Seq) ?? await LookUp(http, tail, place.Seq, over);
-            if (frames.IsEmpty && await Changed(tail, place, written, over))
+            var frames = tail.BufferedEventsAfter(place.Seq) ?? await ReadStoredEvents(http, tail, place.Seq, over);
+            if (frames.IsEmpty && await WaitForEventsOrKeepAlive(tail, place, written, over))
             {
                 continue;
             }
@@ -135,7 +135,7 @@ internal sealed class EventStream(
                     http.Response.BodyWriter.Write(frame.Bytes);
                     Write(http.Response.BodyWriter, "\n");
                     isQuiet = false;
-                    if (http.Response.BodyWriter.UnflushedBytes > AtOnce && !await readers.Timeouts.Flush(http, over))
+                    if (http.Response.BodyWriter.UnflushedBytes > AtOnce && !await readers.Timeouts.TryFlush(http, over))
                     {
                         return;
                     }
@@ -149,7 +149,7 @@ internal sealed class EventStream(
 
             // A regular comment keeps the connection alive, and the id lets the client continue after the skipped events.
             Write(http.Response.BodyWriter, isQuiet ? $"id: {place}\n:\n\n" : "");
-            if (!await readers.Timeouts.Flush(http, over))
+            if (!await readers.Timeouts.TryFlush(http, over))
             {
                 return;
             }
@@ -159,12 +159,12 @@ internal sealed class EventStream(
     }
 
     /// <summary>Waits for new events. Returns false when it is time for a keep-alive message.</summary>
-    private async Task<bool> Changed(Tail tail, StreamPosition place, long written, CancellationToken over)
+    private async Task<bool> WaitForEventsOrKeepAlive(StreamTail tail, StreamPosition place, long written, CancellationToken over)
     {
         var rest = readers.Timeouts.BetweenPings - clock.GetElapsedTime(written);
         try
         {
-            await tail.Changed(place.Seq).WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, clock, over);
+            await tail.WaitForEventsAfter(place.Seq).WaitAsync(rest > TimeSpan.Zero ? rest : TimeSpan.Zero, clock, over);
             return true;
         }
         catch (TimeoutException)
@@ -173,16 +173,16 @@ internal sealed class EventStream(
         }
     }
 
-    private async Task<ImmutableArray<Frame>> LookUp(HttpContext http, Tail tail, long after, CancellationToken over)
+    private async Task<ImmutableArray<Frame>> ReadStoredEvents(HttpContext http, StreamTail tail, long after, CancellationToken over)
     {
-        await readers.MayLookUp(http, clock, over);
+        await readers.WaitForHistoryQuota(http, clock, over);
         try
         {
-            return await tail.Read(after, over);
+            return await tail.ReadStoredEvents(after, over);
         }
         finally
         {
-            http.Features.Get<RequestSlot>()?.Leave();
+            http.Features.Get<RequestSlot>()?.Release();
         }
     }
 

@@ -34,7 +34,7 @@ internal sealed record Frame(long Seq, string Type, byte[] Bytes, string? Key)
 internal readonly record struct StreamPosition(long Epoch, long Seq)
 {
     /// <summary>Parses the id of an event; null if it is invalid.</summary>
-    public static StreamPosition? Read(string? id) =>
+    public static StreamPosition? Parse(string? id) =>
         id?.Split('.') is [var epoch, var seq]
         && long.TryParse(epoch, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var since)
         && long.TryParse(seq, NumberStyles.None, CultureInfo.InvariantCulture, out var at)

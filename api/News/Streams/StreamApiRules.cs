@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Streams;
 
 internal static class StreamApiRules
 {
-    public static ApiRule Limits =>
+    public static ApiRule ConnectionLimits =>
         new(
             [
                 StreamOperations.StreamChanges,
@@ -20,7 +20,7 @@ internal static class StreamApiRules
             """
         );
 
-    public static ApiRule Resuming =>
+    public static ApiRule ResumingAndReconnecting =>
         new(
             [
                 StreamOperations.StreamChanges,

@@ -27,16 +27,16 @@ internal sealed class StreamEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var streams = routes.V1.MapGroup("").Under(Chapter);
-        streams.MapMethods("/changes/stream", Endpoints.Read, FollowChanges).Is(StreamOperations.StreamChanges).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/joint/stream", Endpoints.Read, FollowJoint).Is(StreamOperations.StreamJointFeed).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/all/stream", Endpoints.Read, FollowAll).Is(StreamOperations.StreamAllFeed).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.Read, FollowOf).Is(StreamOperations.StreamFeedOf).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.Read, FollowOfMembers).Is(StreamOperations.StreamFeedOfMembers)
-            .AnswersFile(MediaType);
+        var streams = routes.V1.MapGroup("").InChapter(Chapter);
+        streams.MapMethods("/changes/stream", Endpoints.ReadMethods, StreamChanges).WithOperation(StreamOperations.StreamChanges).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/joint/stream", Endpoints.ReadMethods, StreamJointFeed).WithOperation(StreamOperations.StreamJointFeed).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/all/stream", Endpoints.ReadMethods, StreamAllFeed).WithOperation(StreamOperations.StreamAllFeed).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.ReadMethods, StreamFeedByKindAndKey).WithOperation(StreamOperations.StreamFeedOf).ProducesFile(MediaType);
+        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.ReadMethods, StreamMembersOnlyFeed).WithOperation(StreamOperations.StreamFeedOfMembers)
+            .ProducesFile(MediaType);
     }
 
-    private static EventStream FollowChanges(
+    private static EventStream StreamChanges(
         StreamFilter filter,
         Tails tails,
         StreamLimiter readers,
@@ -45,19 +45,19 @@ internal sealed class StreamEndpoints : IEndpoints
         IHostApplicationLifetime lifetime
     ) => new(new(Feed: null, Language: null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
 
-    private static Task<IResult> FollowJoint(FeedStreamFilter filter, HttpContext http) =>
-        Follow(FeedId.Joint.Value, filter, http);
+    private static Task<IResult> StreamJointFeed(FeedStreamFilter filter, HttpContext http) =>
+        StreamFeedByName(FeedId.Joint.Value, filter, http);
 
-    private static Task<IResult> FollowAll(FeedStreamFilter filter, HttpContext http) =>
-        Follow(FeedId.All.Value, filter, http);
+    private static Task<IResult> StreamAllFeed(FeedStreamFilter filter, HttpContext http) =>
+        StreamFeedByName(FeedId.All.Value, filter, http);
 
-    private static Task<IResult> FollowOf(string kind, string key, FeedStreamFilter filter, HttpContext http) =>
-        Follow($"{kind}/{key}", filter, http);
+    private static Task<IResult> StreamFeedByKindAndKey(string kind, string key, FeedStreamFilter filter, HttpContext http) =>
+        StreamFeedByName($"{kind}/{key}", filter, http);
 
-    private static Task<IResult> FollowOfMembers(NetworkId id, FeedStreamFilter filter, HttpContext http) =>
-        Follow(FeedId.OfMembers(id).Value, filter, http);
+    private static Task<IResult> StreamMembersOnlyFeed(NetworkId id, FeedStreamFilter filter, HttpContext http) =>
+        StreamFeedByName(FeedId.OfMembers(id).Value, filter, http);
 
-    private static async Task<IResult> Follow(string name, FeedStreamFilter filter, HttpContext http)
+    private static async Task<IResult> StreamFeedByName(string name, FeedStreamFilter filter, HttpContext http)
     {
         var services = http.RequestServices;
         var grains = services.GetRequiredService<IGrainFactory>();
@@ -69,7 +69,7 @@ internal sealed class StreamEndpoints : IEndpoints
 
         Following following = new(feed, filter.Language, filter.From, [])
         {
-            IsAllowed = feed.MembersOf is null ? null : () => StillMayRead(feed, grains, http),
+            IsAllowed = feed.MembersOf is null ? null : () => CanStillRead(feed, grains, http),
         };
         return new EventStream(
             following,
@@ -82,7 +82,7 @@ internal sealed class StreamEndpoints : IEndpoints
     }
 
     /// <summary>Authenticates again, because the credential may have expired or have another role by now.</summary>
-    private static async Task<bool> StillMayRead(FeedId feed, IGrainFactory grains, HttpContext http)
+    private static async Task<bool> CanStillRead(FeedId feed, IGrainFactory grains, HttpContext http)
     {
         var credentials = http.RequestServices.GetRequiredService<Credentials>();
         var (caller, _) = await credentials.Authenticate(http.Request.Headers, http.RequestAborted);
@@ -93,7 +93,7 @@ internal sealed class StreamEndpoints : IEndpoints
 /// <summary>Reads the client's position in a stream.</summary>
 internal static class StreamPositions
 {
-    public static Problem Invalid { get; } =
+    public static Problem InvalidLastEventId { get; } =
         new(
             400,
             "stream.id_invalid",
@@ -103,21 +103,21 @@ internal static class StreamPositions
     /// <summary>
     /// The position from the header, which browsers send when they reconnect, or from the query, because they cannot set a header for the first request.
     /// </summary>
-    public static (StreamPosition? Place, Problem? Problem) Of(HttpContext http, QueryReader query)
+    public static (StreamPosition? Place, Problem? Problem) ReadFromRequest(HttpContext http, QueryReader query)
     {
-        var inQuery = query.Text("lastEventId");
+        var inQuery = query.ReadText("lastEventId");
         var id = http.Request.Headers["Last-Event-ID"] is [{ Length: > 0 } given] ? given : inQuery;
-        var place = StreamPosition.Read(id);
-        return (place, query.Problem ?? (id is not null && place is null ? Invalid : null));
+        var place = StreamPosition.Parse(id);
+        return (place, query.ProblemWithAllErrors ?? (id is not null && place is null ? InvalidLastEventId : null));
     }
 
-    public static void Document(EndpointBuilder builder)
+    public static void DocumentParameters(EndpointBuilder builder)
     {
-        builder.Takes(
+        builder.TakesQueryParameter(
             "lastEventId",
             "The id of the last event that you received. The header Last-Event-ID takes precedence. Without either, the stream starts now."
         );
-        builder.TakesField(
+        builder.TakesHeader(
             "Last-Event-ID",
             "The id of the last event that you received. Browsers send it when they reconnect."
         );
@@ -126,44 +126,44 @@ internal static class StreamPositions
 
 /// <summary>The filter and position of a stream of changes.</summary>
 internal sealed record StreamFilter(ImmutableArray<string> Types, StreamPosition? From, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public static ValueTask<StreamFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var types = query.Words("types", ChangeTypes.Known);
-        var (place, problem) = StreamPositions.Of(http, query);
+        var types = query.ReadListOf("types", ChangeTypes.Known);
+        var (place, problem) = StreamPositions.ReadFromRequest(http, query);
         return new(new StreamFilter(types, place, problem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesWords("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
-        StreamPositions.Document(builder);
+        builder.TakesListOf("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
+        StreamPositions.DocumentParameters(builder);
     }
 }
 
 /// <summary>The language and position of a stream of a feed.</summary>
 internal sealed record FeedStreamFilter(string? Language, StreamPosition? From, Problem? Problem)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public static ValueTask<FeedStreamFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var language = query.OneOf("lang", Languages.Known);
-        var (place, problem) = StreamPositions.Of(http, query);
+        var language = query.ReadOneOf("lang", Languages.Known);
+        var (place, problem) = StreamPositions.ReadFromRequest(http, query);
         return new(new FeedStreamFilter(Languages.Tag(language), place, problem));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesWord(
+        builder.TakesOneOf(
             "lang",
             "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
             Languages.Known
         );
-        StreamPositions.Document(builder);
+        StreamPositions.DocumentParameters(builder);
     }
 }

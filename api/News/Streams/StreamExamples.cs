@@ -9,12 +9,12 @@ namespace NetworkBackend.Api.Streams;
 /// <summary>Example event streams.</summary>
 internal sealed class StreamExamples : IExamples
 {
-    public string? Stream(Operation operation, Examples examples) =>
+    public string? StreamExampleFor(Operation operation, Examples examples) =>
         operation == StreamOperations.StreamChanges
-            ? Of("update.published", examples, typeof(ChangeListResponse))
-            : Of("entry", examples, typeof(FeedPageResponse));
+            ? BuildExampleStream("update.published", examples, typeof(ChangeListResponse))
+            : BuildExampleStream("entry", examples, typeof(FeedPageResponse));
 
     /// <summary>A stream with the first element of a list.</summary>
-    private static string Of(string type, Examples examples, Type list) =>
-        $"retry: 3000\nid: 0.41\n\nid: 0.42\n{Encoding.UTF8.GetString(Frame.From(42, type, examples.Of(list)!["items"]![0]!).Bytes)}\n";
+    private static string BuildExampleStream(string type, Examples examples, Type list) =>
+        $"retry: 3000\nid: 0.41\n\nid: 0.42\n{Encoding.UTF8.GetString(Frame.From(42, type, examples.ResponseExampleFor(list)!["items"]![0]!).Bytes)}\n";
 }

@@ -10,7 +10,7 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
 {
     private readonly ConcurrentDictionary<ClientKey, int> _readers = new();
 
-    public static Problem TooMany { get; } =
+    public static Problem TooManyStreams { get; } =
         new(
             429,
             "stream.too_many",
@@ -21,15 +21,15 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
         };
 
     /// <summary>The number of clients with open streams.</summary>
-    internal int Clients => _readers.Count;
+    internal int ClientCount => _readers.Count;
 
     /// <summary>The timeouts for slow clients.</summary>
     public ClientTimeouts Timeouts => options.Timeouts;
 
-    /// <summary>Reserves a stream for the client. Returns false if it has reached its limit. Release the stream with <see cref="Leave"/>.</summary>
-    public bool Enter(HttpContext http)
+    /// <summary>Reserves a stream for the client. Returns false if it has reached its limit. Release the stream with <see cref="ReleaseStream"/>.</summary>
+    public bool TryReserveStream(HttpContext http)
     {
-        var client = Of(http);
+        var client = ClientKeyOf(http);
         if (
             options.StreamsPerClient == 0
             || _readers.AddOrUpdate(client, 1, (_, number) => number + 1) <= options.StreamsPerClient
@@ -38,13 +38,13 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
             return true;
         }
 
-        Leave(http);
+        ReleaseStream(http);
         return false;
     }
 
-    public void Leave(HttpContext http)
+    public void ReleaseStream(HttpContext http)
     {
-        var client = Of(http);
+        var client = ClientKeyOf(http);
         if (options.StreamsPerClient > 0 && _readers.AddOrUpdate(client, 0, (_, number) => number - 1) <= 0)
         {
             _readers.TryRemove(KeyValuePair.Create(client, 0));
@@ -55,20 +55,20 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
     /// Waits until the client may read events that are no longer in memory. Each read counts towards the rate limit like a page of a list, and takes a request
     /// slot, which the caller must release. This prevents clients from reading the whole history repeatedly at the cost of one request.
     /// </summary>
-    public async Task MayLookUp(HttpContext http, TimeProvider clock, CancellationToken over)
+    public async Task WaitForHistoryQuota(HttpContext http, TimeProvider clock, CancellationToken over)
     {
-        while (limits.Take(Of(http), RateLimitKind.Read, RequestCosts.Page) is > 0 and var seconds)
+        while (limits.TakeTokens(ClientKeyOf(http), RateLimitKind.Read, RequestCosts.Page) is > 0 and var seconds)
         {
             // The delay of Retry-After: the response has begun, so it can no longer be a 429. Ends when the quota allows a page, or the client disconnects.
             await Task.Delay(TimeSpan.FromSeconds(seconds), clock, over);
         }
 
-        while (http.Features.Get<RequestSlot>() is { } place && !await place.Return())
+        while (http.Features.Get<RequestSlot>() is { } place && !await place.TryReacquire())
         {
             // The gateway is overloaded, and the response has begun, so it can no longer be a 503. Ends when a slot is free, or the client disconnects.
             await Task.Delay(TimeSpan.FromSeconds(1), clock, over);
         }
     }
 
-    private static ClientKey Of(HttpContext http) => RateLimits.Of(http, http.Caller());
+    private static ClientKey ClientKeyOf(HttpContext http) => RateLimits.ClientKeyOf(http, http.Caller());
 }

@@ -6,12 +6,12 @@ using NetworkBackend.Feeds;
 namespace NetworkBackend.Api.Streams;
 
 /// <summary>The streams that clients of this gateway follow. Each exists once, while it has clients.</summary>
-internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleton
+internal sealed class Tails(IGrainFactory grains, ILogger<StreamTail> log) : ISingleton
 {
-    private readonly Dictionary<(FeedId? Feed, string? Language), Tail> _tails = [];
+    private readonly Dictionary<(FeedId? Feed, string? Language), StreamTail> _tails = [];
 
-    /// <summary>The events of a feed in a language, or of all public changes. The caller must call <see cref="Leave"/> afterwards.</summary>
-    public Tail Join(FeedId? feed, string? language)
+    /// <summary>The events of a feed in a language, or of all public changes. The caller must call <see cref="Unsubscribe"/> afterwards.</summary>
+    public StreamTail Subscribe(FeedId? feed, string? language)
     {
         lock (_tails)
         {
@@ -19,20 +19,20 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
             {
                 tail = feed is { } feedId ? new FeedTail(feedId, language, grains, log) : new ChangeTail(grains, log);
                 _tails.Add((feed, language), tail);
-                tail.Begin();
+                tail.StartReading();
             }
 
-            tail.Readers++;
+            tail.ClientCount++;
             return tail;
         }
     }
 
-    public void Leave(FeedId? feed, string? language)
+    public void Unsubscribe(FeedId? feed, string? language)
     {
         lock (_tails)
         {
             var tail = _tails[(feed, language)];
-            if (--tail.Readers == 0)
+            if (--tail.ClientCount == 0)
             {
                 _tails.Remove((feed, language));
                 tail.Dispose();
@@ -40,13 +40,13 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
         }
     }
 
-    private sealed class ChangeTail(IGrainFactory grains, ILogger<Tail> log) : Tail(log)
+    private sealed class ChangeTail(IGrainFactory grains, ILogger<StreamTail> log) : StreamTail(log)
     {
         private static readonly TimeSpan pollInterval = TimeSpan.FromMilliseconds(250);
 
-        public override Task<long> End(CancellationToken cancellation) => grains.ChangeQueries.Last(cancellation);
+        public override Task<long> GetLastStoredSequence(CancellationToken cancellation) => grains.ChangeQueries.Last(cancellation);
 
-        public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation) =>
+        public override async Task<ImmutableArray<Frame>> ReadStoredEvents(long after, CancellationToken cancellation) =>
             [
                 .. (await grains.ChangeQueries.After(after, [], Batch, cancellation)).Select(it =>
                     Frame.From(it.Seq, it.Type, ChangeResponse.From(it))
@@ -54,23 +54,23 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
             ];
 
         /// <summary>Polls for changes, because any silo can write them without a signal. One poll serves all clients, and it ends with the last one.</summary>
-        protected override Task Wait(CancellationToken cancellation) => Task.Delay(pollInterval, cancellation);
+        protected override Task WaitForNewEvents(CancellationToken cancellation) => Task.Delay(pollInterval, cancellation);
     }
 
-    private sealed class FeedTail(FeedId feed, string? language, IGrainFactory grains, ILogger<Tail> log) : Tail(log)
+    private sealed class FeedTail(FeedId feed, string? language, IGrainFactory grains, ILogger<StreamTail> log) : StreamTail(log)
     {
         private long _version = -1;
 
-        public override async Task<long> End(CancellationToken cancellation) =>
+        public override async Task<long> GetLastStoredSequence(CancellationToken cancellation) =>
             (await grains.Feed(feed).Window(cancellation)).Version;
 
-        public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation)
+        public override async Task<ImmutableArray<Frame>> ReadStoredEvents(long after, CancellationToken cancellation)
         {
             var changes = await grains.FeedQueries.Changed(feed, after, Batch, cancellation);
             return [.. changes.Select(it => it.IsAway ? RemovalFrame(it.Entry) : EntryFrame(it.Entry))];
         }
 
-        protected override async Task Wait(CancellationToken cancellation)
+        protected override async Task WaitForNewEvents(CancellationToken cancellation)
         {
             var window = await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation);
             _version = window?.Version ?? _version;

@@ -25,12 +25,12 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/external-updates").Under(Chapter);
+        var group = routes.V1.MapGroup("/external-updates").InChapter(Chapter);
         var posts = group.MapGroup("/{owner}").AddEndpointFilter(DecodeExternalId);
-        posts.MapPut("/{externalId}", Put).Is(ExternalUpdateOperations.Put);
-        posts.MapMethods("/{externalId}", Endpoints.Read, Get).Is(ExternalUpdateOperations.Get);
-        posts.MapDelete("/{externalId}", Delete).Is(ExternalUpdateOperations.Delete);
-        group.MapMethods("/{owner}", Endpoints.Read, List).Is(ExternalUpdateOperations.List);
+        posts.MapPut("/{externalId}", Put).WithOperation(ExternalUpdateOperations.Put);
+        posts.MapMethods("/{externalId}", Endpoints.ReadMethods, Get).WithOperation(ExternalUpdateOperations.Get);
+        posts.MapDelete("/{externalId}", Delete).WithOperation(ExternalUpdateOperations.Delete);
+        group.MapMethods("/{owner}", Endpoints.ReadMethods, List).WithOperation(ExternalUpdateOperations.List);
     }
 
     private static async Task<ApiResult<UpdateResponse>> Put(
@@ -49,14 +49,14 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
 
         var post = write.Body.ToPost(owner, externalId) with
         {
-            Conflicting = SentPictures.ConflictIn(write.Body, http),
+            Conflicting = PictureFieldConflicts.FindConflictInRequest(write.Body, http),
         };
-        if (post.Conflicting is null && SentPictures.Disagree(write.Body))
+        if (post.Conflicting is null && PictureFieldConflicts.HasMismatch(write.Body))
         {
-            return SentPictures.Disagreement;
+            return PictureFieldConflicts.MismatchProblem;
         }
 
-        var update = await Find(owner, externalId, grains, cancellation);
+        var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
         var outcome = await grains.Intake(owner).Mirror(write.Command, update, post, cancellation);
         var result = outcome.ToResult(it => ResponseOf(it, externalId), UpdateResponse.Full);
         if (outcome.Value is { Result: MirrorResult.Created } created)
@@ -78,7 +78,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var update = await Find(owner, externalId, grains, cancellation);
+        var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
         var outcome = await grains.Intake(owner).GetExternal(caller, update, cancellation);
         return outcome.ToResult(it => ResponseOf(it, externalId));
     }
@@ -91,9 +91,9 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var update = await Find(owner, externalId, grains, cancellation);
+        var update = await DeriveUpdateId(owner, externalId, grains, cancellation);
         var outcome = await grains.Intake(owner).WithdrawAtSource(write.Command, update, cancellation);
-        return outcome.ToResult(_ => NoContent.It);
+        return outcome.ToResult(_ => NoContent.Instance);
     }
 
     private static async Task<ApiResult<ListResponse<ExternalUpdateSummaryResponse>>> List(
@@ -105,7 +105,7 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     )
     {
         var found = await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
-        return found.ToResult(all => page.Of(all, it => it.Id.Value, SummaryOf));
+        return found.ToResult(all => page.ToListResponse(all, it => it.Id.Value, SummaryOf));
     }
 
     /// <summary>The external id is the second parameter of each handler.</summary>
@@ -114,11 +114,11 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         EndpointFilterDelegate next
     )
     {
-        call.Arguments[1] = ExternalIdPath.IdOf(call.HttpContext);
+        call.Arguments[1] = ExternalIdPath.ExternalIdInRawPath(call.HttpContext);
         return next(call);
     }
 
-    private static async Task<UpdateId> Find(
+    private static async Task<UpdateId> DeriveUpdateId(
         OrganisationId owner,
         string externalId,
         IGrainFactory grains,
@@ -128,16 +128,16 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) =>
         UpdateResponse.From(external.Update) with
         {
-            State = StateOf(external.Update.State),
+            State = ApiStateOf(external.Update.State),
             ExternalId = externalId,
             Locked = external.IsLocked,
             Result = external.Result,
         };
 
     private static ExternalUpdateSummaryResponse SummaryOf(ExternalUpdateSummary summary) =>
-        new(summary.ExternalId, summary.Id, StateOf(summary.State), summary.IsLocked);
+        new(summary.ExternalId, summary.Id, ApiStateOf(summary.State), summary.IsLocked);
 
     /// <summary>Only the desk knows deleted drafts.</summary>
-    private static UpdateState StateOf(UpdateState state) =>
+    private static UpdateState ApiStateOf(UpdateState state) =>
         state == UpdateState.Deleted ? UpdateState.Withdrawn : state;
 }

@@ -9,18 +9,18 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class ExternalUpdateOperations
 {
-    private static readonly Access editors = Access.Of(Role.Editor, "the update's owner");
+    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the update's owner");
 
-    public static Operation Put { get; } = Operation.Write(
+    public static Operation Put { get; } = Operation.CreateWrite(
         "putExternalUpdate", "Creates or corrects an update from a post of your website.", "updates.write", 201)
-        .For(editors) with { MayBeThere = true, MayBeGone = true };
-    public static Operation Get { get; } = Operation.Read(
-        "getExternalUpdate", "Returns an update by your id for the post.", "updates.write").For(editors);
-    public static Operation List { get; } = Operation.Read(
+        .WithAccess(editors) with { MayBeThere = true, MayBeGone = true };
+    public static Operation Get { get; } = Operation.CreateRead(
+        "getExternalUpdate", "Returns an update by your id for the post.", "updates.write").WithAccess(editors);
+    public static Operation List { get; } = Operation.CreateRead(
         "listExternalUpdates", "Lists the posts that were sent for an owner, except erased ones.", "updates.write")
-        .For(editors) with { Cost = RequestCosts.Page };
-    public static Operation Delete { get; } = Operation.Write(
-        "deleteExternalUpdate", "Withdraws an update until you send the post again.", "updates.publish", 204).For(editors);
+        .WithAccess(editors) with { Cost = RequestCosts.Page };
+    public static Operation Delete { get; } = Operation.CreateWrite(
+        "deleteExternalUpdate", "Withdraws an update until you send the post again.", "updates.publish", 204).WithAccess(editors);
 
     public static ApiRule Mirroring => new([Put], """
         Send every post as often as you like, without `If-Match` or `Idempotency-Key`. `result` says what happened. The

@@ -24,11 +24,11 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
     public ExternalPost ToPost(OrganisationId owner, string externalId) =>
         new(
             externalId,
-            DraftOf(owner, Texts) with
+            ToDraftWith(owner, Texts) with
             {
                 Publish = Publish ?? true,
             },
-            UpdatePatch.KindOf(NewContent),
+            UpdatePatch.ChangeKindOf(NewContent),
             EraseEarlier
         );
 }

@@ -14,7 +14,7 @@ internal sealed class OriginalDateAttribute : RegularExpressionAttribute
         : base(Form) => ErrorMessage = "must be a date, e.g. 2021-05-17, or a time, e.g. 2021-05-17T12:00:00+02:00";
 
     /// <summary>An hour that came twice is not refused: nobody could say which it was, and it only sorts old news.</summary>
-    public static DateTimeOffset? Read(string? text)
+    public static DateTimeOffset? Parse(string? text)
     {
         // WordPress and SQL write a space before the time.
         text = text?.Replace(' ', 'T');
@@ -27,5 +27,5 @@ internal sealed class OriginalDateAttribute : RegularExpressionAttribute
     }
 
     public override bool IsValid(object? value) =>
-        base.IsValid(value) && (value is "" || Read(value as string) is not null);
+        base.IsValid(value) && (value is "" || Parse(value as string) is not null);
 }

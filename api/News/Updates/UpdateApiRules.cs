@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class UpdateApiRules
 {
-    public static ApiRule ChangeKind =>
+    public static ApiRule RequiringAChangeKind =>
         new(
             [UpdateOperations.ReviseUpdate],
             """
@@ -15,7 +15,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Consent =>
+    public static ApiRule ConsentTransitions =>
         new(
             [UpdateOperations.AnswerInvitation],
             """
@@ -35,7 +35,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Copy =>
+    public static ApiRule CopyingAnUpdate =>
         new(
             [UpdateOperations.DraftUpdate],
             """
@@ -45,7 +45,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Deleting =>
+    public static ApiRule DeletingADraft =>
         new(
             [UpdateOperations.DeleteDraft],
             """
@@ -55,7 +55,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule EmptyBody =>
+    public static ApiRule AllowingOrRefusingEmptyBodies =>
         new(
             [UpdateOperations.DraftUpdate, UpdateOperations.ReviseUpdate],
             """
@@ -64,7 +64,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Languages =>
+    public static ApiRule LangAndLanguageParameters =>
         new(
             [UpdateOperations.ListUpdates],
             """
@@ -73,7 +73,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Order =>
+    public static ApiRule SortOrder =>
         new(
             [UpdateOperations.ListUpdates],
             """
@@ -82,7 +82,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Reading =>
+    public static ApiRule MarkingAnswersAsRead =>
         new(
             [UpdateOperations.ReadAnswers],
             """
@@ -91,7 +91,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule History =>
+    public static ApiRule RevisionHistory =>
         new(
             [UpdateOperations.ListRevisions, UpdateOperations.GetRevision],
             """
@@ -100,7 +100,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Redaction =>
+    public static ApiRule RedactionLimitsAndEffects =>
         new(
             [UpdateOperations.RedactUpdate],
             """
@@ -113,7 +113,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Reuse =>
+    public static ApiRule ReusingAText =>
         new(
             [UpdateOperations.DraftUpdate, ConsultationOperations.PutSection],
             """
@@ -123,7 +123,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Schedule =>
+    public static ApiRule ScheduledPublishing =>
         new(
             [UpdateOperations.ScheduleUpdate],
             """
@@ -132,7 +132,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Withdrawing =>
+    public static ApiRule WithdrawingAgainReplacesReason =>
         new(
             [UpdateOperations.WithdrawUpdate],
             """
@@ -140,7 +140,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Announcements =>
+    public static ApiRule ActivityAndConsultationAnnouncements =>
         new(
             [UpdateOperations.GetUpdate],
             """
@@ -149,7 +149,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Pictures =>
+    public static ApiRule PictureAndPicturesFields =>
         new(
             [UpdateOperations.ReviseUpdate],
             """
@@ -162,7 +162,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule AskingAgain =>
+    public static ApiRule InvitingAgain =>
         new(
             [UpdateOperations.ReviseUpdate],
             """
@@ -171,7 +171,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Audience =>
+    public static ApiRule ChangingTheAudience =>
         new(
             [UpdateOperations.ReviseUpdate],
             """
@@ -181,7 +181,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule Scopes =>
+    public static ApiRule PermissionsByKeyScope =>
         new(
             [UpdateOperations.DraftUpdate],
             """
@@ -204,7 +204,7 @@ internal static class UpdateApiRules
             """
         );
 
-    public static ApiRule MemberOrganisations =>
+    public static ApiRule MembersAsPublishersAndOwners =>
         new(
             [UpdateOperations.DraftUpdate],
             """

@@ -66,14 +66,14 @@ internal abstract record UpdateContentRequest
     [OriginalDate]
     public string? OriginalDate { get; init; }
 
-    protected UpdateDraft DraftOf(OrganisationId owner, ImmutableArray<TextRecord> texts)
+    protected UpdateDraft ToDraftWith(OrganisationId owner, ImmutableArray<TextRecord> texts)
     {
         UpdateContent content = new([.. texts.Select(it => it.ToText())], Topics, Tags, Networks, Audience)
         {
             Media = [.. Media.Select(it => it.ToLink())],
             Material = Material?.ToMaterial(),
             OriginalUrl = OriginalUrl is "" ? null : OriginalUrl,
-            OriginalDate = OriginalDateAttribute.Read(OriginalDate),
+            OriginalDate = OriginalDateAttribute.Parse(OriginalDate),
         };
         content = content.WithPictures(Pictures.Select(it => it.ToPicture())).WithLead(Picture).WithByline(Byline);
         return new(owner, content, InviteCentres) { Files = Files, InviteMembers = InviteMembers };

@@ -19,42 +19,42 @@ internal sealed class UpdateEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Updates", "News that a centre or member owns. Others can accept an invitation to co-publish it.");
 
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<UpdateView>(5, UpdateView.Changes, UpdateResponse.From);
 
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/updates").Under(Chapter);
-        group.MapPost("", Draft).Is(UpdateOperations.DraftUpdate);
-        group.MapMethods("", Endpoints.Read, List).Is(UpdateOperations.ListUpdates);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(UpdateOperations.GetUpdate);
-        group.MapPatch("/{id}", Revise).Is(UpdateOperations.ReviseUpdate);
-        group.MapPut("/{id}/texts/{language}", PutText).Is(UpdateOperations.PutUpdateText);
-        group.MapDelete("/{id}", DeleteDraft).Is(UpdateOperations.DeleteDraft);
-        group.MapMethods("/{id}/revisions", Endpoints.Read, Revisions).Is(UpdateOperations.ListRevisions);
-        group.MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.Read, Revision).Is(UpdateOperations.GetRevision);
-        group.MapPost("/{id}/publish", Publish).Is(UpdateOperations.PublishUpdate);
-        group.MapPut("/{id}/schedule", Schedule).Is(UpdateOperations.ScheduleUpdate);
-        group.MapDelete("/{id}/schedule", Unschedule).Is(UpdateOperations.UnscheduleUpdate);
-        group.MapPost("/{id}/withdraw", Withdraw).Is(UpdateOperations.WithdrawUpdate);
-        group.MapPost("/{id}/merge", Merge).Is(UpdateOperations.MergeUpdate);
-        group.MapPost("/{id}/redactions", Redact).Is(UpdateOperations.RedactUpdate);
-        group.MapPost("/{id}/consents/{centre}", Answer).Is(UpdateOperations.AnswerInvitation);
-        group.MapDelete("/{id}/consents/{centre}", TakeBack).Is(UpdateOperations.TakeBackInvitation);
-        group.MapDelete("/{id}/consents/{centre}/comment", RedactAnswer).Is(UpdateOperations.RedactAnswer);
-        group.MapPost("/{id}/consents/{centre}/read", ReadAnswers).Is(UpdateOperations.ReadAnswers);
+        var group = routes.V1.MapGroup("/updates").InChapter(Chapter);
+        group.MapPost("", CreateDraftOrPublish).WithOperation(UpdateOperations.DraftUpdate);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(UpdateOperations.ListUpdates);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(UpdateOperations.GetUpdate);
+        group.MapPatch("/{id}", Revise).WithOperation(UpdateOperations.ReviseUpdate);
+        group.MapPut("/{id}/texts/{language}", PutText).WithOperation(UpdateOperations.PutUpdateText);
+        group.MapDelete("/{id}", DeleteDraft).WithOperation(UpdateOperations.DeleteDraft);
+        group.MapMethods("/{id}/revisions", Endpoints.ReadMethods, ListRevisions).WithOperation(UpdateOperations.ListRevisions);
+        group.MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.ReadMethods, GetRevision).WithOperation(UpdateOperations.GetRevision);
+        group.MapPost("/{id}/publish", Publish).WithOperation(UpdateOperations.PublishUpdate);
+        group.MapPut("/{id}/schedule", Schedule).WithOperation(UpdateOperations.ScheduleUpdate);
+        group.MapDelete("/{id}/schedule", Unschedule).WithOperation(UpdateOperations.UnscheduleUpdate);
+        group.MapPost("/{id}/withdraw", Withdraw).WithOperation(UpdateOperations.WithdrawUpdate);
+        group.MapPost("/{id}/merge", MergeIntoOtherUpdate).WithOperation(UpdateOperations.MergeUpdate);
+        group.MapPost("/{id}/redactions", Redact).WithOperation(UpdateOperations.RedactUpdate);
+        group.MapPost("/{id}/consents/{centre}", AnswerInvitation).WithOperation(UpdateOperations.AnswerInvitation);
+        group.MapDelete("/{id}/consents/{centre}", TakeBackInvitation).WithOperation(UpdateOperations.TakeBackInvitation);
+        group.MapDelete("/{id}/consents/{centre}/comment", RedactInvitationComments).WithOperation(UpdateOperations.RedactAnswer);
+        group.MapPost("/{id}/consents/{centre}/read", MarkAnswersAsRead).WithOperation(UpdateOperations.ReadAnswers);
     }
 
-    private static async Task<ApiResult<UpdateResponse>> Draft(
+    private static async Task<ApiResult<UpdateResponse>> CreateDraftOrPublish(
         Write<UpdateRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (SentPictures.Disagree(write.Body))
+        if (PictureFieldConflicts.HasMismatch(write.Body))
         {
-            return SentPictures.Disagreement;
+            return PictureFieldConflicts.MismatchProblem;
         }
 
         if (write.Body is { Publish: true, PublishAt: not null })
@@ -62,18 +62,18 @@ internal sealed class UpdateEndpoints : IEndpoints
             return UpdateRequest.PublishedAndScheduled;
         }
 
-        if (write.Body.PublishAt is not null && !UpdateOperations.ScheduleUpdate.IsWithin(write.Command.By))
+        if (write.Body.PublishAt is not null && !UpdateOperations.ScheduleUpdate.IsWithinScopesOf(write.Command.By))
         {
             return UpdateRequest.ScheduleOutOfScope;
         }
 
-        if (write.Body.Publish && !UpdateOperations.PublishUpdate.IsWithin(write.Command.By))
+        if (write.Body.Publish && !UpdateOperations.PublishUpdate.IsWithinScopesOf(write.Command.By))
         {
             return UpdateRequest.PublishOutOfScope;
         }
 
         var id = write.DeriveId<UpdateId>("upd");
-        return Changed(
+        return ToUpdateResult(
             await grains.Update(id).Draft(write.Command, write.Body.ToDraft(), cancellation),
             StatusCodes.Status201Created
         ) with
@@ -90,7 +90,7 @@ internal sealed class UpdateEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (await contexts.UnknownLocation(filter.Filter.Selection, http) is { } problem)
+        if (await contexts.CheckLocationExists(filter.Filter.Selection, http) is { } problem)
         {
             return problem;
         }
@@ -102,7 +102,7 @@ internal sealed class UpdateEndpoints : IEndpoints
             filter.Page.Fetch,
             http.RequestAborted
         );
-        return filter.Page.Of(found, UpdateListFilter.Key, it => UpdateSummaryResponse.From(filter.InLanguage(it)));
+        return filter.Page.ToListResponse(found, UpdateListFilter.CursorKeyOf, it => UpdateSummaryResponse.From(filter.WithRequestedLanguageFirst(it)));
     }
 
     private static async Task<ApiResult<UpdateResponse>> Get(
@@ -121,8 +121,8 @@ internal sealed class UpdateEndpoints : IEndpoints
     )
     {
         var change = write.Body.ToChange();
-        change = change with { Conflicting = SentPictures.ConflictIn(change, http) };
-        return Changed(await grains.Update(id).Revise(write.Command, change, cancellation));
+        change = change with { Conflicting = PictureFieldConflicts.FindConflictInRequest(change, http) };
+        return ToUpdateResult(await grains.Update(id).Revise(write.Command, change, cancellation));
     }
 
     /// <summary>Replaces the text in one language. The other languages come from the version that the edit is based on; a concurrent edit is refused.</summary>
@@ -147,9 +147,9 @@ internal sealed class UpdateEndpoints : IEndpoints
         var command = write.Command with { Expected = write.Command.Expected ?? found.Value.Version };
         UpdateChange change = new(texts, Topics: null, Tags: null, Networks: null, Invite: null)
         {
-            Kind = UpdatePatch.KindOf(write.Body.NewContent),
+            Kind = UpdatePatch.ChangeKindOf(write.Body.NewContent),
         };
-        return Changed(await grains.Update(id).Revise(command, change, cancellation));
+        return ToUpdateResult(await grains.Update(id).Revise(command, change, cancellation));
     }
 
     /// <summary>Erases an update that was never published.</summary>
@@ -177,22 +177,22 @@ internal sealed class UpdateEndpoints : IEndpoints
 
         if (found.Value.Published is not null)
         {
-            return WasPublished;
+            return PublishedUpdateNotDeletable;
         }
 
         var command = write.Command with { Expected = write.Command.Expected ?? found.Value.Version };
         var outcome = await update.Erase(command, "Deleted before it was published.", cancellation);
-        return outcome.ToResult(_ => NoContent.It);
+        return outcome.ToResult(_ => NoContent.Instance);
     }
 
-    private static Problem WasPublished { get; } =
+    private static Problem PublishedUpdateNotDeletable { get; } =
         new(
             409,
             "update.was_published",
             "Only updates that were never published can be deleted. Withdraw this one instead, so that copies elsewhere are removed too."
         );
 
-    private static async Task<ApiResult<ListResponse<RevisionSummaryResponse>>> Revisions(
+    private static async Task<ApiResult<ListResponse<RevisionSummaryResponse>>> ListRevisions(
         UpdateId id,
         Page page,
         Caller caller,
@@ -211,14 +211,14 @@ internal sealed class UpdateEndpoints : IEndpoints
             return outcome.Refusal.ToProblem();
         }
 
-        return page.Of(
+        return page.ToListResponse(
             outcome.Value,
             revision => revision.Number.ToString(CultureInfo.InvariantCulture),
             RevisionSummaryResponse.From
         );
     }
 
-    private static async Task<ApiResult<RevisionResponse>> Revision(
+    private static async Task<ApiResult<RevisionResponse>> GetRevision(
         UpdateId id,
         int number,
         Caller caller,
@@ -231,81 +231,81 @@ internal sealed class UpdateEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Publish(write.Command, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Publish(write.Command, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Schedule(
         UpdateId id,
         Write<ScheduleRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Schedule(write.Command, write.Body.ToMoment(), cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Schedule(write.Command, write.Body.ToMoment(), cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Unschedule(
         UpdateId id,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Unschedule(write.Command, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Unschedule(write.Command, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Withdraw(
         UpdateId id,
         Write<WithdrawRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Withdraw(write.Command, write.Body.Reason, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Withdraw(write.Command, write.Body.Reason, cancellation));
 
-    private static async Task<ApiResult<UpdateResponse>> Merge(
+    private static async Task<ApiResult<UpdateResponse>> MergeIntoOtherUpdate(
         UpdateId id,
         Write<MergeRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Merge(write.Command, write.Body.Into, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Merge(write.Command, write.Body.Into, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Redact(
         UpdateId id,
         Write<RedactRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Redact(write.Command, write.Body.ToRedaction(), cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Redact(write.Command, write.Body.ToRedaction(), cancellation));
 
-    private static async Task<ApiResult<UpdateResponse>> Answer(
+    private static async Task<ApiResult<UpdateResponse>> AnswerInvitation(
         UpdateId id,
         OrganisationId centre,
         Write<ConsentRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Changed(
+        ToUpdateResult(
             await grains
                 .Update(id)
                 .Answer(write.Command, new(centre, write.Body.Answer, write.Body.Comment), cancellation)
         );
 
-    private static async Task<ApiResult<UpdateResponse>> TakeBack(
+    private static async Task<ApiResult<UpdateResponse>> TakeBackInvitation(
         UpdateId id,
         OrganisationId centre,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).TakeBack(write.Command, centre, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).TakeBack(write.Command, centre, cancellation));
 
-    private static async Task<ApiResult<UpdateResponse>> RedactAnswer(
+    private static async Task<ApiResult<UpdateResponse>> RedactInvitationComments(
         UpdateId id,
         OrganisationId centre,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).RedactComments(write.Command, centre, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).RedactComments(write.Command, centre, cancellation));
 
-    private static async Task<ApiResult<UpdateResponse>> ReadAnswers(
+    private static async Task<ApiResult<UpdateResponse>> MarkAnswersAsRead(
         UpdateId id,
         OrganisationId centre,
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => Changed(await grains.Update(id).Read(write.Command, centre, cancellation));
+    ) => ToUpdateResult(await grains.Update(id).Read(write.Command, centre, cancellation));
 
-    private static ApiResult<UpdateResponse> Changed(
+    private static ApiResult<UpdateResponse> ToUpdateResult(
         Outcome<UpdateView> outcome,
         int status = StatusCodes.Status200OK
     ) => outcome.ToResult(UpdateResponse.From, UpdateResponse.Full) with { Status = status };

@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Updates;
 
 /// <summary>The filter and page of a list of updates.</summary>
 internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCursor? Before)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = SelectionRules.News with
@@ -29,57 +29,57 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
     {
         var query = new QueryReader(http);
         var filter = new UpdateFilter(
-            query.Id<OrganisationId>("owner"),
+            query.ReadId<OrganisationId>("owner"),
             Centre: null,
             Network: null,
             Topic: null,
             Tag: null,
-            query.Word<UpdateState>("state"),
+            query.ReadEnum<UpdateState>("state"),
             From: null,
             To: null
         )
         {
-            Selection = query.Selection(rules),
-            IsMaterial = query.Word<YesOrNo>("isMaterial") == YesOrNo.True,
-            Material = query.Word<MaterialKind>("material"),
-            Language = query.Text("language", 64),
+            Selection = query.ReadSelection(rules),
+            IsMaterial = query.ReadEnum<BooleanParameter>("isMaterial") == BooleanParameter.True,
+            Material = query.ReadEnum<MaterialKind>("material"),
+            Language = query.ReadText("language", 64),
         };
-        var page = query.Page();
-        return new(new UpdateListFilter(filter, page, Place(page.After)));
+        var page = query.ReadPage();
+        return new(new UpdateListFilter(filter, page, ParseCursor(page.After)));
     }
 
     /// <summary>An update's sort key, for cursors.</summary>
-    public static string Key(UpdateSummary summary) =>
-        TimeKey.Write(summary.Update.Published ?? summary.Update.Created, summary.Update.Id.Value);
+    public static string CursorKeyOf(UpdateSummary summary) =>
+        TimeCursorKey.Format(summary.Update.Published ?? summary.Update.Created, summary.Update.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("owner", "Only updates that this centre owns.", typeof(OrganisationId));
-        builder.TakesSelection(
+        builder.TakesQueryParameter("owner", "Only updates that this centre owns.", typeof(OrganisationId));
+        builder.DocumentSelectionAndEnableCache(
             rules,
             "first publication, or else creation",
             ("centre", "An update is of all that publish it."),
             ("kind", "Only materials have a kind."),
             ("lang", "That text comes first.")
         );
-        builder.Takes("isMaterial", "true for materials only.", typeof(YesOrNo));
-        builder.Takes("material", "Only materials of this kind.", typeof(MaterialKind));
-        builder.Takes(
+        builder.TakesQueryParameter("isMaterial", "true for materials only.", typeof(BooleanParameter));
+        builder.TakesQueryParameter("material", "Only materials of this kind.", typeof(MaterialKind));
+        builder.TakesQueryParameter(
             "language",
             "Only materials with a text in this language. To choose the text of any update, use `lang`.",
             most: 64
         );
-        builder.Takes("state", "Only updates in this state.", typeof(UpdateState));
-        builder.TakesPage();
+        builder.TakesQueryParameter("state", "Only updates in this state.", typeof(UpdateState));
+        builder.TakesPagination();
     }
 
     /// <summary>An update with the requested text first.</summary>
-    public UpdateSummary InLanguage(UpdateSummary update) =>
+    public UpdateSummary WithRequestedLanguageFirst(UpdateSummary update) =>
         update with
         {
             Texts = Languages.BestFirst(update.Texts, Filter.Selection.Language, it => it.Language),
         };
 
-    private static UpdateCursor? Place(string? key) =>
-        TimeKey.Read<UpdateId>(key) is { } place ? new(place.Time, place.Id) : null;
+    private static UpdateCursor? ParseCursor(string? key) =>
+        TimeCursorKey.Parse<UpdateId>(key) is { } place ? new(place.Time, place.Id) : null;
 }

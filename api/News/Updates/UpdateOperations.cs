@@ -7,52 +7,52 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class UpdateOperations
 {
-    private static readonly Access editors = Access.Of(Role.Editor, "the update's owner");
-    private static readonly Access editorsOfInvited = Access.Of(Role.Editor, "the centre that was invited");
+    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the update's owner");
+    private static readonly Access editorsOfInvited = Access.RoleInOrganisation(Role.Editor, "the centre that was invited");
 
-    public static Operation DraftUpdate { get; } = Operation.Write(
-        "draftUpdate", "Creates an update as a draft, or published at once, and invites centres to co-publish it.", "updates.write", 201).For(editors)
+    public static Operation DraftUpdate { get; } = Operation.CreateWrite(
+        "draftUpdate", "Creates an update as a draft, or published at once, and invites centres to co-publish it.", "updates.write", 201).WithAccess(editors)
         with { MayBeMissing = true };
-    public static Operation ListUpdates { get; } = Operation.Read(
+    public static Operation ListUpdates { get; } = Operation.CreateRead(
         "listUpdates", "Lists the updates that the caller may see, newest first.")
         with { Cost = RequestCosts.Page, PermissionForMore = UpdatePermissions.Read };
-    public static Operation GetUpdate { get; } = Operation.Read("getUpdate", "Returns an update.")
+    public static Operation GetUpdate { get; } = Operation.CreateRead("getUpdate", "Returns an update.")
         with { MayBeGone = true, PermissionForMore = UpdatePermissions.Read };
-    public static Operation ListRevisions { get; } = Operation.Read(
+    public static Operation ListRevisions { get; } = Operation.CreateRead(
         "listRevisions", "Lists an update's revisions, oldest first.")
         with { MayBeGone = true, Cost = RequestCosts.Page, PermissionForMore = UpdatePermissions.Read };
-    public static Operation GetRevision { get; } = Operation.Read("getRevision", "Returns a revision of an update, with its texts.")
+    public static Operation GetRevision { get; } = Operation.CreateRead("getRevision", "Returns a revision of an update, with its texts.")
         with { MayBeGone = true, PermissionForMore = UpdatePermissions.Read };
-    public static Operation ReviseUpdate { get; } = Operation.Change(
-        "reviseUpdate", "Changes an update, or invites more centres.", "updates.write").For(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation PutUpdateText { get; } = Operation.Change(
-        "putUpdateText", "Changes an update's text in one language.", "updates.write").For(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation DeleteDraft { get; } = Operation.Change(
-        "deleteDraft", "Deletes an update that was never published, with all its revisions.", "updates.write", 204).For(editors) with { MayBeGone = true };
-    public static Operation PublishUpdate { get; } = Operation.Change(
-        "publishUpdate", "Publishes an update.", "updates.publish").For(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation ScheduleUpdate { get; } = Operation.Change(
-        "scheduleUpdate", "Schedules an update for publication.", "updates.publish").For(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation UnscheduleUpdate { get; } = Operation.Change(
-        "unscheduleUpdate", "Cancels the scheduled publication of an update.", "updates.publish").For(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation WithdrawUpdate { get; } = Operation.Change(
-        "withdrawUpdate", "Withdraws an update permanently.", "updates.publish").For(editors) with { MayBePending = true, MayBeGone = true };
-    public static Operation RedactUpdate { get; } = Operation.Write(
-        "redactUpdate", "Permanently removes the texts of a revision of an update.", "updates.publish").For(editors)
+    public static Operation ReviseUpdate { get; } = Operation.ConditionalWrite(
+        "reviseUpdate", "Changes an update, or invites more centres.", "updates.write").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
+    public static Operation PutUpdateText { get; } = Operation.ConditionalWrite(
+        "putUpdateText", "Changes an update's text in one language.", "updates.write").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
+    public static Operation DeleteDraft { get; } = Operation.ConditionalWrite(
+        "deleteDraft", "Deletes an update that was never published, with all its revisions.", "updates.write", 204).WithAccess(editors) with { MayBeGone = true };
+    public static Operation PublishUpdate { get; } = Operation.ConditionalWrite(
+        "publishUpdate", "Publishes an update.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
+    public static Operation ScheduleUpdate { get; } = Operation.ConditionalWrite(
+        "scheduleUpdate", "Schedules an update for publication.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
+    public static Operation UnscheduleUpdate { get; } = Operation.ConditionalWrite(
+        "unscheduleUpdate", "Cancels the scheduled publication of an update.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
+    public static Operation WithdrawUpdate { get; } = Operation.ConditionalWrite(
+        "withdrawUpdate", "Withdraws an update permanently.", "updates.publish").WithAccess(editors) with { MayBePending = true, MayBeGone = true };
+    public static Operation RedactUpdate { get; } = Operation.CreateWrite(
+        "redactUpdate", "Permanently removes the texts of a revision of an update.", "updates.publish").WithAccess(editors)
         with { MayBePending = true, MayBeGone = true };
-    public static Operation AnswerInvitation { get; } = Operation.Write(
-        "answerInvitation", "Accepts or declines an invitation to co-publish an update, or withdraws consent.", "consents.write").For(editorsOfInvited)
+    public static Operation AnswerInvitation { get; } = Operation.CreateWrite(
+        "answerInvitation", "Accepts or declines an invitation to co-publish an update, or withdraws consent.", "consents.write").WithAccess(editorsOfInvited)
         with { MayBePending = true, MayBeGone = true };
-    public static Operation TakeBackInvitation { get; } = Operation.Write(
-        "takeBackInvitation", "Takes back an invitation to co-publish an update, while the centre has not answered.", "updates.write").For(editors)
+    public static Operation TakeBackInvitation { get; } = Operation.CreateWrite(
+        "takeBackInvitation", "Takes back an invitation to co-publish an update, while the centre has not answered.", "updates.write").WithAccess(editors)
         with { MayBePending = true, MayBeGone = true };
-    public static Operation RedactAnswer { get; } = Operation.Write(
+    public static Operation RedactAnswer { get; } = Operation.CreateWrite(
         "redactAnswer", "Permanently removes everything that a centre wrote with its answers about an update.", "consents.write")
-        .For(Access.Of(Role.Editor, "the update's owner, or the centre that wrote it")) with { MayBePending = true, MayBeGone = true };
-    public static Operation ReadAnswers { get; } = Operation.Write(
+        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the update's owner, or the centre that wrote it")) with { MayBePending = true, MayBeGone = true };
+    public static Operation ReadAnswers { get; } = Operation.CreateWrite(
         "readAnswers", "Marks the answers about an update, or its corrections, as read by a centre.", "consents.write")
-        .For(Access.Of(Role.Editor, "the centre that has read them")) with { MayBePending = true, MayBeGone = true };
-    public static Operation MergeUpdate { get; } = Operation.Change(
-        "mergeUpdate", "Merges an imported update into the centre's own update on the same news, permanently.", "updates.publish").For(editors)
+        .WithAccess(Access.RoleInOrganisation(Role.Editor, "the centre that has read them")) with { MayBePending = true, MayBeGone = true };
+    public static Operation MergeUpdate { get; } = Operation.ConditionalWrite(
+        "mergeUpdate", "Merges an imported update into the centre's own update on the same news, permanently.", "updates.publish").WithAccess(editors)
         with { MayBePending = true, MayBeGone = true };
 }

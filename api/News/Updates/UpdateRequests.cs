@@ -25,7 +25,7 @@ internal sealed record TextRecord
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The body, as plain text or Markdown. Pasted text is accepted as it is.</summary>
@@ -43,7 +43,7 @@ internal sealed record UpdateTextRequest
     public required string Title
     {
         get;
-        init => field = TidyText.Title(value);
+        init => field = TextCleaner.CleanTitle(value);
     }
 
     /// <summary>The body, in Markdown.</summary>
@@ -65,10 +65,10 @@ internal sealed record UpdateRequest : UpdateContentRequest
                 + "Leave the field out, or use a key with the scope `updates.publish`."
         );
 
-    public static Problem PublishOutOfScope => Explanations.Problem("update.publish_out_of_scope");
+    public static Problem PublishOutOfScope => Explanations.ProblemFor("update.publish_out_of_scope");
 
     public static Problem PublishedAndScheduled { get; } =
-        GatewayProblems.Shape.With([
+        GatewayProblems.Shape.WithErrors([
             new("$.publish", ImmutableArray.Create("must be left out or false if publishAt is there")),
         ]);
 
@@ -99,9 +99,9 @@ internal sealed record UpdateRequest : UpdateContentRequest
     public UpdateId? CopyOf { get; init; }
 
     public UpdateDraft ToDraft() =>
-        DraftOf(Owner, Texts ?? []) with
+        ToDraftWith(Owner, Texts ?? []) with
         {
-            PublishAt = PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt),
+            PublishAt = PublishAt is null ? null : TimeInNorwayAttribute.ParseMoment(PublishAt),
             Source = Source?.ToSource(),
             Publish = Publish,
             RequiresBody = RequireBody,
@@ -216,7 +216,7 @@ internal sealed record UpdatePatch : IMergePatch
             Picture is ""
         )
         {
-            Kind = KindOf(NewContent is true),
+            Kind = ChangeKindOf(NewContent is true),
             InviteMembers = InviteMembers ?? [],
             AskAgain = AskAgain ?? [],
             Files = Files,
@@ -225,7 +225,7 @@ internal sealed record UpdatePatch : IMergePatch
             Media = Media is { } media ? [.. media.Select(it => it.ToLink())] : null,
             Material = IsMaterial is false ? null : Material?.ToMaterial(),
             OriginalUrl = OriginalUrl,
-            OriginalDate = OriginalDateAttribute.Read(OriginalDate),
+            OriginalDate = OriginalDateAttribute.Parse(OriginalDate),
             HasNoOriginalDate = OriginalDate is "",
             IsNoMaterial = IsMaterial is false,
             KeepsForWhom = Material is { ForWhom: null },
@@ -235,7 +235,7 @@ internal sealed record UpdatePatch : IMergePatch
             IsKindUndecided = RequireChangeKind is true && NewContent is null,
         };
 
-    public static UpdateChangeKind KindOf(bool isNew) =>
+    public static UpdateChangeKind ChangeKindOf(bool isNew) =>
         isNew ? UpdateChangeKind.NewContent : UpdateChangeKind.Correction;
 }
 
@@ -246,7 +246,7 @@ internal sealed record ScheduleRequest
     [TimeInNorway]
     public required string PublishAt { get; init; }
 
-    public Moment ToMoment() => TimeInNorwayAttribute.MomentOf(PublishAt);
+    public Moment ToMoment() => TimeInNorwayAttribute.ParseMoment(PublishAt);
 }
 
 /// <summary>The reason for withdrawing an update.</summary>

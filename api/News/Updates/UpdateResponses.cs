@@ -27,10 +27,10 @@ internal sealed record ConsentResponse(
 {
     public static ConsentResponse From(CentreConsent centre) => new(centre.Id, centre.Consent, centre.Comment);
 
-    public static ImmutableArray<ConsentResponse> OfCentres(ImmutableArray<CentreConsent> all) =>
+    public static ImmutableArray<ConsentResponse> ListForCentres(ImmutableArray<CentreConsent> all) =>
         [.. all.Where(it => !it.IsMember).Select(From)];
 
-    public static ImmutableArray<ConsentResponse> OfMembers(ImmutableArray<CentreConsent> all) =>
+    public static ImmutableArray<ConsentResponse> ListForMembers(ImmutableArray<CentreConsent> all) =>
         [.. all.Where(it => it.IsMember).Select(From)];
 
     public static OwnerKind KindOfOwner(ImmutableArray<CentreConsent> all) =>
@@ -58,7 +58,7 @@ internal sealed record ImportResponse(SourceId Source, string? Link);
 internal sealed record TextResponse(string Language, string Title, string Body, string Html)
 {
     public static TextResponse From(UpdateText text) =>
-        new(text.Language, text.Title, text.Body, RenderedTexts.Html(text.Body));
+        new(text.Language, text.Title, text.Body, RenderedHtmlCache.GetOrRender(text.Body));
 }
 
 /// <summary>A permanent erasure of texts.</summary>
@@ -113,7 +113,7 @@ internal sealed record UpdateResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] MaterialRecord? Material,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         ImmutableArray<NetworkRemovalResponse>? RemovedFrom
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>The suffix of the ETag for callers who see all fields.</summary>
     public const string Full = "full";
@@ -150,7 +150,7 @@ internal sealed record UpdateResponse(
     public MirrorResult? Result { get; init; }
 
     /// <summary>Where people read a public update.</summary>
-    public static string PageOf(UpdateId id) => $"/updates/{id}.html";
+    public static string PagePathOf(UpdateId id) => $"/updates/{id}.html";
 
     /// <summary>Its files; null for none.</summary>
     public static ImmutableArray<AttachedFileResponse>? FilesOf(UpdateContent content) =>
@@ -175,8 +175,8 @@ internal sealed record UpdateResponse(
             Pictures: UpdatePictureRecord.AllOf(view.Content),
             Byline: view.Content.Byline,
             Redactions: [.. view.Redactions.Select(RedactionResponse.From)],
-            Centres: ConsentResponse.OfCentres(view.Centres),
-            Members: ConsentResponse.OfMembers(view.Centres),
+            Centres: ConsentResponse.ListForCentres(view.Centres),
+            Members: ConsentResponse.ListForMembers(view.Centres),
             OwnerKind: ConsentResponse.KindOfOwner(view.Centres),
             Origin: view.Imported is null ? Origin.Native : Origin.Imported,
             Created: view.Created,
@@ -191,7 +191,7 @@ internal sealed record UpdateResponse(
             MergedInto: view.MergedInto,
             Pending: null,
             Page: view.State == UpdateState.Published && view.Content.Audience == Audience.Public
-                ? PageOf(view.Id)
+                ? PagePathOf(view.Id)
                 : null,
             Files: FilesOf(view.Content),
             Media: MediaOf(view.Content),

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Centres;
 
 internal static class CentreApiRules
 {
-    public static ApiRule Closing =>
+    public static ApiRule ClosingDown =>
         new(
             [CentreOperations.CloseCentre],
             """
@@ -23,7 +23,7 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule Contact =>
+    public static ApiRule ContactDetails =>
         new(
             [CentreOperations.PutCentre],
             """
@@ -31,7 +31,7 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule LastLeader =>
+    public static ApiRule KeepingTheLastLeader =>
         new(
             [CentreOperations.PutStaff, CentreOperations.DeleteStaff],
             """
@@ -40,7 +40,7 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule Redaction =>
+    public static ApiRule RedactingEarlierProfiles =>
         new(
             [CentreOperations.RedactCentre],
             """
@@ -49,7 +49,7 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule Summary =>
+    public static ApiRule ComputedOpeningHours =>
         new(
             [CentreOperations.GetCentre],
             """
@@ -59,7 +59,7 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule Ids =>
+    public static ApiRule UniqueIds =>
         new(
             [CentreOperations.PutCentre],
             """
@@ -71,7 +71,7 @@ internal static class CentreApiRules
             """
         );
 
-    public static ApiRule SingleFields =>
+    public static ApiRule PatchingSingleFields =>
         new(
             [CentreOperations.PatchCentre],
             """

@@ -19,22 +19,22 @@ internal sealed class CentreEndpoints : IEndpoints
 {
     public static ApiChapter Chapter { get; } = new("Centres", "The user-run centres, and their staff.");
 
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<CentreView>(1, CentreView.Changes, CentreResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/centres").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(CentreOperations.ListCentres);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(CentreOperations.GetCentre);
-        group.MapPut("/{id}", Put).Is(CentreOperations.PutCentre);
-        group.MapPatch("/{id}", Patch).Is(CentreOperations.PatchCentre);
-        group.MapPost("/{id}/redactions", Redact).Is(CentreOperations.RedactCentre);
-        group.MapPost("/{id}/close", Close).Is(CentreOperations.CloseCentre);
-        group.MapPost("/{id}/reopen", Reopen).Is(CentreOperations.ReopenCentre);
-        group.MapMethods("/{id}/staff", Endpoints.Read, StaffEndpoints.List).Is(CentreOperations.ListStaff);
-        group.MapPut("/{id}/staff/{person}", StaffEndpoints.Put).Is(CentreOperations.PutStaff);
-        group.MapDelete("/{id}/staff/{person}", StaffEndpoints.Delete).Is(CentreOperations.DeleteStaff);
+        var group = routes.V1.MapGroup("/centres").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(CentreOperations.ListCentres);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(CentreOperations.GetCentre);
+        group.MapPut("/{id}", Put).WithOperation(CentreOperations.PutCentre);
+        group.MapPatch("/{id}", Patch).WithOperation(CentreOperations.PatchCentre);
+        group.MapPost("/{id}/redactions", Redact).WithOperation(CentreOperations.RedactCentre);
+        group.MapPost("/{id}/close", CloseDown).WithOperation(CentreOperations.CloseCentre);
+        group.MapPost("/{id}/reopen", Reopen).WithOperation(CentreOperations.ReopenCentre);
+        group.MapMethods("/{id}/staff", Endpoints.ReadMethods, StaffEndpoints.List).WithOperation(CentreOperations.ListStaff);
+        group.MapPut("/{id}/staff/{person}", StaffEndpoints.SetRole).WithOperation(CentreOperations.PutStaff);
+        group.MapDelete("/{id}/staff/{person}", StaffEndpoints.RemoveRole).WithOperation(CentreOperations.DeleteStaff);
     }
 
     private static async Task<ApiResult<ListResponse<CentreResponse>>> List(
@@ -47,10 +47,10 @@ internal sealed class CentreEndpoints : IEndpoints
     )
     {
         var region = filter.Region is { } typed
-            ? (await contexts.Of(Selection.All, http)).RegionNamed(typed) ?? typed
+            ? (await contexts.LoadSiteContext(Selection.All, http)).RegionNamed(typed) ?? typed
             : null;
         var hours = await grains.DoorQueries.Summaries(null, clock.GetUtcNow(), cancellation);
-        return filter.Page.Of(
+        return filter.Page.ToListResponse(
             await grains.CentreQueries.List(
                 filter.Kind,
                 region,
@@ -60,7 +60,7 @@ internal sealed class CentreEndpoints : IEndpoints
                 cancellation
             ),
             centre => centre.Id.Value,
-            centre => CentreResponse.From(centre).With(hours)
+            centre => CentreResponse.From(centre).WithComputedHours(hours)
         );
     }
 
@@ -77,7 +77,7 @@ internal sealed class CentreEndpoints : IEndpoints
                 or { Profile.Contact: null }
             ? await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation)
             : [];
-        return centre.ToResult(it => CentreResponse.From(it).With(hours));
+        return centre.ToResult(it => CentreResponse.From(it).WithComputedHours(hours));
     }
 
     private static async Task<ApiResult<CentreResponse>> Put(
@@ -89,11 +89,11 @@ internal sealed class CentreEndpoints : IEndpoints
     )
     {
         var hours = await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation);
-        return await write.Put(
+        return await write.CreateOrReplace(
             $"/v1/centres/{id}",
             () => grains.Centre(id).Get(cancellation),
             () => grains.Centre(id).Put(write.Command, write.Body.ToProfile(), cancellation),
-            it => CentreResponse.From(it).With(hours)
+            it => CentreResponse.From(it).WithComputedHours(hours)
         );
     }
 
@@ -106,14 +106,14 @@ internal sealed class CentreEndpoints : IEndpoints
     )
     {
         var hours = await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation);
-        return await MergePatches.Apply(
+        return await MergePatches.ApplyAsPut(
             write.Command,
             () => grains.Centre(id).Get(cancellation),
             CentreResponse.From,
             async (Command command, CentreRequest current) =>
             {
                 var outcome = await grains.Centre(id).Put(command, write.Body.ToProfile(current), cancellation);
-                return outcome.ToResult(it => CentreResponse.From(it).With(hours));
+                return outcome.ToResult(it => CentreResponse.From(it).WithComputedHours(hours));
             }
         );
     }
@@ -125,7 +125,7 @@ internal sealed class CentreEndpoints : IEndpoints
         CancellationToken cancellation
     ) => (await grains.Centre(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(CentreResponse.From);
 
-    private static async Task<ApiResult<CentreResponse>> Close(
+    private static async Task<ApiResult<CentreResponse>> CloseDown(
         OrganisationId id,
         Write<CloseCentreRequest> write,
         IGrainFactory grains,

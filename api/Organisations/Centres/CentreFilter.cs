@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Centres;
 
 /// <summary>Which centres to list.</summary>
 internal sealed record CentreFilter(CentreKind? Kind, string? Region, bool Closed, Page Page)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
@@ -19,26 +19,26 @@ internal sealed record CentreFilter(CentreKind? Kind, string? Region, bool Close
         var query = new QueryReader(http);
         return new(
             new CentreFilter(
-                query.Word<CentreKind>("kind"),
-                query.Text("region"),
-                query.Word<YesOrNo>("closed") == YesOrNo.True,
-                query.Page()
+                query.ReadEnum<CentreKind>("kind"),
+                query.ReadText("region"),
+                query.ReadEnum<BooleanParameter>("closed") == BooleanParameter.True,
+                query.ReadPage()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("kind", "Only centres of this kind.", typeof(CentreKind));
-        builder.Takes(
+        builder.TakesQueryParameter("kind", "Only centres of this kind.", typeof(CentreKind));
+        builder.TakesQueryParameter(
             "region",
             "Only centres that serve this region, as in `region` of the centre but in any letter case, for example Midt-Norge."
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "closed",
             "`true` lists only centres that are closed. They are in no other list.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 }

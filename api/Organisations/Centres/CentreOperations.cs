@@ -6,22 +6,22 @@ namespace NetworkBackend.Api.Centres;
 
 internal static class CentreOperations
 {
-    private static readonly Access editors = Access.Of(Role.Editor, "the centre");
-    private static readonly Access staff = Access.Of(Role.Reader, "the centre");
-    private static readonly Access leaders = Access.Of(Role.Leader, "the centre");
+    private static readonly Access editors = Access.RoleInOrganisation(Role.Editor, "the centre");
+    private static readonly Access staff = Access.RoleInOrganisation(Role.Reader, "the centre");
+    private static readonly Access leaders = Access.RoleInOrganisation(Role.Leader, "the centre");
 
-    public static Operation ListCentres { get; } = Operation.Read("listCentres", "Lists the centres.") with { Cost = RequestCosts.Page };
-    public static Operation GetCentre { get; } = Operation.Read("getCentre", "Returns a centre.");
-    public static Operation PutCentre { get; } = Operation.Put("putCentre", "Creates a centre, or changes its profile.", "centres.write").For(editors);
-    public static Operation PatchCentre { get; } = Operation.Change(
-        "patchCentre", "Changes single fields of a centre's profile.", "centres.write").For(editors);
-    public static Operation RedactCentre { get; } = Operation.Write(
-        "redactCentre", "Permanently removes the texts of a centre's earlier profiles.", "centres.write").For(editors);
-    public static Operation CloseCentre { get; } = Operation.Change(
+    public static Operation ListCentres { get; } = Operation.CreateRead("listCentres", "Lists the centres.") with { Cost = RequestCosts.Page };
+    public static Operation GetCentre { get; } = Operation.CreateRead("getCentre", "Returns a centre.");
+    public static Operation PutCentre { get; } = Operation.CreateConditionalPut("putCentre", "Creates a centre, or changes its profile.", "centres.write").WithAccess(editors);
+    public static Operation PatchCentre { get; } = Operation.ConditionalWrite(
+        "patchCentre", "Changes single fields of a centre's profile.", "centres.write").WithAccess(editors);
+    public static Operation RedactCentre { get; } = Operation.CreateWrite(
+        "redactCentre", "Permanently removes the texts of a centre's earlier profiles.", "centres.write").WithAccess(editors);
+    public static Operation CloseCentre { get; } = Operation.ConditionalWrite(
         "closeCentre", "Closes a centre that has ended, or was added by mistake.", "centres.write");
-    public static Operation ReopenCentre { get; } = Operation.Change("reopenCentre", "Opens a closed centre again.", "centres.write");
-    public static Operation ListStaff { get; } = Operation.Read(
-        "listStaff", "Lists the people who act for a centre. Only for its staff.", "staff.read").For(staff) with { Cost = RequestCosts.Page };
-    public static Operation PutStaff { get; } = Operation.Write("putStaff", "Assigns a person a role in a centre.", "staff.write").For(leaders);
-    public static Operation DeleteStaff { get; } = Operation.Write("deleteStaff", "Removes a person's role in a centre.", "staff.write", 204).For(leaders);
+    public static Operation ReopenCentre { get; } = Operation.ConditionalWrite("reopenCentre", "Opens a closed centre again.", "centres.write");
+    public static Operation ListStaff { get; } = Operation.CreateRead(
+        "listStaff", "Lists the people who act for a centre. Only for its staff.", "staff.read").WithAccess(staff) with { Cost = RequestCosts.Page };
+    public static Operation PutStaff { get; } = Operation.CreateWrite("putStaff", "Assigns a person a role in a centre.", "staff.write").WithAccess(leaders);
+    public static Operation DeleteStaff { get; } = Operation.CreateWrite("deleteStaff", "Removes a person's role in a centre.", "staff.write", 204).WithAccess(leaders);
 }

@@ -17,7 +17,7 @@ namespace NetworkBackend.Api.Centres;
 
 /// <summary>A centre's profile, as its editors write it.</summary>
 [TextsOf<CentreProfile>]
-internal sealed partial record CentreRequest : IIdentified
+internal sealed partial record CentreRequest : IBodyWithId
 {
     /// <summary>Optional. If present, it must be the id in the URL.</summary>
     [StringLength(64)]
@@ -29,7 +29,7 @@ internal sealed partial record CentreRequest : IIdentified
     public required string Name
     {
         get;
-        init => field = TidyText.Name(value);
+        init => field = TextCleaner.CleanName(value);
     }
 
     /// <summary>A description of its work.</summary>
@@ -214,7 +214,7 @@ internal sealed partial record CentreResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Language,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? Closed,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OrganisationId? Successor
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>The id of the picture that is its logo.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -226,7 +226,7 @@ internal sealed partial record CentreResponse(
     /// <summary>
     /// The same centre with computed opening hours if nobody has written them as text. They change without a new version, so they show in the tag.
     /// </summary>
-    public CentreResponse With(ImmutableArray<HoursLine> hours)
+    public CentreResponse WithComputedHours(ImmutableArray<HoursLine> hours)
     {
         var hasWrittenHours = Contact?.OpeningHours is { Length: > 0 };
         if (hasWrittenHours || hours.FirstOrDefault(it => it.Centre == Id) is not { } computed)

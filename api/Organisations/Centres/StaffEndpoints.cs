@@ -40,20 +40,20 @@ internal sealed record ColleagueResponse(PersonId Person, string? Name, string? 
 internal sealed record StaffListResponse(ImmutableArray<ColleagueResponse> Items, string? Next) : IPaged, ISensitive;
 
 /// <summary>Whether the centre has to keep a leader.</summary>
-internal sealed record KeepLeader(bool IsRequired, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record KeepLeader(bool IsRequired, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<KeepLeader?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var isRequired = query.Word<YesOrNo>("keepLeader") == YesOrNo.True;
-        return new(new KeepLeader(isRequired, query.Problem));
+        var isRequired = query.ReadEnum<BooleanParameter>("keepLeader") == BooleanParameter.True;
+        return new(new KeepLeader(isRequired, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes(
+        builder.TakesQueryParameter(
             "keepLeader",
             "true refuses the request if the centre would have no leader left.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
 }
 
@@ -73,11 +73,11 @@ internal static class StaffEndpoints
             return outcome.Refusal.ToProblem();
         }
 
-        var list = page.Of(outcome.Value, it => it.Person.Value, ColleagueResponse.From);
+        var list = page.ToListResponse(outcome.Value, it => it.Person.Value, ColleagueResponse.From);
         return new StaffListResponse(list.Items, list.Next);
     }
 
-    public static async Task<ApiResult<StaffResponse>> Put(
+    public static async Task<ApiResult<StaffResponse>> SetRole(
         OrganisationId id,
         PersonId person,
         KeepLeader leader,
@@ -92,7 +92,7 @@ internal static class StaffEndpoints
         return outcome.ToResult(_ => new StaffResponse(person, id, write.Body.Role));
     }
 
-    public static async Task<ApiResult<NoContent>> Delete(
+    public static async Task<ApiResult<NoContent>> RemoveRole(
         OrganisationId id,
         PersonId person,
         KeepLeader leader,
@@ -104,6 +104,6 @@ internal static class StaffEndpoints
         var outcome = await grains
             .Person(person)
             .ChangeRole(write.Command, new(id, Role.None), leader.IsRequired, cancellation);
-        return outcome.ToResult(_ => NoContent.It);
+        return outcome.ToResult(_ => NoContent.Instance);
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Keys;
 
 internal static class KeyApiRules
 {
-    public static ApiRule Label =>
+    public static ApiRule LabelErasure =>
         new(
             [KeyOperations.IssueKey],
             """
@@ -13,7 +13,7 @@ internal static class KeyApiRules
             """
         );
 
-    public static ApiRule Repeating =>
+    public static ApiRule RepeatedIssueReturnsSecret =>
         new(
             [KeyOperations.IssueKey],
             """
@@ -23,7 +23,7 @@ internal static class KeyApiRules
             """
         );
 
-    public static ApiRule Rotation =>
+    public static ApiRule RotationRightsAndIdempotency =>
         new(
             [KeyOperations.RotateKey],
             """
@@ -35,7 +35,7 @@ internal static class KeyApiRules
             """
         );
 
-    public static ApiRule FailedAuthentication =>
+    public static ApiRule AuthenticationErrorCodes =>
         new(
             [KeyOperations.GetCurrentKey],
             """

@@ -15,7 +15,7 @@ internal sealed class KeyEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } = new("Keys", "API keys for people and machine clients.");
 
     /// <summary>Returned for a repeated request whose key is no longer valid, instead of a secret that cannot be used.</summary>
-    internal static Problem Gone { get; } =
+    internal static Problem KeyGone { get; } =
         new(
             410,
             "key.gone",
@@ -25,12 +25,12 @@ internal sealed class KeyEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/keys").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(KeyOperations.ListKeys);
-        group.MapPost("", Issue).Is(KeyOperations.IssueKey);
-        group.MapMethods("/current", Endpoints.Read, Current).Is(KeyOperations.GetCurrentKey);
-        group.MapPost("/{id}/rotate", Rotate).Is(KeyOperations.RotateKey);
-        group.MapDelete("/{id}", Revoke).Is(KeyOperations.RevokeKey);
+        var group = routes.V1.MapGroup("/keys").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(KeyOperations.ListKeys);
+        group.MapPost("", Issue).WithOperation(KeyOperations.IssueKey);
+        group.MapMethods("/current", Endpoints.ReadMethods, GetCurrent).WithOperation(KeyOperations.GetCurrentKey);
+        group.MapPost("/{id}/rotate", Rotate).WithOperation(KeyOperations.RotateKey);
+        group.MapDelete("/{id}", Revoke).WithOperation(KeyOperations.RevokeKey);
     }
 
     private static async Task<ApiResult<KeyListResponse>> List(
@@ -42,11 +42,11 @@ internal sealed class KeyEndpoints : IEndpoints
     {
         var outcome = await grains.KeyQueries.List(caller, page.After, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? KeyListResponse.From(page.Of(outcome.Value, key => key.Id.Value, KeyResponse.From))
+            ? KeyListResponse.From(page.ToListResponse(outcome.Value, key => key.Id.Value, KeyResponse.From))
             : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<CurrentKeyResponse>> Current(
+    private static async Task<ApiResult<CurrentKeyResponse>> GetCurrent(
         Caller caller,
         IGrainFactory grains,
         ApiOperations operations,
@@ -65,13 +65,13 @@ internal sealed class KeyEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (write.Body.BeyondRole(operations) is { } problem)
+        if (write.Body.CheckScopesFitRole(operations) is { } problem)
         {
             return problem;
         }
 
         var id = write.DeriveId<KeyId>("key");
-        return await Issued(
+        return await ToIssuedKeyResult(
             id,
             await grains.ApiKey(id).Issue(write.Command, write.Body.ToRequest(), cancellation),
             grains,
@@ -87,7 +87,7 @@ internal sealed class KeyEndpoints : IEndpoints
     )
     {
         var successor = write.DeriveId<KeyId>("key");
-        return await Issued(
+        return await ToIssuedKeyResult(
             successor,
             await grains
                 .ApiKey(id)
@@ -102,16 +102,16 @@ internal sealed class KeyEndpoints : IEndpoints
         );
     }
 
-    private static async Task<ApiResult<KeyResponse>> Issued(
+    private static async Task<ApiResult<KeyResponse>> ToIssuedKeyResult(
         KeyId id,
         Outcome<KeyView> outcome,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (outcome is { Replayed: true, Value.Secret: var secret } && !await Holds(id, secret, grains, cancellation))
+        if (outcome is { Replayed: true, Value.Secret: var secret } && !await IsSecretValid(id, secret, grains, cancellation))
         {
-            return Gone;
+            return KeyGone;
         }
 
         return outcome.ToResult(KeyResponse.From) with
@@ -120,7 +120,7 @@ internal sealed class KeyEndpoints : IEndpoints
         };
     }
 
-    private static async Task<bool> Holds(
+    private static async Task<bool> IsSecretValid(
         KeyId id,
         string? secret,
         IGrainFactory grains,
@@ -139,6 +139,6 @@ internal sealed class KeyEndpoints : IEndpoints
         var outcome = which.WithSuccessors
             ? await key.RevokeWithSuccessors(write.Command, cancellation)
             : await key.Revoke(write.Command, cancellation);
-        return outcome.ToResult(_ => NoContent.It);
+        return outcome.ToResult(_ => NoContent.Instance);
     }
 }

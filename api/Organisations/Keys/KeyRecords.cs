@@ -58,24 +58,24 @@ internal sealed record KeyBody
     public string? Purpose { get; init; }
 
     /// <summary>Why this role cannot have these scopes; null if it can.</summary>
-    public Problem? BeyondRole(ApiOperations operations)
+    public Problem? CheckScopesFitRole(ApiOperations operations)
     {
-        if ((Scopes ?? []).All(scope => operations.PermissionsOf((Role)Role).Contains(scope.Name)))
+        if ((Scopes ?? []).All(scope => operations.GrantablePermissionsFor((Role)Role).Contains(scope.Name)))
         {
             return null;
         }
 
-        var permissions = operations.PermissionsOf((Role)Role);
+        var permissions = operations.GrantablePermissionsFor((Role)Role);
         return ScopeBeyondRole with { Detail = $"The role has these scopes: {string.Join(", ", permissions)}." };
     }
 
     public KeyRequest ToRequest() =>
-        new(Label, Organisation, (Role)Role, Person, Limits(), Expires)
+        new(Label, Organisation, (Role)Role, Person, ScopeNames(), Expires)
         {
             Purpose = Purpose is null ? null : KeyPurpose.SignInLink,
         };
 
-    private ImmutableArray<string> Limits() =>
+    private ImmutableArray<string> ScopeNames() =>
         Scopes switch
         {
             null => [],
@@ -96,19 +96,19 @@ internal sealed record KeyRotation : IOptionalBody
 }
 
 /// <summary>Options for the revocation of a key.</summary>
-internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<KeyRevocation?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new KeyRevocation(query.Word<YesOrNo>("successors") == YesOrNo.True, query.Problem));
+        return new(new KeyRevocation(query.ReadEnum<BooleanParameter>("successors") == BooleanParameter.True, query.ProblemWithAllErrors));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes(
+        builder.TakesQueryParameter(
             "successors",
             "true also revokes every key that this one was rotated to. Use it for a leaked key, because it may have been rotated by somebody else.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
 }
 
@@ -190,7 +190,7 @@ internal sealed record CurrentKeyResponse(
             Permissions:
             [
                 .. operations
-                    .PermissionsOf(caller.Role)
+                    .GrantablePermissionsFor(caller.Role)
                     .Where(it => caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(it))
                     .Select(it => new Permission(it)),
             ],

@@ -14,16 +14,16 @@ internal sealed class MemberEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Members", "Organisations that belong to networks and are not centres.");
 
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<MemberView>(2, MemberView.Changes, MemberResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/members").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(MemberOperations.ListMembers);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(MemberOperations.GetMember);
-        group.MapPut("/{id}", Put).Is(MemberOperations.PutMember);
-        group.MapPatch("/{id}", Patch).Is(MemberOperations.PatchMember);
+        var group = routes.V1.MapGroup("/members").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(MemberOperations.ListMembers);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(MemberOperations.GetMember);
+        group.MapPut("/{id}", Put).WithOperation(MemberOperations.PutMember);
+        group.MapPatch("/{id}", Patch).WithOperation(MemberOperations.PatchMember);
     }
 
     private static async Task<ApiResult<ListResponse<MemberResponse>>> List(
@@ -31,7 +31,7 @@ internal sealed class MemberEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        filter.Page.Of(
+        filter.Page.ToListResponse(
             await grains.MemberQueries.List(filter.Kind, filter.Page.After, filter.Page.Fetch, cancellation),
             member => member.Id.Value,
             MemberResponse.From
@@ -49,7 +49,7 @@ internal sealed class MemberEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        write.Put(
+        write.CreateOrReplace(
             $"/v1/members/{id}",
             () => grains.Member(id).Get(cancellation),
             () => grains.Member(id).Put(write.Command, write.Body.ToProfile(), cancellation),
@@ -62,7 +62,7 @@ internal sealed class MemberEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        MergePatches.Apply(
+        MergePatches.ApplyAsPut(
             write.Command,
             () => grains.Member(id).Get(cancellation),
             MemberResponse.From,

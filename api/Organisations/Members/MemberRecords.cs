@@ -31,7 +31,7 @@ internal enum MemberKind
 
 /// <summary>A member organisation's profile, as its leaders write it.</summary>
 [TextsOf<MemberProfile>]
-internal sealed partial record MemberRequest : IIdentified
+internal sealed partial record MemberRequest : IBodyWithId
 {
     /// <summary>Optional. If present, it must be the id in the URL.</summary>
     [StringLength(64)]
@@ -43,7 +43,7 @@ internal sealed partial record MemberRequest : IIdentified
     public required string Name
     {
         get;
-        init => field = TidyText.Name(value);
+        init => field = TextCleaner.CleanName(value);
     }
 
     /// <summary>The organisation number: nine digits, also with spaces, prefix and suffix: <c>910 000 004</c>, <c>NO 910 000 004 MVA</c>.</summary>
@@ -55,7 +55,7 @@ internal sealed partial record MemberRequest : IIdentified
     public string? OrganisationNumber
     {
         get;
-        init => field = value is null ? null : TidyText.Digits(value);
+        init => field = value is null ? null : TextCleaner.KeepDigits(value);
     }
 
     [RegularExpression(@"^\s*[0-9]{4}\s*$", ErrorMessage = "must be four digits")]
@@ -63,7 +63,7 @@ internal sealed partial record MemberRequest : IIdentified
     public string? Municipality
     {
         get;
-        init => field = value is null ? null : TidyText.Digits(value);
+        init => field = value is null ? null : TextCleaner.KeepDigits(value);
     }
 
     /// <summary>The first day on which the municipality number is valid.</summary>
@@ -100,7 +100,7 @@ internal sealed partial record MemberResponse(
     string? Municipality,
     DateOnly? MunicipalityFrom,
     DateOnly? MunicipalityTo
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>The id of the picture that is its logo.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -112,7 +112,7 @@ internal sealed partial record MemberResponse(
     public static MemberResponse From(MemberView view) =>
         new MemberResponse(
             view.Id,
-            EnumNames.Read<MemberKind>(view.Profile.Kind),
+            EnumNames.Parse<MemberKind>(view.Profile.Kind),
             view.Profile.Name,
             view.Profile.OrganisationNumber,
             view.Profile.Municipality,
@@ -126,7 +126,7 @@ internal sealed partial record MemberResponse(
 }
 
 /// <summary>The filter for members.</summary>
-internal sealed record MemberFilter(string? Kind, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record MemberFilter(string? Kind, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
@@ -134,14 +134,14 @@ internal sealed record MemberFilter(string? Kind, Page Page) : IBound, IEndpoint
     {
         var query = new QueryReader(http);
         return new(
-            new MemberFilter(query.Word<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null, query.Page())
+            new MemberFilter(query.ReadEnum<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null, query.ReadPage())
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("kind", "Only organisations of this kind.", typeof(MemberKind));
-        builder.TakesPage();
+        builder.TakesQueryParameter("kind", "Only organisations of this kind.", typeof(MemberKind));
+        builder.TakesPagination();
     }
 }
 

@@ -14,18 +14,18 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class MembershipEndpoints
 {
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<MembershipView>(4, MembershipView.Changes, MembershipResponse.From);
 
     public static void MapMemberships(this IEndpointRouteBuilder networks)
     {
-        networks.MapMethods("/{id}/members", Endpoints.Read, List).Is(NetworkOperations.ListMemberships);
-        networks.MapMethods("/{id}/members/{member}", Endpoints.Read, Get).Is(NetworkOperations.GetMembership);
-        networks.MapPost("/{id}/invitations", Invite).Is(NetworkOperations.InviteMember);
-        networks.MapPost("/{id}/applications", Apply).Is(NetworkOperations.ApplyForMembership);
-        networks.MapPost("/{id}/members/{member}/accept", Accept).Is(NetworkOperations.AcceptMembership);
-        networks.MapPost("/{id}/members/{member}/record-yes", RecordYes).Is(NetworkOperations.RecordYes);
-        networks.MapPost("/{id}/members/{member}/leave", Leave).Is(NetworkOperations.LeaveNetwork);
+        networks.MapMethods("/{id}/members", Endpoints.ReadMethods, List).WithOperation(NetworkOperations.ListMemberships);
+        networks.MapMethods("/{id}/members/{member}", Endpoints.ReadMethods, Get).WithOperation(NetworkOperations.GetMembership);
+        networks.MapPost("/{id}/invitations", Invite).WithOperation(NetworkOperations.InviteMember);
+        networks.MapPost("/{id}/applications", ApplyForMembership).WithOperation(NetworkOperations.ApplyForMembership);
+        networks.MapPost("/{id}/members/{member}/accept", Accept).WithOperation(NetworkOperations.AcceptMembership);
+        networks.MapPost("/{id}/members/{member}/record-yes", RecordAcceptance).WithOperation(NetworkOperations.RecordYes);
+        networks.MapPost("/{id}/members/{member}/leave", Leave).WithOperation(NetworkOperations.LeaveNetwork);
     }
 
     private static async Task<ApiResult<ListResponse<MembershipResponse>>> List(
@@ -49,7 +49,7 @@ internal static class MembershipEndpoints
             filter.Page.Fetch,
             cancellation
         );
-        return filter.Page.Of(memberships, membership => membership.Member.Value, MembershipResponse.From);
+        return filter.Page.ToListResponse(memberships, membership => membership.Member.Value, MembershipResponse.From);
     }
 
     private static async Task<ApiResult<MembershipResponse>> Get(
@@ -70,20 +70,20 @@ internal static class MembershipEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Created(
+        ToCreatedResult(
             id,
             await grains
                 .Membership(id, write.Body.Member)
                 .Invite(write.Command, EnumNames.Of(write.Body.Role), cancellation)
         );
 
-    private static async Task<ApiResult<MembershipResponse>> Apply(
+    private static async Task<ApiResult<MembershipResponse>> ApplyForMembership(
         NetworkId id,
         Write<MembershipRequest> write,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        Created(
+        ToCreatedResult(
             id,
             await grains
                 .Membership(id, write.Body.Member)
@@ -102,7 +102,7 @@ internal static class MembershipEndpoints
         return outcome.ToResult(MembershipResponse.From);
     }
 
-    private static async Task<ApiResult<MembershipResponse>> RecordYes(
+    private static async Task<ApiResult<MembershipResponse>> RecordAcceptance(
         NetworkId id,
         OrganisationId member,
         Write<RecordYesRequest> write,
@@ -123,7 +123,7 @@ internal static class MembershipEndpoints
         CancellationToken cancellation
     ) => (await grains.Membership(id, member).Leave(write.Command, cancellation)).ToResult(MembershipResponse.From);
 
-    private static ApiResult<MembershipResponse> Created(NetworkId id, Outcome<MembershipView> outcome) =>
+    private static ApiResult<MembershipResponse> ToCreatedResult(NetworkId id, Outcome<MembershipView> outcome) =>
         outcome.ToResult(MembershipResponse.From) with
         {
             Location = $"/v1/networks/{id}/members",

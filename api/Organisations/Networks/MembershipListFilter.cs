@@ -11,7 +11,7 @@ namespace NetworkBackend.Api.Networks;
 
 /// <summary>The filter and page of a list of memberships.</summary>
 internal sealed record MembershipListFilter(MembershipState? State, MembershipRole? Role, Page Page)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
@@ -24,17 +24,17 @@ internal sealed record MembershipListFilter(MembershipState? State, MembershipRo
         var query = new QueryReader(http);
         return new(
             new MembershipListFilter(
-                query.Word<MembershipState>("state"),
-                query.Word<MembershipRole>("role"),
-                query.Page()
+                query.ReadEnum<MembershipState>("state"),
+                query.ReadEnum<MembershipRole>("role"),
+                query.ReadPage()
             )
         );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("state", "Only memberships in this state.", typeof(MembershipState));
-        builder.Takes("role", "Only memberships with this role.", typeof(MembershipRole));
-        builder.TakesPage();
+        builder.TakesQueryParameter("state", "Only memberships in this state.", typeof(MembershipState));
+        builder.TakesQueryParameter("role", "Only memberships with this role.", typeof(MembershipRole));
+        builder.TakesPagination();
     }
 }

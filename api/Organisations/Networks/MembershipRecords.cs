@@ -47,7 +47,7 @@ internal sealed record MembershipResponse(
     DateOnly? Since,
     DateOnly? Until,
     MembershipState State
-) : ITagged
+) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -57,7 +57,7 @@ internal sealed record MembershipResponse(
     public bool? RecordedYes { get; init; }
 
     public static MembershipResponse From(MembershipView view) =>
-        new(view.Network, view.Member, EnumNames.Read<MembershipRole>(view.Role), view.Since, view.Until, view.State)
+        new(view.Network, view.Member, EnumNames.Parse<MembershipRole>(view.Role), view.Since, view.Until, view.State)
         {
             RecordedYes = view.HasRecordedYes ? true : null,
             Tag = EntityTag.Of(view.Version),

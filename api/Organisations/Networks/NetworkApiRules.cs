@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class NetworkApiRules
 {
-    public static ApiRule Report =>
+    public static ApiRule ReportContents =>
         new(
             [NetworkOperations.GetNetworkReport],
             """
@@ -13,7 +13,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Synchronising =>
+    public static ApiRule MembershipSyncResults =>
         new(
             [NetworkOperations.SyncMemberships],
             """
@@ -34,7 +34,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Rejections =>
+    public static ApiRule ApplicationAndInvitationVisibility =>
         new(
             [NetworkOperations.ListMemberships, NetworkOperations.GetMembership],
             """
@@ -44,7 +44,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Leaving =>
+    public static ApiRule LastCoordinatorMayLeave =>
         new(
             [NetworkOperations.LeaveNetwork],
             """
@@ -52,7 +52,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Recording =>
+    public static ApiRule AcceptanceRecordedByCoordinator =>
         new(
             [NetworkOperations.RecordYes, NetworkOperations.LeaveNetwork],
             """
@@ -62,7 +62,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Starting =>
+    public static ApiRule WhoMayCreateOrChange =>
         new(
             [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
             """
@@ -74,7 +74,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Removing =>
+    public static ApiRule RemovingUpdatesAndActivities =>
         new(
             [NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity],
             """
@@ -88,7 +88,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule RemovingOthers =>
+    public static ApiRule RemovingOfferingsAndConsultations =>
         new(
             [NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation],
             """
@@ -100,7 +100,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Closing =>
+    public static ApiRule RestrictionsAfterLastDay =>
         new(
             [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
             """
@@ -111,7 +111,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Joining =>
+    public static ApiRule JoiningNeedsBothSides =>
         new(
             [NetworkOperations.InviteMember, NetworkOperations.ApplyForMembership],
             """
@@ -131,7 +131,7 @@ internal static class NetworkApiRules
             """
         );
 
-    public static ApiRule Posting =>
+    public static ApiRule WhoMayPublishInNetwork =>
         new(
             [NetworkOperations.PutNetwork],
             """

@@ -14,16 +14,16 @@ internal sealed class NetworkEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } =
         new("Networks", "Networks of organisations, and their memberships. Both sides agree to a membership.");
 
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<NetworkView>(3, NetworkView.Changes, NetworkResponse.Of);
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/networks").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(NetworkOperations.ListNetworks);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(NetworkOperations.GetNetwork);
-        group.MapPut("/{id}", Put).Is(NetworkOperations.PutNetwork);
-        group.MapPatch("/{id}", Patch).Is(NetworkOperations.PatchNetwork);
+        var group = routes.V1.MapGroup("/networks").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(NetworkOperations.ListNetworks);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(NetworkOperations.GetNetwork);
+        group.MapPut("/{id}", Put).WithOperation(NetworkOperations.PutNetwork);
+        group.MapPatch("/{id}", Patch).WithOperation(NetworkOperations.PatchNetwork);
         group.MapMemberships();
         group.MapSync();
         group.MapRemovals();
@@ -35,7 +35,7 @@ internal sealed class NetworkEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        page.Of(
+        page.ToListResponse(
             await grains.NetworkQueries.List(page.After, page.Fetch, cancellation),
             network => network.Id.Value,
             NetworkResponse.Of
@@ -53,7 +53,7 @@ internal sealed class NetworkEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        write.Put(
+        write.CreateOrReplace(
             $"/v1/networks/{id}",
             () => grains.Network(id).Get(cancellation),
             () => grains.Network(id).Put(write.Command, write.Body.ToProfile(), cancellation),
@@ -66,7 +66,7 @@ internal sealed class NetworkEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        MergePatches.Apply(
+        MergePatches.ApplyAsPut(
             write.Command,
             () => grains.Network(id).Get(cancellation),
             NetworkResponse.Of,

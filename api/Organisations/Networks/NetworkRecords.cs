@@ -13,7 +13,7 @@ namespace NetworkBackend.Api.Networks;
 
 /// <summary>The profile of a network. Leaders of its coordinators, and operators, can change it.</summary>
 [TextsOf<NetworkProfile>]
-internal sealed partial record NetworkRequest : IIdentified
+internal sealed partial record NetworkRequest : IBodyWithId
 {
     /// <summary>The network's id. Optional; if given, it must match the URL.</summary>
     [StringLength(64)]
@@ -25,7 +25,7 @@ internal sealed partial record NetworkRequest : IIdentified
     public required string Name
     {
         get;
-        init => field = TidyText.Name(value);
+        init => field = TextCleaner.CleanName(value);
     }
 
     /// <summary>The network's goals.</summary>
@@ -73,7 +73,7 @@ internal sealed partial record NetworkResponse(
     DateOnly? From,
     DateOnly? To,
     NetworkState State
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>True if members that are not centres may own new items in the network.</summary>
     public bool MembersPublish { get; private init; }

@@ -33,13 +33,13 @@ internal static class NetworkRemovalEndpoints
     // csharpier-ignore
     public static void MapRemovals(this IEndpointRouteBuilder networks)
     {
-        networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdate).Is(NetworkOperations.RemoveUpdate);
-        networks.MapPost("/{id}/activities/{activity}/remove", RemoveActivity).Is(NetworkOperations.RemoveActivity);
-        networks.MapPost("/{id}/offerings/{offering}/remove", RemoveOffering).Is(NetworkOperations.RemoveOffering);
-        networks.MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultation).Is(NetworkOperations.RemoveConsultation);
+        networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdateFromNetwork).WithOperation(NetworkOperations.RemoveUpdate);
+        networks.MapPost("/{id}/activities/{activity}/remove", RemoveActivityFromNetwork).WithOperation(NetworkOperations.RemoveActivity);
+        networks.MapPost("/{id}/offerings/{offering}/remove", RemoveOfferingFromNetwork).WithOperation(NetworkOperations.RemoveOffering);
+        networks.MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultationFromNetwork).WithOperation(NetworkOperations.RemoveConsultation);
     }
 
-    private static async Task<ApiResult<NoContent>> RemoveUpdate(
+    private static async Task<ApiResult<NoContent>> RemoveUpdateFromNetwork(
         NetworkId id,
         UpdateId update,
         Write<NetworkRemovalRequest> write,
@@ -50,10 +50,10 @@ internal static class NetworkRemovalEndpoints
         var outcome = await grains
             .Update(update)
             .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
-        return outcome.ToResult(_ => NoContent.It);
+        return outcome.ToResult(_ => NoContent.Instance);
     }
 
-    private static async Task<ApiResult<NoContent>> RemoveActivity(
+    private static async Task<ApiResult<NoContent>> RemoveActivityFromNetwork(
         NetworkId id,
         ActivityId activity,
         Write<NetworkRemovalRequest> write,
@@ -64,10 +64,10 @@ internal static class NetworkRemovalEndpoints
         var outcome = await grains
             .Activity(activity)
             .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
-        return outcome.ToResult(_ => NoContent.It);
+        return outcome.ToResult(_ => NoContent.Instance);
     }
 
-    private static async Task<ApiResult<NoContent>> RemoveOffering(
+    private static async Task<ApiResult<NoContent>> RemoveOfferingFromNetwork(
         NetworkId id,
         OfferingId offering,
         Write<NetworkRemovalRequest> write,
@@ -78,10 +78,10 @@ internal static class NetworkRemovalEndpoints
         var removed = await grains
             .Offering(offering)
             .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
-        return removed.ToResult(_ => NoContent.It);
+        return removed.ToResult(_ => NoContent.Instance);
     }
 
-    private static async Task<ApiResult<NoContent>> RemoveConsultation(
+    private static async Task<ApiResult<NoContent>> RemoveConsultationFromNetwork(
         NetworkId id,
         ConsultationId consultation,
         Write<NetworkRemovalRequest> write,
@@ -92,6 +92,6 @@ internal static class NetworkRemovalEndpoints
         var removed = await grains
             .Consultation(consultation)
             .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
-        return removed.ToResult(_ => NoContent.It);
+        return removed.ToResult(_ => NoContent.Instance);
     }
 }

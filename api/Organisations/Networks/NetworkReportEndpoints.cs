@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Networks;
 internal static class NetworkReportEndpoints
 {
     public static void MapReport(this IEndpointRouteBuilder networks) =>
-        networks.MapMethods("/{id}/report", Endpoints.Read, Get).Is(NetworkOperations.GetNetworkReport);
+        networks.MapMethods("/{id}/report", Endpoints.ReadMethods, Get).WithOperation(NetworkOperations.GetNetworkReport);
 
     private static async Task<ApiResult<NetworkReportResponse>> Get(
         NetworkId id,
@@ -31,7 +31,7 @@ internal static class NetworkReportEndpoints
             network.Value!,
             figures,
             recorded,
-            page.Of(participants, it => it.Organisation.Value, ParticipantResponse.From)
+            page.ToListResponse(participants, it => it.Organisation.Value, ParticipantResponse.From)
         );
     }
 }

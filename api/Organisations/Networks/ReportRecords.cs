@@ -30,8 +30,8 @@ internal sealed record ParticipantResponse(
         new(
             participant.Organisation,
             participant.Name,
-            EnumNames.Read<MemberKind>(participant.Kind),
-            EnumNames.Read<MembershipRole>(participant.Role),
+            EnumNames.Parse<MemberKind>(participant.Kind),
+            EnumNames.Parse<MembershipRole>(participant.Role),
             [.. participant.Periods.Select(period => new PeriodResponse(period.Since, period.Until))]
         );
 }
@@ -43,7 +43,7 @@ internal sealed record ParticipantResponse(
 internal sealed record RecordedParticipantResponse(OrganisationId Organisation, string Name, MemberKind Kind)
 {
     public static RecordedParticipantResponse From(Participant participant) =>
-        new(participant.Organisation, participant.Name, EnumNames.Read<MemberKind>(participant.Kind));
+        new(participant.Organisation, participant.Name, EnumNames.Parse<MemberKind>(participant.Kind));
 }
 
 /// <summary>The number of participants of one kind.</summary>
@@ -110,8 +110,8 @@ internal sealed record NetworkReportResponse(
             ClosedAt: network.ClosedAt,
             Participants: new(
                 figures.Roles.Values.Sum(),
-                [.. figures.Kinds.Select(kind => new KindCount(EnumNames.Read<MemberKind>(kind.Key), kind.Value))],
-                [.. figures.Roles.Select(role => new RoleCount(EnumNames.Read<MembershipRole>(role.Key), role.Value))]
+                [.. figures.Kinds.Select(kind => new KindCount(EnumNames.Parse<MemberKind>(kind.Key), kind.Value))],
+                [.. figures.Roles.Select(role => new RoleCount(EnumNames.Parse<MembershipRole>(role.Key), role.Value))]
             ),
             Updates: new(figures.Updates, figures.FirstPublished, figures.LastPublished),
             AccordingToCoordinator: [.. recorded.Select(RecordedParticipantResponse.From)],

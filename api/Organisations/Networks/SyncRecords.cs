@@ -47,7 +47,7 @@ internal sealed record SyncedMemberResponse(
             member.Member,
             member.Result,
             member.State == MembershipState.None ? null : member.State,
-            member.Role is null ? null : EnumNames.Read<MembershipRole>(member.Role),
+            member.Role is null ? null : EnumNames.Parse<MembershipRole>(member.Role),
             member.Code
         );
 }

@@ -82,7 +82,7 @@ internal sealed record DoorsResponse(
 ) : IPaged;
 
 /// <summary>Which doors to list, and from where to look.</summary>
-internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     /// <summary>More than the country has, because a request without a limit has always returned all.</summary>
     private const int MostDoors = 2000;
@@ -91,7 +91,7 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEnd
 
     /// <summary>The time of the first page, and the last centre. Doors are sorted as they were then, so that none is skipped when one opens.</summary>
     public (DateTimeOffset Time, OrganisationId Id)? After =>
-        TimeKey.Read<OrganisationId>(Page.After) is { Time.Year: > 2000 and < 9000 } key ? key : null;
+        TimeCursorKey.Parse<OrganisationId>(Page.After) is { Time.Year: > 2000 and < 9000 } key ? key : null;
 
     public Problem? Problem =>
         Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
@@ -99,17 +99,17 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEnd
     public static ValueTask<DoorFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new DoorFilter(query.Selection(rules), query.Page(usual: MostDoors, largest: MostDoors)));
+        return new(new DoorFilter(query.ReadSelection(rules), query.ReadPage(usual: MostDoors, largest: MostDoors)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes(
+        builder.TakesQueryParameter(
             "place",
             "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance."
         );
-        builder.TakesSelection(new("centre"), dated: "");
-        builder.TakesPage(MostDoors, MostDoors);
+        builder.DocumentSelectionAndEnableCache(new("centre"), dated: "");
+        builder.TakesPagination(MostDoors, MostDoors);
     }
 }
 
@@ -124,11 +124,11 @@ internal sealed class DoorEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/doors")
-            .Under(CentreEndpoints.Chapter)
-            .MapMethods("", Endpoints.Read, List)
-            .Is(OpenDoorsOperations.ListDoors);
+            .InChapter(CentreEndpoints.Chapter)
+            .MapMethods("", Endpoints.ReadMethods, ListOpeningStatuses)
+            .WithOperation(OpenDoorsOperations.ListDoors);
 
-    private static async Task<ApiResult<DoorsResponse>> List(
+    private static async Task<ApiResult<DoorsResponse>> ListOpeningStatuses(
         DoorFilter filter,
         IGrainFactory grains,
         TimeProvider clock,
@@ -150,9 +150,9 @@ internal sealed class DoorEndpoints : IEndpoints
             doors = [.. order.Skip(order.IndexOf(last) + 1).Join(doors, it => it, it => it.Centre, (_, door) => door)];
         }
 
-        var page = filter.Page.Of(
+        var page = filter.Page.ToListResponse(
             doors.RemoveAll(it => !centres.IsEmpty && !centres.Contains(it.Centre)),
-            it => TimeKey.Write(filter.After?.Time ?? now, it.Centre.Value),
+            it => TimeCursorKey.Format(filter.After?.Time ?? now, it.Centre.Value),
             DoorResponse.From
         );
         return new DoorsResponse(

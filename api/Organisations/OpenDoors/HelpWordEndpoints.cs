@@ -88,7 +88,7 @@ internal sealed record HelpEntryRecord
 }
 
 /// <summary>The help words of the site.</summary>
-internal sealed record HelpWordsRequest : IIdentified
+internal sealed record HelpWordsRequest : IBodyWithId
 {
     [MaxLength(100)]
     public required ImmutableArray<HelpEntryRecord> Entries { get; init; }
@@ -96,13 +96,13 @@ internal sealed record HelpWordsRequest : IIdentified
     /// <summary>Ignored. It is accepted so that you can send back a response.</summary>
     public DateTimeOffset? Changed { get; init; }
 
-    string? IIdentified.Id => null;
+    string? IBodyWithId.Id => null;
 }
 
 /// <summary>The help words of the site.</summary>
 /// <param name="Entries">The words, and what they lead to.</param>
 /// <param name="Changed">The time of the last change; null while the words apply that the program comes with.</param>
-internal sealed record HelpWordsResponse(ImmutableArray<HelpEntryRecord> Entries, DateTimeOffset? Changed) : ITagged
+internal sealed record HelpWordsResponse(ImmutableArray<HelpEntryRecord> Entries, DateTimeOffset? Changed) : IHasEntityTag
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -115,9 +115,9 @@ internal sealed class HelpWordEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/help-words").Under(SearchEndpoints.Chapter);
-        group.MapMethods("", Endpoints.Read, Get).Is(OpenDoorsOperations.GetHelpWords);
-        group.MapPut("", Put).Is(OpenDoorsOperations.PutHelpWords);
+        var group = routes.V1.MapGroup("/help-words").InChapter(SearchEndpoints.Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, Get).WithOperation(OpenDoorsOperations.GetHelpWords);
+        group.MapPut("", Put).WithOperation(OpenDoorsOperations.PutHelpWords);
     }
 
     private static async Task<ApiResult<HelpWordsResponse>> Get(IGrainFactory grains, CancellationToken cancellation) =>
@@ -128,7 +128,7 @@ internal sealed class HelpWordEndpoints : IEndpoints
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        write.Put(
+        write.CreateOrReplace(
             "/v1/help-words",
             () => grains.HelpWords.Get(cancellation),
             () =>

@@ -15,18 +15,18 @@ namespace NetworkBackend.Api.OpenDoors;
 internal sealed class HoursEndpoints : IEndpoints
 {
     /// <summary>A type of its own only in exports. In the change log, hours are a part of their centre.</summary>
-    public static ExportedKind Exported { get; } =
+    public static ExportedKind ExportDefinition { get; } =
         ExportedKind.Of<ExportedHours>(11, new("hours", "/v1/centres/{id}/hours"), it =>
             HoursResponse.Of(it.Centre, it.Hours)
         );
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/centres").Under(CentreEndpoints.Chapter);
-        group.MapMethods("/{id}/hours", Endpoints.Read, Get).Is(OpenDoorsOperations.GetHours);
-        group.MapPut("/{id}/hours", Put).Is(OpenDoorsOperations.PutHours);
-        group.MapPatch("/{id}/hours", Patch).Is(OpenDoorsOperations.PatchHours);
-        group.MapPost("/{id}/hours/check", Check).Is(OpenDoorsOperations.CheckHours);
+        var group = routes.V1.MapGroup("/centres").InChapter(CentreEndpoints.Chapter);
+        group.MapMethods("/{id}/hours", Endpoints.ReadMethods, Get).WithOperation(OpenDoorsOperations.GetHours);
+        group.MapPut("/{id}/hours", Put).WithOperation(OpenDoorsOperations.PutHours);
+        group.MapPatch("/{id}/hours", Patch).WithOperation(OpenDoorsOperations.PatchHours);
+        group.MapPost("/{id}/hours/check", MarkAsChecked).WithOperation(OpenDoorsOperations.CheckHours);
     }
 
     private static async Task<ApiResult<HoursResponse>> Get(
@@ -42,13 +42,13 @@ internal sealed class HoursEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (WeeklyErrors.OfDays(write.Body.Days()) is { } problem)
+        if (WeeklyErrors.CheckDaysExist(write.Body.FieldsWithDays()) is { } problem)
         {
             return problem;
         }
 
         Refusal? refusal = null;
-        var answer = await write.Put(
+        var answer = await write.CreateOrReplace(
             $"/v1/centres/{id}/hours",
             () => grains.Hours(id).Get(cancellation),
             async () =>
@@ -59,7 +59,7 @@ internal sealed class HoursEndpoints : IEndpoints
             },
             it => HoursResponse.Of(id, it)
         );
-        return answer with { Problem = answer.Problem.Named(refusal) };
+        return answer with { Problem = answer.Problem.WithRefusedField(refusal) };
     }
 
     private static Task<ApiResult<HoursResponse>> Patch(
@@ -69,7 +69,7 @@ internal sealed class HoursEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        return MergePatches.Apply<HoursView, HoursRequest, HoursResponse>(
+        return MergePatches.ApplyAsPut<HoursView, HoursRequest, HoursResponse>(
             write.Command,
             () => grains.Hours(id).Get(cancellation),
             it => HoursResponse.Of(id, it),
@@ -79,7 +79,7 @@ internal sealed class HoursEndpoints : IEndpoints
         async Task<ApiResult<HoursResponse>> Save(Command command, HoursRequest current)
         {
             var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
-            if (WeeklyErrors.OfDays(body.Days()) is { } problem)
+            if (WeeklyErrors.CheckDaysExist(body.FieldsWithDays()) is { } problem)
             {
                 return problem;
             }
@@ -91,11 +91,11 @@ internal sealed class HoursEndpoints : IEndpoints
             };
             var outcome = await grains.Hours(id).Put(command, hours, cancellation);
             var answer = outcome.ToResult(it => HoursResponse.Of(id, it));
-            return answer with { Problem = answer.Problem.Named(outcome.Refusal) };
+            return answer with { Problem = answer.Problem.WithRefusedField(outcome.Refusal) };
         }
     }
 
-    private static async Task<ApiResult<HoursResponse>> Check(
+    private static async Task<ApiResult<HoursResponse>> MarkAsChecked(
         OrganisationId id,
         Write<Nothing> write,
         IGrainFactory grains,

@@ -14,7 +14,7 @@ namespace NetworkBackend.Api.OpenDoors;
 
 /// <summary>A centre's opening hours, and what people need to know before they visit it.</summary>
 [TextsOf<CentreHours>]
-internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
+internal sealed partial record HoursRequest : WeeklyRequest, IBodyWithId
 {
     public required Visits Visits { get; init; }
 
@@ -42,19 +42,19 @@ internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
     /// <summary>Ignored, so that one centre's hours can be sent to another.</summary>
     public OrganisationId? Id { get; init; }
 
-    string? IIdentified.Id => null;
+    string? IBodyWithId.Id => null;
 
-    public override IEnumerable<(string Field, string? Day)> Days() => base.Days().Append(("$.checked", Checked));
+    public override IEnumerable<(string Field, string? Day)> FieldsWithDays() => base.FieldsWithDays().Append(("$.checked", Checked));
 
     public CentreHours ToHours() =>
         AddTextsTo(
-            new(Week(), Visits, Blank(Address), Blank(Telephone), Blank(FirstVisit), DayAttribute.Read(Checked))
+            new(ToWeeklyTimes(), Visits, TrimToNull(Address), TrimToNull(Telephone), TrimToNull(FirstVisit), DayAttribute.ParseOrNull(Checked))
             {
                 StepFree = StepFree,
             }
         );
 
-    private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
+    private static string? TrimToNull(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }
 
 /// <summary>A centre's opening hours.</summary>
@@ -71,7 +71,7 @@ internal sealed partial record HoursResponse(
     string? FirstVisit,
     string? Checked,
     StepFreeEntrance StepFree
-) : ITagged
+) : IHasEntityTag
 {
     /// <summary>The id of the centre.</summary>
     public OrganisationId Id { get; private init; }
@@ -87,15 +87,15 @@ internal sealed partial record HoursResponse(
         var week = view.Hours.Week;
         return new HoursResponse(
             Times: [.. week.Times.Select(WeeklyTimeRecord.From)],
-            From: Day(week.From),
-            Until: Day(week.Until),
+            From: FormatDay(week.From),
+            Until: FormatDay(week.Until),
             Holidays: week.OnHolidays ? OnHolidays.Open : OnHolidays.Closed,
             Exceptions: [.. week.Exceptions.Select(WeeklyExceptionRecord.From)],
             Visits: hours.Visits,
             Address: hours.Address,
             Telephone: hours.Telephone,
             FirstVisit: hours.FirstVisit,
-            Checked: Day(hours.Checked),
+            Checked: FormatDay(hours.Checked),
             StepFree: hours.StepFree ?? StepFreeEntrance.NotStated
         )
         {
@@ -103,5 +103,5 @@ internal sealed partial record HoursResponse(
         }.WithTextsOf(hours);
     }
 
-    private static string? Day(DateOnly? day) => day is { } date ? DayAttribute.Write(date) : null;
+    private static string? FormatDay(DateOnly? day) => day is { } date ? DayAttribute.FormatDay(date) : null;
 }

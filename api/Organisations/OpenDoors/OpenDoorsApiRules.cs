@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.OpenDoors;
 
 internal static class OpenDoorsApiRules
 {
-    public static ApiRule Contact =>
+    public static ApiRule KeepingTelephoneAndAddress =>
         new(
             [OpenDoorsOperations.PutHours, OpenDoorsOperations.PatchHours],
             """
@@ -15,7 +15,7 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule Doors =>
+    public static ApiRule OpeningStatusAndPlaceDetails =>
         new(
             [OpenDoorsOperations.ListDoors],
             """
@@ -43,7 +43,7 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule Midnight =>
+    public static ApiRule TimesPastMidnight =>
         new(
             [
                 OpenDoorsOperations.PutHours,
@@ -63,7 +63,7 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule Hours =>
+    public static ApiRule ReadingAndReplacingHours =>
         new(
             [OpenDoorsOperations.PutHours],
             """
@@ -81,7 +81,7 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule WeeklyTimes =>
+    public static ApiRule WeeklyTimesAndExceptions =>
         new(
             [OpenDoorsOperations.PutHours],
             """
@@ -109,7 +109,7 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule States =>
+    public static ApiRule OpeningStateValues =>
         new(
             [OpenDoorsOperations.ListDoors],
             """
@@ -133,7 +133,7 @@ internal static class OpenDoorsApiRules
             """
         );
 
-    public static ApiRule HelpWords =>
+    public static ApiRule SearchTermsThatShowHelp =>
         new(
             [OpenDoorsOperations.PutHelpWords],
             """

@@ -5,7 +5,7 @@ namespace NetworkBackend.Api.Persons;
 
 internal static class PersonApiRules
 {
-    public static ApiRule Identities =>
+    public static ApiRule IdentityForSeveralOrganisations =>
         new(
             [PersonOperations.LinkIdentity],
             """
@@ -16,7 +16,7 @@ internal static class PersonApiRules
             """
         );
 
-    public static ApiRule Rights =>
+    public static ApiRule LeaderAndOperatorRights =>
         new(
             [
                 PersonOperations.GetPerson,
@@ -37,7 +37,7 @@ internal static class PersonApiRules
             """
         );
 
-    public static ApiRule Colleagues =>
+    public static ApiRule RegisteringColleagues =>
         new(
             [PersonOperations.RegisterPerson],
             """
@@ -55,7 +55,7 @@ internal static class PersonApiRules
             """
         );
 
-    public static ApiRule OneOrganisation =>
+    public static ApiRule IdentityValidForOneOrganisation =>
         new(
             [PersonOperations.LinkIdentity],
             """

@@ -30,14 +30,14 @@ internal sealed class PersonEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/persons").Under(Chapter);
-        group.MapPost("", Register).Is(PersonOperations.RegisterPerson);
-        group.MapMethods("/{id}", Endpoints.Read, Get).Is(PersonOperations.GetPerson);
-        group.MapPatch("/{id}", Correct).Is(PersonOperations.CorrectPerson);
-        group.MapMethods("/{id}/export", Endpoints.Read, Export).Is(PersonOperations.ExportPerson);
-        group.MapPost("/{id}/erase", Erase).Is(PersonOperations.ErasePerson);
-        group.MapPost("/{id}/identities", LinkIdentity).Is(PersonOperations.LinkIdentity);
-        group.MapDelete("/{id}/identities/{issuer}", UnlinkIdentity).Is(PersonOperations.UnlinkIdentity);
+        var group = routes.V1.MapGroup("/persons").InChapter(Chapter);
+        group.MapPost("", Register).WithOperation(PersonOperations.RegisterPerson);
+        group.MapMethods("/{id}", Endpoints.ReadMethods, Get).WithOperation(PersonOperations.GetPerson);
+        group.MapPatch("/{id}", CorrectDetails).WithOperation(PersonOperations.CorrectPerson);
+        group.MapMethods("/{id}/export", Endpoints.ReadMethods, ExportPersonalData).WithOperation(PersonOperations.ExportPerson);
+        group.MapPost("/{id}/erase", Erase).WithOperation(PersonOperations.ErasePerson);
+        group.MapPost("/{id}/identities", LinkIdentity).WithOperation(PersonOperations.LinkIdentity);
+        group.MapDelete("/{id}/identities/{issuer}", UnlinkIdentity).WithOperation(PersonOperations.UnlinkIdentity);
     }
 
     private static async Task<ApiResult<PersonResponse>> Get(
@@ -47,7 +47,7 @@ internal sealed class PersonEndpoints : IEndpoints
         CancellationToken cancellation
     ) => (await grains.Person(id).Get(caller, cancellation)).ToResult(PersonResponse.From);
 
-    private static async Task<ApiResult<PersonExportResponse>> Export(
+    private static async Task<ApiResult<PersonExportResponse>> ExportPersonalData(
         PersonId id,
         Page page,
         Caller caller,
@@ -68,16 +68,16 @@ internal sealed class PersonEndpoints : IEndpoints
         return outcome.Succeeded ? PersonExportResponse.From(outcome.Value, page) : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<PersonResponse>> Correct(
+    private static async Task<ApiResult<PersonResponse>> CorrectDetails(
         PersonId id,
         Write<PersonPatch> write,
         IGrainFactory grains,
         CancellationToken cancellation
     )
     {
-        if (PersonRequest.IsImpossible(write.Body.Email is { Length: > 0 } email ? email : null))
+        if (PersonRequest.IsInvalidEmail(write.Body.Email is { Length: > 0 } email ? email : null))
         {
-            return PersonRequest.ImpossibleEmail;
+            return PersonRequest.InvalidEmail;
         }
 
         var outcome = await grains
@@ -101,7 +101,7 @@ internal sealed class PersonEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        var (presented, problem) = await tokens.Read(write.Body.Token, cancellation);
+        var (presented, problem) = await tokens.Validate(write.Body.Token, cancellation);
         if (presented is null)
         {
             var isRefused = problem!.Status == StatusCodes.Status401Unauthorized;
@@ -125,7 +125,7 @@ internal sealed class PersonEndpoints : IEndpoints
         Write<Nothing> write,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => (await grains.Person(id).UnlinkIdentity(write.Command, issuer, cancellation)).ToResult(_ => NoContent.It);
+    ) => (await grains.Person(id).UnlinkIdentity(write.Command, issuer, cancellation)).ToResult(_ => NoContent.Instance);
 
     private static async Task<ApiResult<PersonResponse>> Register(
         Write<PersonRequest> write,
@@ -133,9 +133,9 @@ internal sealed class PersonEndpoints : IEndpoints
         CancellationToken cancellation
     )
     {
-        if (write.Body.HasImpossibleEmail)
+        if (write.Body.HasInvalidEmail)
         {
-            return PersonRequest.ImpossibleEmail;
+            return PersonRequest.InvalidEmail;
         }
 
         var id = write.DeriveId<PersonId>("per");
@@ -149,7 +149,7 @@ internal sealed class PersonEndpoints : IEndpoints
 /// <summary>A person to register.</summary>
 internal sealed partial record PersonRequest
 {
-    public static Problem ImpossibleEmail { get; } =
+    public static Problem InvalidEmail { get; } =
         new(
             422,
             "person.email",
@@ -160,7 +160,7 @@ internal sealed partial record PersonRequest
     public required string Name
     {
         get;
-        init => field = TidyText.Name(value);
+        init => field = TextCleaner.CleanName(value);
     }
 
     /// <summary>
@@ -175,13 +175,13 @@ internal sealed partial record PersonRequest
 
     /// <summary>True if the e-mail address is syntactically invalid. Whether it exists is only known after sending a message.</summary>
     [JsonIgnore]
-    public bool HasImpossibleEmail => IsImpossible(Email);
+    public bool HasInvalidEmail => IsInvalidEmail(Email);
 
     /// <summary>True for an invalid e-mail address.</summary>
-    public static bool IsImpossible(string? email) => email is not null && !Address().IsMatch(email);
+    public static bool IsInvalidEmail(string? email) => email is not null && !EmailPattern().IsMatch(email);
 
     [GeneratedRegex(@"^[^@\s.\p{C}]+(\.[^@\s.\p{C}]+)*@[^@\s.,\p{C}]+(\.[^@\s.,\p{C}]+)+\z")]
-    private static partial Regex Address();
+    private static partial Regex EmailPattern();
 }
 
 /// <summary>A correction of a person's details. Fields that are left out stay.</summary>
@@ -191,7 +191,7 @@ internal sealed record PersonPatch : IMergePatch
     public string? Name
     {
         get;
-        init => field = value is null ? null : TidyText.Name(value);
+        init => field = value is null ? null : TextCleaner.CleanName(value);
     }
 
     /// <summary>An e-mail address; an empty string removes it.</summary>
@@ -247,7 +247,7 @@ internal sealed record PersonResponse(
     string? Email,
     ImmutableArray<AuthorityResponse> Authorities,
     ImmutableArray<IdentityResponse> Identities
-) : ITagged, ISensitive
+) : IHasEntityTag, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

@@ -89,7 +89,7 @@ internal sealed record PersonExportResponse(
 
     public static PersonExportResponse From(PersonExport export, Page page)
     {
-        var acts = page.Of(export.Acts, act => act.Position.ToString(CultureInfo.InvariantCulture), ActResponse.From);
+        var acts = page.ToListResponse(export.Acts, act => act.Position.ToString(CultureInfo.InvariantCulture), ActResponse.From);
         return new(
             PersonResponse.From(export.Person),
             [.. export.Keys.Select(KeyResponse.From)],

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Audit;
 
 internal static class AuditApiRules
 {
-    public static ApiRule Filters =>
+    public static ApiRule ListFilters =>
         new(
             [AuditOperations.ListAudit],
             """
@@ -15,7 +15,7 @@ internal static class AuditApiRules
             """
         );
 
-    public static ApiRule Verification =>
+    public static ApiRule VerificationScopeAndRights =>
         new(
             [AuditOperations.VerifyAudit],
             """
@@ -30,7 +30,7 @@ internal static class AuditApiRules
             """
         );
 
-    public static ApiRule Readers =>
+    public static ApiRule EntriesVisibleToLeaders =>
         new(
             [AuditOperations.ListAudit],
             """
@@ -46,7 +46,7 @@ internal static class AuditApiRules
             """
         );
 
-    public static ApiRule Entries =>
+    public static ApiRule WhoMayListEntries =>
         new(
             [AuditOperations.ListAudit],
             """
@@ -59,7 +59,7 @@ internal static class AuditApiRules
             """
         );
 
-    public static ApiRule Continuing =>
+    public static ApiRule ContinuingVerification =>
         new(
             [AuditOperations.VerifyAudit],
             """

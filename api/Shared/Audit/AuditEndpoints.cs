@@ -11,9 +11,9 @@ internal sealed class AuditEndpoints : IEndpoints
 
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/audit").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(AuditOperations.ListAudit);
-        group.MapMethods("/verify", Endpoints.Read, Verify).Is(AuditOperations.VerifyAudit);
+        var group = routes.V1.MapGroup("/audit").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, List).WithOperation(AuditOperations.ListAudit);
+        group.MapMethods("/verify", Endpoints.ReadMethods, VerifyEventLog).WithOperation(AuditOperations.VerifyAudit);
     }
 
     private static async Task<ApiResult<AuditListResponse>> List(
@@ -33,7 +33,7 @@ internal sealed class AuditEndpoints : IEndpoints
         return outcome.Succeeded ? AuditListResponse.From(outcome.Value, filter.Page) : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<VerificationResponse>> Verify(
+    private static async Task<ApiResult<VerificationResponse>> VerifyEventLog(
         VerificationFilter filter,
         Caller caller,
         IGrainFactory grains,

@@ -60,13 +60,13 @@ internal sealed record AuditListResponse(ImmutableArray<AuditResponse> Items, st
     public static AuditListResponse From(AuditPage found, Page page) =>
         new(
             [.. found.Entries.Select(AuditResponse.From)],
-            found.Next is { } next ? page.Next(next.ToString(CultureInfo.InvariantCulture)) : null
+            found.Next is { } next ? page.NextPageUrl(next.ToString(CultureInfo.InvariantCulture)) : null
         );
 }
 
 /// <summary>The filter for the audit log.</summary>
 internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Before)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = new("from", "to");
@@ -76,37 +76,37 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
     public static ValueTask<AuditListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var period = query.Selection(rules);
+        var period = query.ReadSelection(rules);
         var filter = new AuditFilter(
-            query.Text("stream"),
-            query.Id<OrganisationId>("organisation"),
-            query.Id<PersonId>("person"),
-            query.Text("type", 64),
+            query.ReadText("stream"),
+            query.ReadId<OrganisationId>("organisation"),
+            query.ReadId<PersonId>("person"),
+            query.ReadText("type", 64),
             period.From,
             period.To
         );
-        var page = query.Page();
-        return new(new AuditListFilter(filter, page, PositionOf(page.After)));
+        var page = query.ReadPage();
+        return new(new AuditListFilter(filter, page, ParsePosition(page.After)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes(
+        builder.TakesQueryParameter(
             "stream",
             "Only events of this stream: the type of resource, a slash and the id, as in `stream` of the items."
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "organisation",
             "Only events by this organisation or on its own resources.",
             typeof(OrganisationId)
         );
-        builder.Takes("person", "Only events by this person.", typeof(PersonId));
-        builder.Takes("type", "Only events of this type.", most: 64);
-        builder.TakesSelection(rules, "the time of the event");
-        builder.TakesPage();
+        builder.TakesQueryParameter("person", "Only events by this person.", typeof(PersonId));
+        builder.TakesQueryParameter("type", "Only events of this type.", most: 64);
+        builder.DocumentSelectionAndEnableCache(rules, "the time of the event");
+        builder.TakesPagination();
     }
 
-    private static long PositionOf(string? key)
+    private static long ParsePosition(string? key)
     {
         if (key is null)
         {

@@ -39,31 +39,31 @@ internal sealed record VerificationResponse(
         new(
             new CheckedResponse(slice.Streams, slice.Events, slice.Texts),
             slice.From,
-            slice.Next is { } next ? page.Next(next) : null,
+            slice.Next is { } next ? page.NextPageUrl(next) : null,
             slice.Broken is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.Problem) : null,
             slice.Left
         );
 }
 
 /// <summary>The scope of a verification.</summary>
-internal sealed record VerificationFilter(string? Stream, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record VerificationFilter(string? Stream, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
     public static ValueTask<VerificationFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var stream = query.Text("stream");
-        return new(new VerificationFilter(stream, query.Page()));
+        var stream = query.ReadText("stream");
+        return new(new VerificationFilter(stream, query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes(
+        builder.TakesQueryParameter(
             "stream",
             "Only this stream: the type of resource, a slash and the id, as in `stream` of the audit log."
         );
-        builder.Takes(
+        builder.TakesQueryParameter(
             "cursor",
             "The position from which to continue. Copy it from `next` in the previous response.",
             most: Cursor.Longest

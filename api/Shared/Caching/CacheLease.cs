@@ -21,14 +21,14 @@ internal sealed partial class CacheLease(
     private volatile Grant? grant;
 
     /// <summary>The responses that may be served now; null without a lease.</summary>
-    public ResponseStore? Store => Current?.Store;
+    public ResponseStore? CurrentResponseStore => CurrentGrant?.Store;
 
     /// <summary>The version that includes every acknowledged write, with its responses; null without a lease.</summary>
-    public Grant? Current =>
+    public Grant? CurrentGrant =>
         grant is { IsLost: false } held && clock.GetElapsedTime(held.Asked) < IPublicVersionGrain.Lease ? held : null;
 
     /// <summary>Holds the lease until the gateway stops. Never throws.</summary>
-    public async Task Hold(IPublicVersionGrain grain, CancellationToken stopping)
+    public async Task HoldLease(IPublicVersionGrain grain, CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)
         {
@@ -40,7 +40,7 @@ internal sealed partial class CacheLease(
         }
 
         grant = null;
-        await Leave(grain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // if this fails, the lease expires
+        await ReleaseLease(grain).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // if this fails, the lease expires
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -56,12 +56,12 @@ internal sealed partial class CacheLease(
         if (!stopping.IsCancellationRequested)
         {
             await using var sweeper = clock.CreateTimer(
-                _ => Store?.RemoveExpired(clock.GetUtcNow()),
+                _ => CurrentResponseStore?.RemoveExpired(clock.GetUtcNow()),
                 null,
                 sweepInterval,
                 sweepInterval
             );
-            await Hold(grains.PublicVersion, stopping.Token);
+            await HoldLease(grains.PublicVersion, stopping.Token);
         }
     }
 
@@ -90,7 +90,7 @@ internal sealed partial class CacheLease(
         }
     }
 
-    private async Task Leave(IPublicVersionGrain grain) =>
+    private async Task ReleaseLease(IPublicVersionGrain grain) =>
         await grain.Leave(name, CancellationToken.None).WaitAsync(retryPause, clock);
 
     [LoggerMessage(

@@ -40,8 +40,8 @@ internal sealed record CacheRequest(CacheKey? Key, OutputSize Size, ClientKey Cl
 
     public static CacheRequest Of(HttpContext http, OutputSize size)
     {
-        var client = RateLimits.Of(http, http.Caller());
-        return new(CacheKey.Of(http), size, client, http.Features.Get<RequestSlot>(), RequestCosts.Of(http))
+        var client = RateLimits.ClientKeyOf(http, http.Caller());
+        return new(CacheKey.Of(http), size, client, http.Features.Get<RequestSlot>(), RequestCosts.RateLimitTokensFor(http))
         {
             IsSearch = !string.IsNullOrWhiteSpace(http.Request.Query["q"]),
         };

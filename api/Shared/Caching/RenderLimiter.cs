@@ -43,7 +43,7 @@ internal sealed class RenderLimiter : IDisposable, ISingleton
     private readonly FairLimiter searchedDocuments = new(1, MostClients);
 
     /// <summary>The slots for a response; null if it needs none.</summary>
-    public FairLimiter? For(OutputSize size, bool isSearch) =>
+    public FairLimiter? LimiterFor(OutputSize size, bool isSearch) =>
         (size, isSearch) switch
         {
             (OutputSize.Document, true) => searchedDocuments,

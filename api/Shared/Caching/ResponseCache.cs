@@ -25,52 +25,52 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
 {
     public Task? TryServe(HttpContext http)
     {
-        if (CacheKey.Of(http) is not { } key || lease.Store?.Find(key, clock.GetUtcNow()) is not { } response)
+        if (CacheKey.Of(http) is not { } key || lease.CurrentResponseStore?.Find(key, clock.GetUtcNow()) is not { } response)
         {
             return null;
         }
 
         var isNegotiated =
             http.Request.Headers.Accept.Count > 0 && response.Representation.MediaType == "application/json";
-        if (isNegotiated && !ContentNegotiationMiddleware.TakesJson(http.Request))
+        if (isNegotiated && !ContentNegotiationMiddleware.AcceptsJson(http.Request))
         {
             return null;
         }
 
-        var wait = limits.Take(http, RateLimitKind.Read, price: response.Cost);
-        return wait > 0 ? GatewayProblems.TooMany(wait).ExecuteAsync(http) : response.Serve(http, isPrivate: false);
+        var wait = limits.TakeTokens(http, RateLimitKind.Read, price: response.Cost);
+        return wait > 0 ? GatewayProblems.TooManyRequests(wait).ExecuteAsync(http) : response.Serve(http, isPrivate: false);
     }
 
     /// <summary>Finds a response, or renders and keeps it. Concurrent requests for an address render it once.</summary>
     /// <param name="render">Reads the data, and writes the response. Problems and redirects are not kept.</param>
     /// <param name="waiting">Stops waiting for others.</param>
-    public async Task<IResult> Get(CacheRequest request, Func<Task<IResult>> render, CancellationToken waiting)
+    public async Task<IResult> GetOrRender(CacheRequest request, Func<Task<IResult>> render, CancellationToken waiting)
     {
         // Readers of one slow search must not wait for it here, where they hold the capacity of all reads.
-        if (!request.IsSearch && await Find(request.Key, waiting) is { } cached)
+        if (!request.IsSearch && await FindAfterPendingRender(request.Key, waiting) is { } cached)
         {
             return cached;
         }
 
-        if (limiter.For(request.Size, request.IsSearch) is not { } slots)
+        if (limiter.LimiterFor(request.Size, request.IsSearch) is not { } slots)
         {
-            return await Render(request, render);
+            return await RenderAndStore(request, render);
         }
 
-        request.Slot?.Leave();
-        using var turn = await slots.Enter(request.Client, waiting);
+        request.Slot?.Release();
+        using var turn = await slots.AcquireSlot(request.Client, waiting);
         if (turn is null)
         {
             return GatewayProblems.Overloaded;
         }
 
         // Another request may have rendered it meanwhile.
-        return await Find(request.Key, waiting) ?? await Render(request, render);
+        return await FindAfterPendingRender(request.Key, waiting) ?? await RenderAndStore(request, render);
     }
 
-    private async ValueTask<PreparedResponse?> Find(CacheKey? address, CancellationToken waiting)
+    private async ValueTask<PreparedResponse?> FindAfterPendingRender(CacheKey? address, CancellationToken waiting)
     {
-        if (address is not { } key || lease.Store is not { } store)
+        if (address is not { } key || lease.CurrentResponseStore is not { } store)
         {
             return null;
         }
@@ -83,10 +83,10 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
         return store.Find(key, clock.GetUtcNow());
     }
 
-    private async Task<IResult> Render(CacheRequest request, Func<Task<IResult>> render)
+    private async Task<IResult> RenderAndStore(CacheRequest request, Func<Task<IResult>> render)
     {
         // The store is chosen before any data is read. After a write meanwhile, no new request looks into it.
-        if (request.Key is not { } key || lease.Current is not { Store: var store, Version: var version })
+        if (request.Key is not { } key || lease.CurrentGrant is not { Store: var store, Version: var version })
         {
             return await render();
         }
@@ -98,7 +98,7 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
         try
         {
             var result = await render();
-            if ((result as IPreparable)?.Prepare() is not { } response)
+            if ((result as IPreparableResult)?.Prepare() is not { } response)
             {
                 return result;
             }

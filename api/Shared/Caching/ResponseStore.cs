@@ -37,7 +37,7 @@ internal sealed class ResponseStore(GatewayOptions options)
     /// <summary>The responses that are being rendered. Their tasks never fail.</summary>
     public ConcurrentDictionary<CacheKey, Task> Rendering { get; } = new();
 
-    public static DateTimeOffset NextMinute(DateTimeOffset time) =>
+    public static DateTimeOffset StartOfNextMinute(DateTimeOffset time) =>
         time.AddTicks(TimeSpan.TicksPerMinute - (time.UtcTicks % TimeSpan.TicksPerMinute));
 
     public PreparedResponse? Find(CacheKey key, DateTimeOffset now)
@@ -48,8 +48,8 @@ internal sealed class ResponseStore(GatewayOptions options)
         }
 
         // Concurrent readers may lose an increment, which does not matter.
-        entry.Credit = Math.Min(entry.Credit + 1, MostCredit);
-        entry.LastRead = now.UtcTicks;
+        entry.ReadCredit = Math.Min(entry.ReadCredit + 1, MostCredit);
+        entry.LastReadTicks = now.UtcTicks;
         return entry.Response;
     }
 
@@ -62,11 +62,11 @@ internal sealed class ResponseStore(GatewayOptions options)
         {
             if (entries.TryGetValue(key, out var expired))
             {
-                entry.Credit = expired.Credit;
+                entry.ReadCredit = expired.ReadCredit;
                 Remove(expired);
             }
 
-            if (!IsValid(entry, made) || !TryCountFeed(response.Feed))
+            if (!IsValid(entry, made) || !TryCountFeedResponse(response.Feed))
             {
                 return;
             }
@@ -95,11 +95,11 @@ internal sealed class ResponseStore(GatewayOptions options)
     /// <summary>A response from the future is of a clock that has been set back since.</summary>
     private bool IsValid(Entry entry, DateTimeOffset now)
     {
-        var isIdleFeed = entry.Response.Feed is not null && now.UtcTicks - entry.LastRead >= feedIdleTime.Ticks;
-        return entry.Made <= now && now < entry.Expires && !isIdleFeed;
+        var isIdleFeed = entry.Response.Feed is not null && now.UtcTicks - entry.LastReadTicks >= feedIdleTime.Ticks;
+        return entry.CreatedAt <= now && now < entry.Expires && !isIdleFeed;
     }
 
-    private bool TryCountFeed(string? feed)
+    private bool TryCountFeedResponse(string? feed)
     {
         if (feed is null)
         {
@@ -119,13 +119,13 @@ internal sealed class ResponseStore(GatewayOptions options)
     {
         var queue = bytesOnProbation > ProbationBytes ? probation : popular;
         var oldest = queue.First!.Value;
-        if (oldest.Credit == 0)
+        if (oldest.ReadCredit == 0)
         {
             Remove(oldest);
             return;
         }
 
-        oldest.Credit--;
+        oldest.ReadCredit--;
         Dequeue(oldest);
         Enqueue(oldest, popular);
     }
@@ -146,17 +146,17 @@ internal sealed class ResponseStore(GatewayOptions options)
 
     private void Enqueue(Entry entry, LinkedList<Entry> queue)
     {
-        entry.Node = queue.AddLast(entry);
-        bytes += entry.Size;
-        bytesOnProbation += queue == probation ? entry.Size : 0;
+        entry.QueueNode = queue.AddLast(entry);
+        bytes += entry.SizeInBytes;
+        bytesOnProbation += queue == probation ? entry.SizeInBytes : 0;
     }
 
     private void Dequeue(Entry entry)
     {
-        var queue = entry.Node!.List!;
-        queue.Remove(entry.Node);
-        bytes -= entry.Size;
-        bytesOnProbation -= queue == probation ? entry.Size : 0;
+        var queue = entry.QueueNode!.List!;
+        queue.Remove(entry.QueueNode);
+        bytes -= entry.SizeInBytes;
+        bytesOnProbation -= queue == probation ? entry.SizeInBytes : 0;
     }
 
     private sealed class Entry(CacheKey key, PreparedResponse response, DateTimeOffset made)
@@ -165,21 +165,21 @@ internal sealed class ResponseStore(GatewayOptions options)
 
         public PreparedResponse Response { get; } = response;
 
-        public DateTimeOffset Made { get; } = made;
+        public DateTimeOffset CreatedAt { get; } = made;
 
-        public DateTimeOffset Expires { get; } = response.Expires ?? NextMinute(made);
+        public DateTimeOffset Expires { get; } = response.Expires ?? StartOfNextMinute(made);
 
         /// <summary>The body counts twice, for its two compressed forms.</summary>
-        public long Size { get; } =
+        public long SizeInBytes { get; } =
             Overhead
             + (2L * response.Representation.Body.Length)
             + (sizeof(char) * (key.Host.Length + key.Target.Length + (response.Links?.Length ?? 0)));
 
         /// <summary>In ticks, which are written atomically.</summary>
-        public long LastRead { get; set; } = made.UtcTicks;
+        public long LastReadTicks { get; set; } = made.UtcTicks;
 
-        public int Credit { get; set; }
+        public int ReadCredit { get; set; }
 
-        public LinkedListNode<Entry>? Node { get; set; }
+        public LinkedListNode<Entry>? QueueNode { get; set; }
     }
 }

@@ -4,7 +4,7 @@ namespace NetworkBackend.Api.Changes;
 
 internal static class ChangeApiRules
 {
-    public static ApiRule Items =>
+    public static ApiRule DeletedFlagAndRelatedUrls =>
         new(
             [ChangeOperations.ListChanges],
             """
@@ -30,7 +30,7 @@ internal static class ChangeApiRules
             """
         );
 
-    public static ApiRule Parts =>
+    public static ApiRule ExportPartContents =>
         new(
             [ChangeOperations.ListExportParts],
             """
@@ -43,7 +43,7 @@ internal static class ChangeApiRules
             """
         );
 
-    public static ApiRule MembersOnly =>
+    public static ApiRule MembersOnlyChanges =>
         new(
             [ChangeOperations.ListChangesOfMembers],
             """

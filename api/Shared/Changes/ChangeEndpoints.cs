@@ -19,7 +19,7 @@ internal sealed class ChangeEndpoints : IEndpoints
             "The network does not exist, or you may not see its members' content. Use a key of a member. Public changes are in `/v1/changes`."
         );
 
-    public static Problem Resync { get; } =
+    public static Problem ResyncRequired { get; } =
         new(
             410,
             "changes.resync",
@@ -29,9 +29,9 @@ internal sealed class ChangeEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/changes").Under(Chapter);
-        group.MapMethods("", Endpoints.Read, ListPublic).Is(ChangeOperations.ListChanges);
-        group.MapMethods("/networks/{id}/members", Endpoints.Read, ListOfMembers).Is(ChangeOperations.ListChangesOfMembers);
+        var group = routes.V1.MapGroup("/changes").InChapter(Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, ListPublic).WithOperation(ChangeOperations.ListChanges);
+        group.MapMethods("/networks/{id}/members", Endpoints.ReadMethods, ListForMembers).WithOperation(ChangeOperations.ListChangesOfMembers);
     }
 
     private static Task<ApiResult<ChangeListResponse>> ListPublic(
@@ -41,7 +41,7 @@ internal sealed class ChangeEndpoints : IEndpoints
     ) => List(null, filter, grains, cancellation);
 
     /// <summary>Requires the same permission as the feed for the network's members.</summary>
-    private static async Task<ApiResult<ChangeListResponse>> ListOfMembers(
+    private static async Task<ApiResult<ChangeListResponse>> ListForMembers(
         NetworkId id,
         ChangeFilter filter,
         Caller caller,
@@ -67,7 +67,7 @@ internal sealed class ChangeEndpoints : IEndpoints
         var epoch = await grains.Installation.Epoch(cancellation);
         if (filter.Epoch is { } known && known != epoch)
         {
-            return Resync;
+            return ResyncRequired;
         }
 
         var changes = await grains.ChangeQueries.Read(
@@ -75,7 +75,7 @@ internal sealed class ChangeEndpoints : IEndpoints
             cancellation
         );
         var last = changes.IsEmpty ? filter.Seq : changes[^1].Seq;
-        var next = filter.Page.Next(ChangeFilter.Key(epoch, last), "after");
+        var next = filter.Page.NextPageUrl(ChangeFilter.CursorKey(epoch, last), "after");
         return new ChangeListResponse([.. changes.Select(ChangeResponse.From)], next);
     }
 }

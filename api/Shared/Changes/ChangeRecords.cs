@@ -14,12 +14,12 @@ namespace NetworkBackend.Api.Changes;
 internal static class ChangeTypes
 {
     /// <summary>The types of public changes.</summary>
-    public static readonly string[] Known = Of(ChangedThing.All.Where(it => !it.IsPrivate));
+    public static readonly string[] Known = SortedTypeNamesOf(ChangedThing.All.Where(it => !it.IsPrivate));
 
     /// <summary>All types that webhooks can subscribe to.</summary>
-    public static readonly string[] OfWebhooks = Of(ChangedThing.All);
+    public static readonly string[] OfWebhooks = SortedTypeNamesOf(ChangedThing.All);
 
-    private static string[] Of(IEnumerable<ChangedThing> things) =>
+    private static string[] SortedTypeNamesOf(IEnumerable<ChangedThing> things) =>
         [.. things.SelectMany(it => it.Types).Order(StringComparer.Ordinal)];
 }
 
@@ -79,11 +79,11 @@ internal sealed record ChangeListResponse(ImmutableArray<ChangeResponse> Items, 
 
 /// <summary>The filter and position in a list of changes.</summary>
 internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesced, Page Page, long? Epoch, long Seq)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     /// <summary>The cursor for a position.</summary>
-    public static string Key(long epoch, long seq) => string.Create(CultureInfo.InvariantCulture, $"{epoch} {seq}");
+    public static string CursorKey(long epoch, long seq) => string.Create(CultureInfo.InvariantCulture, $"{epoch} {seq}");
 
     public Problem? Problem =>
         Page.Problem ?? (Page.After is not null && Epoch is null ? GatewayProblems.CursorInvalid : null);
@@ -91,15 +91,15 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
     public static ValueTask<ChangeFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var types = query.Words("types", ChangeTypes.Known);
-        var isCoalesced = query.Word<YesOrNo>("coalesce") == YesOrNo.True;
+        var types = query.ReadListOf("types", ChangeTypes.Known);
+        var isCoalesced = query.ReadEnum<BooleanParameter>("coalesce") == BooleanParameter.True;
         var hasCursor = http.Request.Query.ContainsKey("cursor");
-        var page = query.Page(hasCursor ? "cursor" : "after");
+        var page = query.ReadPage(hasCursor ? "cursor" : "after");
         if (hasCursor && http.Request.Query.ContainsKey("after"))
         {
             page = page with
             {
-                Problem = GatewayProblems.Query.With([
+                Problem = GatewayProblems.Query.WithErrors([
                     new("after", ["is another name for cursor: send only one of them"]),
                 ]),
             };
@@ -116,13 +116,13 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesWords("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
-        builder.Takes(
+        builder.TakesListOf("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
+        builder.TakesQueryParameter(
             "coalesce",
             "true returns only the latest change of each resource, of these types. Redactions are always included.",
-            typeof(YesOrNo)
+            typeof(BooleanParameter)
         );
-        builder.TakesPage();
-        builder.Takes("after", "Another name for `cursor`, which `next` uses.", most: Cursor.Longest);
+        builder.TakesPagination();
+        builder.TakesQueryParameter("after", "Another name for `cursor`, which `next` uses.", most: Cursor.Longest);
     }
 }

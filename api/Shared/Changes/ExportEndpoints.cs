@@ -22,12 +22,12 @@ internal sealed class ExportEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var group = routes.V1.MapGroup("/export").Under(ChangeEndpoints.Chapter);
-        group.MapMethods("", Endpoints.Read, List).Is(ChangeOperations.ListExportParts);
-        group.MapMethods("/{type}", Endpoints.Read, Get).Is(ChangeOperations.GetExportPart).AnswersFile(ExportedLines.MediaType);
+        var group = routes.V1.MapGroup("/export").InChapter(ChangeEndpoints.Chapter);
+        group.MapMethods("", Endpoints.ReadMethods, ListParts).WithOperation(ChangeOperations.ListExportParts);
+        group.MapMethods("/{type}", Endpoints.ReadMethods, DownloadPart).WithOperation(ChangeOperations.GetExportPart).ProducesFile(ExportedLines.MediaType);
     }
 
-    private static async Task<ApiResult<ExportResponse>> List(
+    private static async Task<ApiResult<ExportResponse>> ListParts(
         Page page,
         HttpContext http,
         IGrainFactory grains,
@@ -39,7 +39,7 @@ internal sealed class ExportEndpoints : IEndpoints
         var epoch = await grains.Installation.Epoch(cancellation);
         var found = page.After is null
             ? new ExportPlace(epoch, await grains.ChangeQueries.Last(cancellation), ExportedKind.All[0].Type, "")
-            : ExportPlace.Read(page.After);
+            : ExportPlace.Parse(page.After);
         if (found is not { } place || ExportedKind.Find(place.Type) is not { } kind)
         {
             return GatewayProblems.CursorInvalid;
@@ -47,10 +47,10 @@ internal sealed class ExportEndpoints : IEndpoints
 
         if (place.Epoch != epoch)
         {
-            return ChangeEndpoints.Resync;
+            return ChangeEndpoints.ResyncRequired;
         }
 
-        using var turn = await room.Enter(http);
+        using var turn = await room.AcquireSlot(http);
         if (turn is null)
         {
             return GatewayProblems.Overloaded;
@@ -71,8 +71,8 @@ internal sealed class ExportEndpoints : IEndpoints
             if (lines.Count > 0)
             {
                 var address = $"{Path}/{kind.Type}";
-                var part = Cursor.Write(
-                    Page.List(address, ""),
+                var part = Cursor.Encode(
+                    Page.CursorScopeOf(address, ""),
                     new ExportPart(epoch, place.Position, place.After, lines.Last!).ToString()
                 );
                 var hash = Convert.ToHexStringLower(SHA256.HashData(lines.Body));
@@ -89,22 +89,22 @@ internal sealed class ExportEndpoints : IEndpoints
                 );
             }
 
-            kind = lines.IsEnd ? ExportedKind.After(kind) : kind;
+            kind = lines.IsEnd ? ExportedKind.NextAfter(kind) : kind;
             place = place with { Type = kind?.Type ?? "", After = lines.IsEnd ? "" : lines.Last! };
         }
 
         var changes =
-            $"/v1/changes?after={Cursor.Write(Page.List("/v1/changes", ""), ChangeFilter.Key(epoch, place.Position))}";
+            $"/v1/changes?after={Cursor.Encode(Page.CursorScopeOf("/v1/changes", ""), ChangeFilter.CursorKey(epoch, place.Position))}";
         return new ExportResponse(
             place.Position,
             changes,
             parts.ToImmutable(),
-            kind is null ? null : page.Next(place.ToString()),
+            kind is null ? null : page.NextPageUrl(place.ToString()),
             LeftOutResponse.All
         );
     }
 
-    private static async Task<FileResult> Get(
+    private static async Task<FileResult> DownloadPart(
         string type,
         ExportPartFilter filter,
         HttpContext http,
@@ -120,10 +120,10 @@ internal sealed class ExportEndpoints : IEndpoints
 
         if (part.Epoch != await grains.Installation.Epoch(cancellation))
         {
-            return ChangeEndpoints.Resync;
+            return ChangeEndpoints.ResyncRequired;
         }
 
-        using var turn = await room.Enter(http);
+        using var turn = await room.AcquireSlot(http);
         if (turn is null)
         {
             return GatewayProblems.Overloaded;

@@ -75,10 +75,10 @@ internal sealed record LeftOutResponse(string Of, string Address, string What)
 /// <param name="After">The last id listed; empty at the start of a type.</param>
 internal readonly record struct ExportPlace(long Epoch, long Position, string Type, string After)
 {
-    public static ExportPlace? Read(string key) =>
+    public static ExportPlace? Parse(string key) =>
         key.Split(' ') is [var epoch, var position, var type, var after]
-        && ExportPart.Number(epoch) is { } since
-        && ExportPart.Number(position) is { } at
+        && ExportPart.ParseNumber(epoch) is { } since
+        && ExportPart.ParseNumber(position) is { } at
             ? new(since, at, type, after)
             : null;
 
@@ -93,14 +93,14 @@ internal readonly record struct ExportPlace(long Epoch, long Position, string Ty
 /// <param name="Until">The last id, inclusive.</param>
 internal readonly record struct ExportPart(long Epoch, long Position, string After, string Until)
 {
-    public static ExportPart? Read(string? key) =>
+    public static ExportPart? Parse(string? key) =>
         key?.Split(' ') is [var epoch, var position, var after, var until]
-        && Number(epoch) is { } since
-        && Number(position) is { } at
+        && ParseNumber(epoch) is { } since
+        && ParseNumber(position) is { } at
             ? new(since, at, after, until)
             : null;
 
-    public static long? Number(string text) =>
+    public static long? ParseNumber(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     public override string ToString() =>
@@ -108,15 +108,15 @@ internal readonly record struct ExportPart(long Epoch, long Position, string Aft
 }
 
 /// <summary>The requested part.</summary>
-internal sealed record ExportPartFilter(ExportPart? Part, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record ExportPartFilter(ExportPart? Part, Problem? Problem) : IBoundParameter, IEndpointParameterMetadataProvider
 {
     public static ValueTask<ExportPartFilter?> BindAsync(HttpContext http)
     {
-        var page = new QueryReader(http).Page();
-        var part = ExportPart.Read(page.After);
+        var page = new QueryReader(http).ReadPage();
+        var part = ExportPart.Parse(page.After);
         return new(new ExportPartFilter(part, page.Problem ?? (part is null ? GatewayProblems.CursorInvalid : null)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Needs("cursor", "The part. Copy it from the part's `address` in the list of parts.");
+        builder.RequiresQueryParameter("cursor", "The part. Copy it from the part's `address` in the list of parts.");
 }

@@ -17,7 +17,7 @@ internal sealed partial record ExportedKind(
 )
 {
     /// <summary>All types, in the order of exports.</summary>
-    public static ImmutableArray<ExportedKind> All { get; } = [.. Found().OrderBy(it => it.Place)];
+    public static ImmutableArray<ExportedKind> All { get; } = [.. FindDeclaredKinds().OrderBy(it => it.Place)];
 
     /// <summary>The name, as in <c>resource</c> of changes.</summary>
     public string Type => Thing.Name;
@@ -39,10 +39,10 @@ internal sealed partial record ExportedKind(
     public static ExportedKind? Find(string type) => All.FirstOrDefault(it => it.Type == type);
 
     /// <summary>The type after a given one; null after the last.</summary>
-    public static ExportedKind? After(ExportedKind kind) => All.ElementAtOrDefault(All.IndexOf(kind) + 1);
+    public static ExportedKind? NextAfter(ExportedKind kind) => All.ElementAtOrDefault(All.IndexOf(kind) + 1);
 
     [AllValues]
-    private static partial IEnumerable<ExportedKind> Found();
+    private static partial IEnumerable<ExportedKind> FindDeclaredKinds();
 }
 
 /// <summary>Resources of one type as lines of JSON.</summary>

@@ -14,7 +14,7 @@ internal sealed class TextsOfAttribute<TContract> : Attribute;
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class PatchOfAttribute<TRequest>(params string[] without) : Attribute
 {
-    public IReadOnlyList<string> Without => without;
+    public IReadOnlyList<string> ExcludedProperties => without;
 }
 
 /// <summary>A pattern, or the empty string that removes a value in a merge patch.</summary>

@@ -23,13 +23,13 @@ internal static class MergePatches
     /// <param name="get">Reads the resource.</param>
     /// <param name="view">Creates its response record.</param>
     /// <param name="put">Applies the patch to the request that would change nothing, and writes the result.</param>
-    public static async Task<ApiResult<TResponse>> Apply<TView, TRequest, TResponse>(
+    public static async Task<ApiResult<TResponse>> ApplyAsPut<TView, TRequest, TResponse>(
         Command command,
         Func<Task<Outcome<TView>>> get,
         Func<TView, TResponse> view,
         Func<Command, TRequest, Task<ApiResult<TResponse>>> put
     )
-        where TResponse : class, ITagged
+        where TResponse : class, IHasEntityTag
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -44,7 +44,7 @@ internal static class MergePatches
             var result = await put(
                 command with
                 {
-                    Expected = command.Expected ?? EntityTag.VersionAmong(current.Tag.Value),
+                    Expected = command.Expected ?? EntityTag.HighestVersionIn(current.Tag.Value),
                 },
                 unchanged
             );

@@ -7,7 +7,7 @@ namespace NetworkBackend.Api.Search;
 
 internal static class SearchApiRules
 {
-    public static ApiRule Language =>
+    public static ApiRule LanguageFilterOmitsItems =>
         new(
             [SearchOperations.Search],
             """
@@ -15,7 +15,7 @@ internal static class SearchApiRules
             """
         );
 
-    public static ApiRule UnknownValues =>
+    public static ApiRule UnknownFilterValues =>
         new(
             [
                 SearchOperations.Search,
@@ -30,7 +30,7 @@ internal static class SearchApiRules
             """
         );
 
-    public static ApiRule Matching =>
+    public static ApiRule QuerySyntaxAndRanking =>
         new(
             [SearchOperations.Search],
             """

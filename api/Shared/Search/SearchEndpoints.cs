@@ -14,17 +14,17 @@ internal sealed class SearchEndpoints : IEndpoints
         );
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/search").Under(Chapter).MapMethods("", Endpoints.Read, Find).Is(SearchOperations.Search);
+        routes.V1.MapGroup("/search").InChapter(Chapter).MapMethods("", Endpoints.ReadMethods, Search).WithOperation(SearchOperations.Search);
 
-    private static async Task<ApiResult<ListResponse<FoundThingResponse>>> Find(
+    private static async Task<ApiResult<ListResponse<FoundThingResponse>>> Search(
         SearchFilter filter,
         Caller caller,
         IGrainFactory grains,
         CancellationToken cancellation
     ) =>
-        filter.Page.Of(
+        filter.Page.ToListResponse(
             await grains.SearchQueries.Find(caller, filter.Selection, filter.After, filter.Page.Fetch, cancellation),
-            SearchFilter.Key,
+            SearchFilter.CursorKey,
             FoundThingResponse.From
         );
 }

@@ -14,7 +14,7 @@ namespace NetworkBackend.Api.Search;
 
 /// <summary>The search words and filters.</summary>
 internal sealed partial record SearchFilter(Selection Selection, Page Page, SearchCursor? After, Problem? Wordless)
-    : IBound,
+    : IBoundParameter,
         IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = new(
@@ -40,31 +40,31 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
     public static ValueTask<SearchFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var selection = query.Selection(rules);
-        var page = query.Page();
+        var selection = query.ReadSelection(rules);
+        var page = query.ReadPage();
         return new(
             new SearchFilter(
                 selection,
                 page,
-                Place(page.After),
-                ErrorOf(selection.Words) is { } wrong
-                    ? GatewayProblems.Query.With([KeyValuePair.Create("q", ImmutableArray.Create(wrong))])
+                ParseCursor(page.After),
+                ValidateSearchWords(selection.Words) is { } wrong
+                    ? GatewayProblems.Query.WithErrors([KeyValuePair.Create("q", ImmutableArray.Create(wrong))])
                     : null
             )
         );
     }
 
     /// <summary>The cursor's key for a result.</summary>
-    public static string Key(FoundThing hit) =>
+    public static string CursorKey(FoundThing hit) =>
         string.Create(CultureInfo.InvariantCulture, $"{hit.Place.Tier} {hit.Place.Number}");
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Needs(
+        builder.RequiresQueryParameter(
             "q",
             "The search words, in any inflected form. \"Quotation marks\" search for an exact phrase, and * at the end of a word for a prefix."
         );
-        builder.TakesSelection(
+        builder.DocumentSelectionAndEnableCache(
             rules with
             {
                 Parameters = rules.Parameters.Remove("q"),
@@ -72,23 +72,23 @@ internal sealed partial record SearchFilter(Selection Selection, Page Page, Sear
             "the result's date",
             ("lang", "Results without such a text are left out.")
         );
-        builder.TakesPage();
+        builder.TakesPagination();
     }
 
-    private static string? ErrorOf(string? words)
+    private static string? ValidateSearchWords(string? words)
     {
         if (words is null)
         {
             return "is required: the search words";
         }
 
-        return TooShort().IsMatch(words) ? "must have at least two letters or digits before a *" : null;
+        return TooShortPattern().IsMatch(words) ? "must have at least two letters or digits before a *" : null;
     }
 
     [GeneratedRegex(@"(?<![\p{L}\p{M}\p{Nd}])[\p{L}\p{Nd}]\*", RegexOptions.CultureInvariant)]
-    private static partial Regex TooShort();
+    private static partial Regex TooShortPattern();
 
-    private static SearchCursor? Place(string? key) =>
+    private static SearchCursor? ParseCursor(string? key) =>
         key?.Split(' ') is [var tier, var number]
         && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var well)
         && long.TryParse(number, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var place)

@@ -16,31 +16,31 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Api.Selections;
 
 /// <summary>The selection and page of what is on next.</summary>
-internal sealed record AgendaFeedFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record AgendaFeedFilter(Selection Selection, Page Page) : IBoundParameter, IEndpointParameterMetadataProvider
 {
-    public Problem? Problem => Page.AgendaProblem;
+    public Problem? Problem => Page.QueryOrCursorProblem;
 
     public static ValueTask<AgendaFeedFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new AgendaFeedFilter(query.Selection(SelectionRules.Agenda), query.Page()));
+        return new(new AgendaFeedFilter(query.ReadSelection(SelectionRules.Agenda), query.ReadPage()));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesAgenda(from: "Default: now.", to: "Default: no end.", SelectionRules.Agenda);
-        builder.TakesPage();
+        builder.DocumentAgendaParameters(from: "Default: now.", to: "Default: no end.", SelectionRules.Agenda);
+        builder.TakesPagination();
     }
 }
 
 /// <summary>The queries for documents of lists other than news.</summary>
 internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
 {
-    public async Task<FeedOutput> Agenda(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> AgendaFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         var page = request.Page;
         var wanted = AgendaSelection.NextOfEach(request.Selection, at.Today);
-        var agenda = await ListedAgenda.Read(grains, wanted, page.AfterOccurrence, page.Limit, at, cancellation);
+        var agenda = await ListedAgenda.Read(grains, wanted, page.OccurrenceCursor, page.Limit, at, cancellation);
         var items = agenda.Items.AsEnumerable();
         if (request.Format == FeedFormat.Rss)
         {
@@ -50,18 +50,18 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
             );
         }
 
-        var next = agenda.Next is { } cursor ? page.Next(cursor.Write()) : null;
-        return OutputOf(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new([.. items], next));
+        var next = agenda.Next is { } cursor ? page.NextPageUrl(cursor.Write()) : null;
+        return ToFeedOutput(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new([.. items], next));
     }
 
-    public async Task<FeedOutput> Responses(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> ResponsesFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         ResponseListFilter filter = new(request.Selection, request.Page);
-        var items = await filter.Read(grains, it => ListedItem.Of(it, at), cancellation);
-        return OutputOf(request, at, at.Words.Responses, at.Links.Responses, items);
+        var items = await filter.ReadPage(grains, it => ListedItem.Of(it, at), cancellation);
+        return ToFeedOutput(request, at, at.Words.Responses, at.Links.Responses, items);
     }
 
-    public async Task<FeedOutput> Consultations(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> ConsultationsFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         ConsultationFeedFilter filter = new(request.Selection, request.Page);
         var open = await grains.ConsultationQueries.Current(
@@ -70,16 +70,16 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
             request.Page.Fetch,
             cancellation
         );
-        var items = request.Page.Of(
+        var items = request.Page.ToListResponse(
             open,
-            it => ConsultationListFilter.Key(it.Consultation),
+            it => ConsultationListFilter.CursorKeyOf(it.Consultation),
             it => ListedItem.Of(it, at)
         );
-        return OutputOf(request, at, at.Words.OpenConsultations, at.Links.Responses, items);
+        return ToFeedOutput(request, at, at.Words.OpenConsultations, at.Links.Responses, items);
     }
 
     /// <summary>Visitors follow the path of the home page, so it is that of the whole list, without the selection.</summary>
-    private static FeedOutput OutputOf(
+    private static FeedOutput ToFeedOutput(
         FeedRequest request,
         SiteContext at,
         string name,

@@ -11,10 +11,10 @@ namespace NetworkBackend.Api.Selections;
 /// <summary>Gives the names and words for showing a selection, and refuses one that names something that does not exist.</summary>
 internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider clock) : ISingleton
 {
-    public Task<SiteContext> Of(Selection selection, HttpContext http) =>
-        Of(selection, FeedAddresses.Of(http.Request).Site, http.RequestAborted);
+    public Task<SiteContext> LoadSiteContext(Selection selection, HttpContext http) =>
+        LoadSiteContext(selection, FeedAddresses.UrlOf(http.Request).Site, http.RequestAborted);
 
-    public Task<SiteContext> Of(Selection selection, string site, CancellationToken cancellation) =>
+    public Task<SiteContext> LoadSiteContext(Selection selection, string site, CancellationToken cancellation) =>
         directory.WithNames(
             new(SiteWords.In(selection.Language ?? "nb"), site, "/", clock.GetUtcNow())
             {
@@ -24,22 +24,22 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
         );
 
     /// <summary>For lists that answer an unknown centre or network with no items: the problem of an unknown region or place.</summary>
-    public async Task<Problem?> UnknownLocation(Selection selection, HttpContext http) =>
+    public async Task<Problem?> CheckLocationExists(Selection selection, HttpContext http) =>
         selection.IsByLocation
-            ? Unknown(selection with { Centres = [], Members = [], Networks = [] }, await Of(selection, http), _ =>
+            ? CheckNamedItemsExist(selection with { Centres = [], Members = [], Networks = [] }, await LoadSiteContext(selection, http), _ =>
                 null
             )
             : null;
 
     /// <summary>The problem of a feed or calendar; null if everything exists, also the period.</summary>
-    public static Problem? UnknownToFeed(Selection selection, SiteContext at) =>
+    public static Problem? CheckFeedSelection(Selection selection, SiteContext at) =>
         selection.HasEmptyPeriod
-            ? GatewayProblems.Query.With([new("to", ["must be the day of `from`, or later than `from`"])])
-            : Unknown(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);
+            ? GatewayProblems.Query.WithErrors([new("to", ["must be the day of `from`, or later than `from`"])])
+            : CheckNamedItemsExist(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);
 
     /// <param name="at">The names of what exists.</param>
     /// <param name="problemOf">The list's own problem for a parameter; null for that of an invalid query.</param>
-    public static Problem? Unknown(Selection selection, SiteContext at, Func<string, Problem?> problemOf)
+    public static Problem? CheckNamedItemsExist(Selection selection, SiteContext at, Func<string, Problem?> problemOf)
     {
         if (at.UnknownIn(selection).GroupBy(it => it.Parameter, it => it.Value).FirstOrDefault() is not { } unknown)
         {
@@ -60,6 +60,6 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
             return own with { Detail = $"There is no {unknown.Key} `{names}`. {advice}" };
         }
 
-        return GatewayProblems.Query.With([new(unknown.Key, [$"`{names}` is unknown. {advice.TrimEnd('.')}"])]);
+        return GatewayProblems.Query.WithErrors([new(unknown.Key, [$"`{names}` is unknown. {advice.TrimEnd('.')}"])]);
     }
 }

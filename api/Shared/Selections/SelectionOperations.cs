@@ -5,20 +5,20 @@ namespace NetworkBackend.Api.Selections;
 
 internal static class SelectionOperations
 {
-    public static Operation ListTags { get; } = Operation.Read("listTags", "Lists the tags in public use.") with { Cost = RequestCosts.Page };
-    public static Operation ListResponses { get; } = Selecting("listResponses", "Lists the submitted joint responses, latest first.");
-    public static Operation GetResponseFeed { get; } = Selecting(
+    public static Operation ListTags { get; } = Operation.CreateRead("listTags", "Lists the tags in public use.") with { Cost = RequestCosts.Page };
+    public static Operation ListResponses { get; } = ReadWithSelection("listResponses", "Lists the submitted joint responses, latest first.");
+    public static Operation GetResponseFeed { get; } = ReadWithSelection(
         "getResponseFeed", "Returns the submitted joint responses as RSS, Atom, JSON Feed or HTML.") with { IsSubscribable = true };
-    public static Operation GetConsultationFeed { get; } = Selecting(
+    public static Operation GetConsultationFeed { get; } = ReadWithSelection(
         "getConsultationFeed", "Returns the open consultations as RSS, Atom, JSON Feed or HTML, earliest deadline first.")
         with { IsSubscribable = true };
-    public static Operation GetConsultationCalendar { get; } = Selecting(
+    public static Operation GetConsultationCalendar { get; } = ReadWithSelection(
         "getConsultationCalendar", "Returns the deadlines of open consultations, and the times of oral hearings, as a calendar.");
-    public static Operation GetAgendaFeed { get; } = Selecting(
+    public static Operation GetAgendaFeed { get; } = ReadWithSelection(
         "getAgendaFeed", "Returns what is on next as Atom, JSON Feed or HTML, with the same items as in RSS.") with { IsSubscribable = true };
-    public static Operation GetAgendaCalendar { get; } = Selecting(
+    public static Operation GetAgendaCalendar { get; } = ReadWithSelection(
         "getAgendaCalendar", "Returns a selection of the agenda as a calendar for partners, with the real titles of groups.");
 
-    private static Operation Selecting(string name, string summary) =>
-        Operation.Read(name, summary) with { MayBeMissing = true, Cost = RequestCosts.Page };
+    private static Operation ReadWithSelection(string name, string summary) =>
+        Operation.CreateRead(name, summary) with { MayBeMissing = true, Cost = RequestCosts.Page };
 }

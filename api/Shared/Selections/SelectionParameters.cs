@@ -17,9 +17,9 @@ internal static class SelectionParameters
     private const string Topics =
         "Only items on this recovery topic of `/v1/topics`, or on any of several, separated by commas.";
 
-    public static Selection Selection(this QueryReader query, SelectionRules rules)
+    public static Selection ReadSelection(this QueryReader query, SelectionRules rules)
     {
-        SelectionReader reader = new(rules, query.Values);
+        SelectionReader reader = new(rules, query.RawValuesOf);
         query.Add(reader.Parts, reader.Errors);
         return reader.Selection;
     }
@@ -28,15 +28,15 @@ internal static class SelectionParameters
     /// <param name="rules">What applies to its list.</param>
     /// <param name="dated">What the period is compared with, such as "publication".</param>
     /// <param name="notes">Sentences about parameters that hold for this list only.</param>
-    public static void TakesSelection(
+    public static void DocumentSelectionAndEnableCache(
         this EndpointBuilder builder,
         SelectionRules rules,
         string dated,
         params (string Name, string Text)[] notes
     )
     {
-        builder.Metadata.Add(new CachedOutput());
-        foreach (var parameter in rules.Parameters.Select(it => Described(it, rules, dated)))
+        builder.Metadata.Add(new CacheableEndpointMarker());
+        foreach (var parameter in rules.Parameters.Select(it => DescribeParameter(it, rules, dated)))
         {
             var sentences = notes
                 .Where(it => it.Name == parameter.Name)
@@ -46,30 +46,30 @@ internal static class SelectionParameters
         }
     }
 
-    private static QueryParameter Described(string name, SelectionRules rules, string dated) =>
+    private static QueryParameter DescribeParameter(string name, SelectionRules rules, string dated) =>
         name switch
         {
-            "centre" => Text(name, "Only items of these centres: ids, separated by commas.", LongestIds),
-            "member" => Text(
+            "centre" => TextParameter(name, "Only items of these centres: ids, separated by commas.", LongestIds),
+            "member" => TextParameter(
                 name,
                 "Only items of these member organisations: ids, separated by commas. "
                     + "Items that no centre stands behind are included only with `member` or `network`.",
                 LongestIds
             ),
-            "network" => Text(name, "Only items of these networks: ids, separated by commas.", LongestIds),
-            "region" => Text(
+            "network" => TextParameter(name, "Only items of these networks: ids, separated by commas.", LongestIds),
+            "region" => TextParameter(
                 name,
                 "Only items of centres with this `region`, for example Innlandet. Repeat it for several."
             ),
-            "place" when rules.Parameters.Contains("county") => Text(
+            "place" when rules.Parameters.Contains("county") => TextParameter(
                 name,
                 "Only items within 60 kilometres of this municipality, town or postcode, or of several with commas. A county means `county`."
             ),
-            "place" => Text(
+            "place" => TextParameter(
                 name,
                 "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."
             ),
-            "county" => Text(
+            "county" => TextParameter(
                 name,
                 "Only items in these counties, separated by commas: where they happen, or for texts where their centres are."
             ),
@@ -79,32 +79,32 @@ internal static class SelectionParameters
                     + "The tag `pårørende` counts as `relatives`, and `unge` as `young-people`.",
                 typeof(ForWhom)
             ),
-            "join" => Words(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
+            "join" => ChoiceParameter(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
             "online" => new(
                 name,
                 "true for what people can join online or by telephone, false for what they can come to.",
-                typeof(YesOrNo)
+                typeof(BooleanParameter)
             ),
             "withActivities" => new(
                 name,
                 "false leaves out the updates that announce activities. The agenda lists those activities.",
-                typeof(YesOrNo)
+                typeof(BooleanParameter)
             ),
-            "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(YesOrNo)),
+            "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(BooleanParameter)),
             "placeholder" => new(
                 name,
                 "true gives an empty RSS, Atom or JSON Feed one item, because WordPress shows an error otherwise.",
-                typeof(YesOrNo)
+                typeof(BooleanParameter)
             ),
-            "topic" when rules.TakesUnknownTopic => Text(name, Topics),
-            "topic" => Words(name, Topics, [.. RecoveryTopic.All.Select(it => it.Key)]),
-            "tag" => Text(
+            "topic" when rules.TakesUnknownTopic => TextParameter(name, Topics),
+            "topic" => ChoiceParameter(name, Topics, [.. RecoveryTopic.All.Select(it => it.Key)]),
+            "tag" => TextParameter(
                 name,
                 "Only items with this tag of `/v1/tags`. Letter case and a leading `#` do not matter. Repeat it for any of several.",
                 SelectionReader.LongestTag
             ),
-            "kind" => Words(name, "Only items of this kind, or of any of several, separated by commas.", rules.Kinds),
-            "q" => Text(name, "Only items with all these words, in any inflected form, as in the search."),
+            "kind" => ChoiceParameter(name, "Only items of this kind, or of any of several, separated by commas.", rules.Kinds),
+            "q" => TextParameter(name, "Only items with all these words, in any inflected form, as in the search."),
             "from" => new(
                 name,
                 $"The start of the period, by {dated}: a date in Norway such as 2027-01-11, or a time with its offset.",
@@ -123,10 +123,10 @@ internal static class SelectionParameters
             ),
         };
 
-    private static QueryParameter Text(string name, string description, int most = SelectionReader.Longest) =>
+    private static QueryParameter TextParameter(string name, string description, int most = SelectionReader.Longest) =>
         new(name, description, typeof(string), Maximum: most);
 
     /// <summary>The schema has one word, not an array: programs with a generated client depend on that type.</summary>
-    private static QueryParameter Words(string name, string description, IReadOnlyList<string> words) =>
+    private static QueryParameter ChoiceParameter(string name, string description, IReadOnlyList<string> words) =>
         new(name, description, typeof(string), words);
 }

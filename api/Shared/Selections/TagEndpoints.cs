@@ -23,14 +23,14 @@ internal sealed class TagEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/tags")
-            .Under(TopicEndpoints.Chapter)
-            .MapMethods("", Endpoints.Read, List)
-            .Is(SelectionOperations.ListTags)
-            .Cached();
+            .InChapter(TopicEndpoints.Chapter)
+            .MapMethods("", Endpoints.ReadMethods, List)
+            .WithOperation(SelectionOperations.ListTags)
+            .WithResponseCache();
 
     private static async Task<ApiResult<ListResponse<TagResponse>>> List(
         Page page,
         IGrainFactory grains,
         CancellationToken cancellation
-    ) => page.Of(await grains.TagQueries.List(page.After, page.Fetch, cancellation), it => it.Tag, TagResponse.From);
+    ) => page.ToListResponse(await grains.TagQueries.List(page.After, page.Fetch, cancellation), it => it.Tag, TagResponse.From);
 }

@@ -22,7 +22,7 @@ internal sealed class TopicEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes
             .V1.MapGroup("/topics")
-            .Under(Chapter)
-            .MapMethods("", Endpoints.Read, ApiResult<ListResponse<TopicResponse>> () => all)
-            .Is(TopicOperations.ListTopics);
+            .InChapter(Chapter)
+            .MapMethods("", Endpoints.ReadMethods, ApiResult<ListResponse<TopicResponse>> () => all)
+            .WithOperation(TopicOperations.ListTopics);
 }

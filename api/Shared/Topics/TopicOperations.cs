@@ -4,5 +4,5 @@ namespace NetworkBackend.Api.Topics;
 
 internal static class TopicOperations
 {
-    public static Operation ListTopics { get; } = Operation.Read("listTopics", "Lists the recovery topics.");
+    public static Operation ListTopics { get; } = Operation.CreateRead("listTopics", "Lists the recovery topics.");
 }

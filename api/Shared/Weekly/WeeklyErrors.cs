@@ -32,20 +32,20 @@ internal static class WeeklyErrors
     );
 
     /// <summary>The problem with days that do not exist, such as 31 February; null if all do.</summary>
-    public static Problem? OfDays(IEnumerable<(string Field, string? Day)> days)
+    public static Problem? CheckDaysExist(IEnumerable<(string Field, string? Day)> days)
     {
-        var wrong = days.Where(it => it.Day is not null && DayAttribute.Read(it.Day) is null)
+        var wrong = days.Where(it => it.Day is not null && DayAttribute.ParseOrNull(it.Day) is null)
             .Select(it => KeyValuePair.Create(it.Field, ImmutableArray.Create("is no day of the calendar")))
             .ToArray();
-        return wrong.Length > 0 ? noSuchDay.With(wrong) : null;
+        return wrong.Length > 0 ? noSuchDay.WithErrors(wrong) : null;
     }
 
     /// <summary>The same problem with the field that it is about.</summary>
-    public static Problem? Named(this Problem? problem, Refusal? refusal) =>
+    public static Problem? WithRefusedField(this Problem? problem, Refusal? refusal) =>
         problem is null || refusal is null || !fields.TryGetValue(refusal.Code, out var field)
             ? problem
-            : problem.With([new(field.Replace("*", Position(refusal), StringComparison.Ordinal), [refusal.Detail])]);
+            : problem.WithErrors([new(field.Replace("*", ElementIndex(refusal), StringComparison.Ordinal), [refusal.Detail])]);
 
-    private static string Position(Refusal refusal) =>
+    private static string ElementIndex(Refusal refusal) =>
         (refusal.Elements?.FirstOrDefault() ?? 0).ToString(CultureInfo.InvariantCulture);
 }

@@ -35,14 +35,14 @@ internal sealed class DayAttribute : RegularExpressionAttribute
         : base(@"^\d{4}-\d{2}-\d{2}$") => ErrorMessage = "must be a date, e.g. 2026-05-17";
 
     /// <summary>The day; null for a text that is none.</summary>
-    public static DateOnly? Read(string? text) =>
+    public static DateOnly? ParseOrNull(string? text) =>
         DateOnly.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
             ? day
             : null;
 
-    public static string Write(DateOnly day) => day.ToString(Format, CultureInfo.InvariantCulture);
+    public static string FormatDay(DateOnly day) => day.ToString(Format, CultureInfo.InvariantCulture);
 
-    public static string? WriteOrNull(DateOnly? day) => day is { } date ? Write(date) : null;
+    public static string? WriteOrNull(DateOnly? day) => day is { } date ? FormatDay(date) : null;
 }
 
 /// <summary>A time of day in Norway, with hours and minutes.</summary>
@@ -56,9 +56,9 @@ internal sealed class TimeOfDayAttribute : RegularExpressionAttribute
     public TimeOfDayAttribute()
         : base(Clock) => ErrorMessage = "must be a time of day, e.g. 18:00";
 
-    public static TimeOnly Read(string text) => TimeOnly.ParseExact(text, Format, CultureInfo.InvariantCulture);
+    public static TimeOnly Parse(string text) => TimeOnly.ParseExact(text, Format, CultureInfo.InvariantCulture);
 
-    public static string Write(TimeOnly time) => time.ToString(Format, CultureInfo.InvariantCulture);
+    public static string FormatTime(TimeOnly time) => time.ToString(Format, CultureInfo.InvariantCulture);
 }
 
 /// <summary>The time of day at which something ends: also <c>24:00</c>, which is the same as <c>00:00</c>.</summary>
@@ -68,7 +68,7 @@ internal sealed class EndOfTimeAttribute : RegularExpressionAttribute
     public EndOfTimeAttribute()
         : base($"{TimeOfDayAttribute.Clock}|^24:00$") => ErrorMessage = "must be a time of day, e.g. 18:00 or 24:00";
 
-    public static TimeOnly Read(string text) => text == "24:00" ? TimeOnly.MinValue : TimeOfDayAttribute.Read(text);
+    public static TimeOnly Parse(string text) => text == "24:00" ? TimeOnly.MinValue : TimeOfDayAttribute.Parse(text);
 }
 
 /// <summary>A time that returns on some weekdays.</summary>
@@ -99,8 +99,8 @@ internal sealed record WeeklyTimeRecord
     public WeeklyTime ToTime() =>
         new(
             [.. Days.Select(it => (DayOfWeek)it)],
-            TimeOfDayAttribute.Read(Starts),
-            EndOfTimeAttribute.Read(Ends),
+            TimeOfDayAttribute.Parse(Starts),
+            EndOfTimeAttribute.Parse(Ends),
             Every,
             OfMonth,
             Overnight
@@ -110,8 +110,8 @@ internal sealed record WeeklyTimeRecord
         new()
         {
             Days = [.. time.Days.Select(it => (Weekday)it)],
-            Starts = TimeOfDayAttribute.Write(time.Starts),
-            Ends = TimeOfDayAttribute.Write(time.Ends),
+            Starts = TimeOfDayAttribute.FormatTime(time.Starts),
+            Ends = TimeOfDayAttribute.FormatTime(time.Ends),
             Every = time.Every,
             OfMonth = time.OfMonth,
             Overnight = time.Overnight,
@@ -133,13 +133,13 @@ internal sealed record TimeOfDayRecord
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Overnight { get; init; }
 
-    public TimeOfDay ToTime() => new(TimeOfDayAttribute.Read(Starts), EndOfTimeAttribute.Read(Ends), Overnight);
+    public TimeOfDay ToTime() => new(TimeOfDayAttribute.Parse(Starts), EndOfTimeAttribute.Parse(Ends), Overnight);
 
     public static TimeOfDayRecord From(TimeOfDay time) =>
         new()
         {
-            Starts = TimeOfDayAttribute.Write(time.Starts),
-            Ends = TimeOfDayAttribute.Write(time.Ends),
+            Starts = TimeOfDayAttribute.FormatTime(time.Starts),
+            Ends = TimeOfDayAttribute.FormatTime(time.Ends),
             Overnight = time.Overnight,
         };
 }
@@ -178,8 +178,8 @@ internal sealed record WeeklyExceptionRecord
 
     public WeeklyException ToException() =>
         new(
-            DayAttribute.Read(Date)!.Value,
-            DayAttribute.Read(Until),
+            DayAttribute.ParseOrNull(Date)!.Value,
+            DayAttribute.ParseOrNull(Until),
             [.. Times.Select(it => it.ToTime())],
             AsUsual,
             Reason,
@@ -190,8 +190,8 @@ internal sealed record WeeklyExceptionRecord
     public static WeeklyExceptionRecord From(WeeklyException exception) =>
         new()
         {
-            Date = DayAttribute.Write(exception.Date),
-            Until = exception.Until is { } last ? DayAttribute.Write(last) : null,
+            Date = DayAttribute.FormatDay(exception.Date),
+            Until = exception.Until is { } last ? DayAttribute.FormatDay(last) : null,
             Times = [.. exception.Times.Select(TimeOfDayRecord.From)],
             AsUsual = exception.AsUsual,
             Reason = exception.Reason,
@@ -223,7 +223,7 @@ internal abstract record WeeklyRequest
     public ImmutableArray<WeeklyExceptionRecord>? Exceptions { get; init; }
 
     /// <summary>The fields with days.</summary>
-    public virtual IEnumerable<(string Field, string? Day)> Days() =>
+    public virtual IEnumerable<(string Field, string? Day)> FieldsWithDays() =>
         [
             ("$.from", From),
             ("$.until", Until),
@@ -237,12 +237,12 @@ internal abstract record WeeklyRequest
             ),
         ];
 
-    public WeeklyTimes Week() =>
+    public WeeklyTimes ToWeeklyTimes() =>
         new(
             [.. Times.Select(it => it.ToTime())],
             [.. (Exceptions ?? []).Select(it => it.ToException())],
-            DayAttribute.Read(From),
-            DayAttribute.Read(Until),
+            DayAttribute.ParseOrNull(From),
+            DayAttribute.ParseOrNull(Until),
             Holidays == OnHolidays.Open
         );
 }

@@ -15,14 +15,14 @@ internal sealed partial class DoorCopyKeeper(
     private volatile DoorCopy? copy;
 
     /// <summary>The copy; null if this gateway has never had the data.</summary>
-    public DoorCopy? Copy => copy;
+    public DoorCopy? CurrentCopy => copy;
 
     /// <summary>Confirms the copy, or reads it again. If that fails, the earlier one stays, with its age. Never throws.</summary>
     public async Task Refresh(CancellationToken cancellation)
     {
         try
         {
-            if (await probe.Ask().WaitAsync(cancellation) is not { } answer)
+            if (await probe.Probe().WaitAsync(cancellation) is not { } answer)
             {
                 return;
             }
@@ -33,7 +33,7 @@ internal sealed partial class DoorCopyKeeper(
                 return;
             }
 
-            copy = await Read(answer, cancellation);
+            copy = await LoadCopy(answer, cancellation);
             Copied(answer.Change);
         }
         catch (Exception failure) when (failure is not OutOfMemoryException)
@@ -46,7 +46,7 @@ internal sealed partial class DoorCopyKeeper(
     }
 
     /// <summary>The last change was read first, so one that comes meanwhile is merely read once more.</summary>
-    private async Task<DoorCopy> Read(ProbeAnswer answer, CancellationToken cancellation)
+    private async Task<DoorCopy> LoadCopy(ProbeAnswer answer, CancellationToken cancellation)
     {
         var names = await directory.WithNames(new(SiteWords.Bokmal, Host: "", Path: "/", answer.Asked), cancellation);
         return new(names, await grains.DoorQueries.Forecast(answer.Asked, cancellation), answer.Change, answer.Asked);

@@ -24,7 +24,7 @@ internal sealed record OutageLimits
     public TimeSpan Pause { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The limits of this process. In a test build, <c>NETWORK_OUTAGE_PATIENT</c> keeps a busy machine from counting as an outage.</summary>
-    public static OutageLimits OfProcess() =>
+    public static OutageLimits ForThisProcess() =>
 #if FAILURE_POINTS
         Environment.GetEnvironmentVariable("NETWORK_OUTAGE_PATIENT") is { Length: > 0 }
             ? new() { ForProbe = TimeSpan.FromMinutes(1), ForPage = TimeSpan.FromMinutes(1) }

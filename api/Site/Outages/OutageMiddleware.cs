@@ -3,9 +3,7 @@ using NetworkBackend.Api.Http.Problems;
 
 namespace NetworkBackend.Api.Site.Outages;
 
-/// <summary>
-/// During a known outage, serves the pages with doors without any call. It comes before admission, whose capacity other requests use up while they hang.
-/// </summary>
+/// <summary>During a known outage, serves the pages with opening hours without any call. It comes before admission, whose capacity other requests use up while they hang.</summary>
 /// <remarks>
 /// <para>API clients get <c>503</c> instead of data from the timetable, because existing clients would not notice that
 /// the data is old.</para>
@@ -19,13 +17,13 @@ internal sealed class OutageMiddleware(RequestDelegate next, OutageProbe probe, 
 {
     public Task InvokeAsync(HttpContext http)
     {
-        if (!probe.IsOutage || pages.CopyFor(http.Request) is not { } copy)
+        if (!probe.IsOutage || pages.FindCopyThatMayAnswer(http.Request) is not { } copy)
         {
             return next(http);
         }
 
-        return limits.Take(http, RateLimitKind.Read) is > 0 and var seconds
-            ? GatewayProblems.TooMany(seconds).ExecuteAsync(http)
-            : pages.Serve(http, copy);
+        return limits.TakeTokens(http, RateLimitKind.Read) is > 0 and var seconds
+            ? GatewayProblems.TooManyRequests(seconds).ExecuteAsync(http)
+            : pages.ServeFromCopy(http, copy);
     }
 }

@@ -28,10 +28,10 @@ internal sealed partial class OutagePages(
     /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a 503, but drop it after a 200 that
     /// forbids indexing. Nor does a request for a certain position, which the copy may lack.
     /// </summary>
-    public DoorCopy? CopyFor(HttpRequest request)
+    public DoorCopy? FindCopyThatMayAnswer(HttpRequest request)
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
-        if (keeper.Copy is not { } copy || !isRead || CopiedPages.KindOf(copy, request.Path.Value!) is null)
+        if (keeper.CurrentCopy is not { } copy || !isRead || CopiedPages.KindOf(copy, request.Path.Value!) is null)
         {
             return null;
         }
@@ -46,9 +46,9 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
-    /// <param name="copy">The result of <see cref="CopyFor"/>.</param>
+    /// <param name="copy">The result of <see cref="FindCopyThatMayAnswer"/>.</param>
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
-    public async Task<IResult?> Await(HttpContext http, DoorCopy copy, Func<CancellationToken, Task<IResult>> find)
+    public async Task<IResult?> TryGetLivePage(HttpContext http, DoorCopy copy, Func<CancellationToken, Task<IResult>> find)
     {
         var kind = (int)CopiedPages.KindOf(copy, http.Request.Path.Value!)!;
         var started = clock.GetTimestamp();
@@ -56,9 +56,9 @@ internal sealed partial class OutagePages(
         var real = find(waiting.Token);
         try
         {
-            if (!await Comes(real, started, wasRendered[kind]))
+            if (!await WaitWhileDatabaseResponds(real, started, wasRendered[kind]))
             {
-                _ = Observe(real);
+                _ = LogAbandonedFailure(real);
                 await waiting.CancelAsync();
                 return null;
             }
@@ -74,17 +74,17 @@ internal sealed partial class OutagePages(
         }
         catch (Exception failure)
             when (!http.RequestAborted.IsCancellationRequested
-                && ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable
+                && ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable
             )
         {
             // If this is an outage, the next requests need not try.
-            _ = probe.Ask();
+            _ = probe.Probe();
             return null;
         }
     }
 
     /// <summary>Sends the page of a request from the copy. Nobody may store it: it would outlast the outage.</summary>
-    public async Task Serve(HttpContext http, DoorCopy copy)
+    public async Task ServeFromCopy(HttpContext http, DoorCopy copy)
     {
         var asked = PageAddress.Of(http.Request);
         var page = await pages.Render(copy, asked.Path, asked.Query, asked.Host, clock.GetUtcNow());
@@ -95,9 +95,9 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>Waits for the real answer for as long as the database shows that it is only slow.</summary>
-    private async Task<bool> Comes(Task real, long started, bool hasLimit)
+    private async Task<bool> WaitWhileDatabaseResponds(Task real, long started, bool hasLimit)
     {
-        var limits = options.Outages;
+        var limits = options.OutageFallbackLimits;
         while (true)
         {
             await real.WaitAsync(limits.BeforeProbe, clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -106,7 +106,7 @@ internal sealed partial class OutagePages(
                 return true;
             }
 
-            var probed = probe.Ask();
+            var probed = probe.Probe();
             await Task.WhenAny(real, probed);
             if (real.IsCompleted)
             {
@@ -124,12 +124,12 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>Nobody waits for this page any more, but a bug in it must still be logged.</summary>
-    private async Task Observe(Task abandoned)
+    private async Task LogAbandonedFailure(Task abandoned)
     {
         await abandoned.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (
             abandoned.Exception?.InnerException is { } failure
-            && ExceptionMiddleware.Of(failure).Status != StatusCodes.Status503ServiceUnavailable
+            && ExceptionMiddleware.ProblemFor(failure).Status != StatusCodes.Status503ServiceUnavailable
         )
         {
             FailedLate(failure);

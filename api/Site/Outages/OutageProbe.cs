@@ -30,36 +30,36 @@ internal sealed partial class OutageProbe(
     public bool IsOutage => isOutage;
 
     /// <summary>Probes, or joins the probe that is under way. Null if it fails or is late. Never throws.</summary>
-    public Task<ProbeAnswer?> Ask()
+    public Task<ProbeAnswer?> Probe()
     {
         lock (gate)
         {
             if (call.IsCompleted && result.IsCompleted)
             {
-                var started = Call();
+                var started = QueryDatabase();
                 started.Ignore(); // it can fail after its result was given up
                 call = started;
-                result = InTime(started);
+                result = AwaitWithinTimeout(started);
             }
 
             return result;
         }
     }
 
-    private async Task<ProbeAnswer> Call()
+    private async Task<ProbeAnswer> QueryDatabase()
     {
         var asked = clock.GetUtcNow();
         var started = clock.GetTimestamp();
-        using CancellationTokenSource timeout = new(options.Outages.ForProbe + grace, clock);
+        using CancellationTokenSource timeout = new(options.OutageFallbackLimits.ForProbe + grace, clock);
         var change = await directory.LastChange(timeout.Token).WaitAsync(timeout.Token);
         return new(change, asked, clock.GetElapsedTime(started));
     }
 
-    private async Task<ProbeAnswer?> InTime(Task<ProbeAnswer> started)
+    private async Task<ProbeAnswer?> AwaitWithinTimeout(Task<ProbeAnswer> started)
     {
         try
         {
-            var answer = await started.WaitAsync(options.Outages.ForProbe, clock);
+            var answer = await started.WaitAsync(options.OutageFallbackLimits.ForProbe, clock);
             if (isOutage)
             {
                 isOutage = false;

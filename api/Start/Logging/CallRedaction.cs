@@ -14,7 +14,7 @@ internal static partial class CallRedaction
     private static readonly PropertyInfo? body = message?.GetProperty("BodyObject");
 
     /// <summary>The values of a log entry, with messages replaced by a description; null if it contains no message.</summary>
-    public static LoggedValues? Without<TState>(TState state)
+    public static LoggedValues? Redact<TState>(TState state)
     {
         if (message is null || state is not IReadOnlyList<KeyValuePair<string, object?>> values)
         {
@@ -28,30 +28,30 @@ internal static partial class CallRedaction
 
         var redacted = values.Select(pair =>
             message.IsInstanceOfType(pair.Value)
-                ? KeyValuePair.Create<string, object?>(pair.Key, Described(pair.Value!))
+                ? KeyValuePair.Create<string, object?>(pair.Key, DescribeMessage(pair.Value!))
                 : pair
         );
         return new([.. redacted]);
     }
 
     /// <summary>The exception, or a replacement without the content of the message.</summary>
-    public static Exception? Without(Exception? exception)
+    public static Exception? Redact(Exception? exception)
     {
-        if (exception is null || !Begins().IsMatch(exception.ToString()))
+        if (exception is null || !MessageStartPattern().IsMatch(exception.ToString()))
         {
             return exception;
         }
 
         var text = exception.ToString();
-        foreach (var exceptionMessage in Messages(exception))
+        foreach (var exceptionMessage in AllExceptionMessages(exception))
         {
-            text = text.Replace(exceptionMessage, Cut(exceptionMessage), StringComparison.Ordinal);
+            text = text.Replace(exceptionMessage, CutOffCallContent(exceptionMessage), StringComparison.Ordinal);
         }
 
-        return new RedactedCallException(Cut(exception.Message), text);
+        return new RedactedCallException(CutOffCallContent(exception.Message), text);
     }
 
-    private static string Described(object message) =>
+    private static string DescribeMessage(object message) =>
         body?.GetValue(message) switch
         {
             IInvokable call => $"{call.GetInterfaceName()}.{call.GetMethodName()}",
@@ -60,18 +60,18 @@ internal static partial class CallRedaction
             _ => "a message",
         };
 
-    private static IEnumerable<string> Messages(Exception exception) =>
+    private static IEnumerable<string> AllExceptionMessages(Exception exception) =>
         exception switch
         {
-            AggregateException several => several.InnerExceptions.SelectMany(Messages).Prepend(several.Message),
-            { InnerException: { } inner } => Messages(inner).Prepend(exception.Message),
+            AggregateException several => several.InnerExceptions.SelectMany(AllExceptionMessages).Prepend(several.Message),
+            { InnerException: { } inner } => AllExceptionMessages(inner).Prepend(exception.Message),
             _ => [exception.Message],
         };
 
-    private static string Cut(string text) =>
-        Begins().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;
+    private static string CutOffCallContent(string text) =>
+        MessageStartPattern().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;
 
     /// <summary>The start of a message in Orleans' text format: its direction, followed by the addresses and the content.</summary>
     [GeneratedRegex(@"\b(Request|Response|OneWay|None) \[")]
-    private static partial Regex Begins();
+    private static partial Regex MessageStartPattern();
 }

@@ -11,7 +11,7 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
     /// <summary>The maximum number of distinct entries to track. Protects the memory from callers that build a new template for each entry.</summary>
     private const int MostLines = 1_000;
 
-    private readonly ConcurrentDictionary<(int Event, string? Template, Type? Exception), RepeatedLine> _lines = new();
+    private readonly ConcurrentDictionary<(int Event, string? Template, Type? Exception), LogEntryThrottle> _lines = new();
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => inner.BeginScope(state);
@@ -33,7 +33,7 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
                 _lines.Clear();
             }
 
-            var line = _lines.GetOrAdd((eventId.Id, Template(state), exception?.GetType()), _ => new(clock));
+            var line = _lines.GetOrAdd((eventId.Id, FindTemplate(state), exception?.GetType()), _ => new(clock));
             if (!line.MayBeWritten(out var leftOut))
             {
                 return;
@@ -50,8 +50,8 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
             return;
         }
 
-        var redactedException = CallRedaction.Without(exception);
-        if (CallRedaction.Without(state) is { } values)
+        var redactedException = CallRedaction.Redact(exception);
+        if (CallRedaction.Redact(state) is { } values)
         {
             inner.Log(logLevel, eventId, values, redactedException, static (it, _) => it.ToString());
         }
@@ -62,7 +62,7 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
     }
 
     /// <summary>The template of an entry, which .NET's logging passes as the last value.</summary>
-    private static string? Template<TState>(TState state) =>
+    private static string? FindTemplate<TState>(TState state) =>
         state is IReadOnlyList<KeyValuePair<string, object?>> { Count: > 0 } values
         && values[values.Count - 1] is { Key: "{OriginalFormat}", Value: string template }
             ? template

@@ -18,7 +18,7 @@ internal sealed partial class LoggedValues(IReadOnlyList<KeyValuePair<string, ob
 
     /// <summary>The template with its values inserted.</summary>
     public override string ToString() =>
-        Place()
+        PlaceholderPattern()
             .Replace(Convert.ToString(values[values.Count - 1].Value, CultureInfo.InvariantCulture) ?? "", place =>
                 Convert.ToString(
                     values.FirstOrDefault(it => it.Key == place.Groups[1].Value).Value,
@@ -27,5 +27,5 @@ internal sealed partial class LoggedValues(IReadOnlyList<KeyValuePair<string, ob
             );
 
     [GeneratedRegex(@"\{([^{}:,]+)[^{}]*\}")]
-    private static partial Regex Place();
+    private static partial Regex PlaceholderPattern();
 }

@@ -48,7 +48,7 @@ internal static class IssuersFile
         var faults =
             from issuer in issuers
             let twice = issuers.Count(it => it.Name == issuer.Name || it.Address == issuer.Address) > 1
-            let fault = issuer.Fault() ?? (twice ? "has the same name or URL as another one" : null)
+            let fault = issuer.FindConfigurationError() ?? (twice ? "has the same name or URL as another one" : null)
             where fault is not null
             select $"The issuer '{issuer.Name}' in '{file}' {fault}.";
         return faults.FirstOrDefault() is { } sentence ? throw new SiloRefusedException(sentence) : issuers;

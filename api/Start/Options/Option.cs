@@ -14,16 +14,16 @@ internal sealed partial record Option(PropertyInfo Property)
 
     public string Name => Property.Name;
 
-    public string Switch => $"--{string.Join('-', Words)}";
+    public string Switch => $"--{string.Join('-', WordsOfName)}";
 
-    public string Variable => $"NETWORK_{string.Join('_', Words).ToUpperInvariant()}";
+    public string Variable => $"NETWORK_{string.Join('_', WordsOfName).ToUpperInvariant()}";
 
     public bool IsFlag => Property.PropertyType == typeof(bool);
 
-    private IEnumerable<string> Words => Word().Matches(Name).Select(it => it.Value.ToLowerInvariant());
+    private IEnumerable<string> WordsOfName => WordPattern().Matches(Name).Select(it => it.Value.ToLowerInvariant());
 
     /// <summary>All options of a record, in the order of their declaration.</summary>
-    public static ImmutableArray<Option> Of(Type record) =>
+    public static ImmutableArray<Option> AllOfRecord(Type record) =>
         [
             .. record
                 .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
@@ -84,5 +84,5 @@ internal sealed partial record Option(PropertyInfo Property)
         };
 
     [GeneratedRegex("[A-Z][a-z0-9]*")]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }

@@ -46,10 +46,10 @@ internal sealed class OptionReader
     private OptionReader() { }
 
     /// <summary>The records that define the options.</summary>
-    public static ImmutableArray<Type> Records { get; } = [typeof(StartOptions), typeof(GatewayOptions)];
+    public static ImmutableArray<Type> OptionRecordTypes { get; } = [typeof(StartOptions), typeof(GatewayOptions)];
 
     /// <summary>All options.</summary>
-    public static ImmutableArray<Option> All { get; } = [.. Records.SelectMany(it => Option.Of(it))];
+    public static ImmutableArray<Option> AllOptions { get; } = [.. OptionRecordTypes.SelectMany(it => Option.AllOfRecord(it))];
 
     private bool IsSandbox => _values.GetValueOrDefault(nameof(StartOptions.Sandbox)) is true;
 
@@ -63,20 +63,20 @@ internal sealed class OptionReader
         OptionReader reader = new();
         reader.ReadSwitches(arguments);
         var hasSandboxSwitch = reader.IsSandbox;
-        reader.ReadWeakerSource(() => reader.ReadEnvironment(environment));
-        reader.ReadWeakerSource(reader.ReadSettings);
+        reader.ReadLowerPrioritySource(() => reader.ReadEnvironment(environment));
+        reader.ReadLowerPrioritySource(reader.ReadSettings);
 
         // A service or container that is set up as a sandbox, with a folder of its own, keeps the usual port.
         var isBesideInstallation =
             hasSandboxSwitch || (reader.IsSandbox && !reader._values.ContainsKey(nameof(StartOptions.Data)));
         StartOptions defaults = isBesideInstallation ? new() { Data = "./sandbox", Port = 8081 } : new();
-        var start = reader.Fill(defaults).WithSecrets();
-        return start.Contradiction() is { } sentence
+        var start = reader.ApplyValuesTo(defaults).WithSecrets();
+        return start.DescribeInvalidOptions() is { } sentence
             ? throw new SiloRefusedException(sentence)
-            : (start, reader.Fill(new GatewayOptions()).WithIssuers());
+            : (start, reader.ApplyValuesTo(new GatewayOptions()).WithIssuers());
     }
 
-    private void ReadWeakerSource(Action read)
+    private void ReadLowerPrioritySource(Action read)
     {
         string[] ignored = IsSandbox ? [.. ofInstallation.Except(_values.Keys)] : [];
         read();
@@ -94,7 +94,7 @@ internal sealed class OptionReader
             var (name, value) = arguments[i].Split('=', 2) is [var left, var right]
                 ? (left, right)
                 : (arguments[i], null);
-            var option = All.FirstOrDefault(it => it.Switch == name)
+            var option = AllOptions.FirstOrDefault(it => it.Switch == name)
                 ?? throw new SiloRefusedException($"Unknown option '{name}'; --help lists all options.");
             if (!given.Add(name))
             {
@@ -120,8 +120,8 @@ internal sealed class OptionReader
                 .Order(StringComparer.Ordinal)
         )
         {
-            var option = All.FirstOrDefault(it => it.Variable == name);
-            if (option is null && !IsOfTestBuilds(name))
+            var option = AllOptions.FirstOrDefault(it => it.Variable == name);
+            if (option is null && !IsTestBuildOption(name))
             {
                 throw new SiloRefusedException(
                     $"Unknown environment variable '{name}'; docs/reference/configuration.md lists all options."
@@ -145,9 +145,9 @@ internal sealed class OptionReader
             return;
         }
 
-        foreach (var (name, text) in Settings(file))
+        foreach (var (name, text) in ParseSettingsFile(file))
         {
-            var option = All.FirstOrDefault(it => it.Name == name && name != nameof(StartOptions.Settings))
+            var option = AllOptions.FirstOrDefault(it => it.Name == name && name != nameof(StartOptions.Settings))
                 ?? throw new SiloRefusedException(
                     $"Unknown setting '{Option.Section}:{name}' in '{file}'; docs/reference/configuration.md lists all options."
                 );
@@ -155,7 +155,7 @@ internal sealed class OptionReader
         }
     }
 
-    private static IEnumerable<(string Name, string Text)> Settings(string file)
+    private static IEnumerable<(string Name, string Text)> ParseSettingsFile(string file)
     {
         try
         {
@@ -169,7 +169,7 @@ internal sealed class OptionReader
             }
 
             var settings = section.EnumerateObject().Where(it => it.Value.ValueKind != JsonValueKind.Null);
-            return [.. settings.Select(it => (it.Name, TextOf(it.Value)))];
+            return [.. settings.Select(it => (it.Name, ToOptionText(it.Value)))];
         }
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException)
@@ -178,12 +178,12 @@ internal sealed class OptionReader
         }
     }
 
-    private static string TextOf(JsonElement value) =>
+    private static string ToOptionText(JsonElement value) =>
         value.ValueKind == JsonValueKind.Array ? string.Join(',', value.EnumerateArray()) : value.ToString();
 
-    private T Fill<T>(T options)
+    private T ApplyValuesTo<T>(T options)
     {
-        foreach (var option in Option.Of(typeof(T)).Where(it => _values.ContainsKey(it.Name)))
+        foreach (var option in Option.AllOfRecord(typeof(T)).Where(it => _values.ContainsKey(it.Name)))
         {
             option.Property.SetValue(options, _values[option.Name]);
         }
@@ -191,7 +191,7 @@ internal sealed class OptionReader
         return options;
     }
 
-    private static bool IsOfTestBuilds(string name) =>
+    private static bool IsTestBuildOption(string name) =>
 #if FAILURE_POINTS
         ofTestBuilds.Contains(name);
 #else

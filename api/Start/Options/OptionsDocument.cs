@@ -9,7 +9,7 @@ namespace NetworkBackend.Api.Start.Options;
 internal static class OptionsDocument
 {
     /// <summary>The content of docs/reference/configuration.md.</summary>
-    public static string Markdown()
+    public static string ToMarkdown()
     {
         StringBuilder text = new();
         text.Append(
@@ -29,7 +29,7 @@ internal static class OptionsDocument
 
             """
         );
-        foreach (var (option, summary, standard) in Described())
+        foreach (var (option, summary, standard) in DescribeOptions())
         {
             text.Append(
                 CultureInfo.InvariantCulture,
@@ -41,12 +41,12 @@ internal static class OptionsDocument
     }
 
     /// <summary>The output of <c>--help</c>.</summary>
-    public static string Help()
+    public static string ToHelpText()
     {
         StringBuilder text = new(
             "Starts the gateway and the silo in one process. Each option is also an environment variable, NETWORK_….\n\n"
         );
-        foreach (var (option, summary, standard) in Described())
+        foreach (var (option, summary, standard) in DescribeOptions())
         {
             text.Append(
                 CultureInfo.InvariantCulture,
@@ -57,7 +57,7 @@ internal static class OptionsDocument
         return text.ToString();
     }
 
-    private static IEnumerable<(Option Option, string Summary, string Standard)> Described()
+    private static IEnumerable<(Option Option, string Summary, string Standard)> DescribeOptions()
     {
         var comments = XDocument
             .Load(Path.ChangeExtension(typeof(OptionsDocument).Assembly.Location, ".xml"))
@@ -66,13 +66,13 @@ internal static class OptionsDocument
                 it => it.Attribute("name")!.Value,
                 it => OnOneLine(it.Element("summary")?.Value ?? "")
             );
-        return from record in OptionReader.Records
+        return from record in OptionReader.OptionRecordTypes
             let defaults = Activator.CreateInstance(record)
-            from option in Option.Of(record)
-            select (option, comments[$"P:{record.FullName}.{option.Name}"], TextOf(option.Property.GetValue(defaults)));
+            from option in Option.AllOfRecord(record)
+            select (option, comments[$"P:{record.FullName}.{option.Name}"], FormatValue(option.Property.GetValue(defaults)));
     }
 
-    private static string TextOf(object? value) =>
+    private static string FormatValue(object? value) =>
         value switch
         {
             null => "",

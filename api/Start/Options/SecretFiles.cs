@@ -13,26 +13,26 @@ internal static class SecretFiles
     public static StartOptions WithSecrets(this StartOptions options) =>
         options with
         {
-            Database = Read("--database", options.Database, options.DatabaseFile),
-            JournalKey = Read("--journal-key", options.JournalKey, options.JournalKeyFile),
-            Smtp = Read("--smtp", options.Smtp, options.SmtpFile),
-            KeysSecret = Read("--keys-secret", options.KeysSecret, options.KeysSecretFile),
+            Database = ResolveSecret("--database", options.Database, options.DatabaseFile),
+            JournalKey = ResolveSecret("--journal-key", options.JournalKey, options.JournalKeyFile),
+            Smtp = ResolveSecret("--smtp", options.Smtp, options.SmtpFile),
+            KeysSecret = ResolveSecret("--keys-secret", options.KeysSecret, options.KeysSecretFile),
         };
 
-    private static string? Read(string name, string? given, string? file) =>
+    private static string? ResolveSecret(string name, string? given, string? file) =>
         (given, file) switch
         {
             (_, null) => given,
             (not null, _) => throw new SiloRefusedException(
                 $"{name} and {name}-file cannot be combined: give one of them."
             ),
-            _ when Text(name, file) is { Length: > 0 } text => text,
+            _ when ReadSecretFile(name, file) is { Length: > 0 } text => text,
             _ => throw new SiloRefusedException(
                 $"The file '{file}' of {name}-file is empty: write the secret into it."
             ),
         };
 
-    private static string Text(string name, string file)
+    private static string ReadSecretFile(string name, string file)
     {
         try
         {

@@ -247,28 +247,28 @@ internal sealed record StartOptions
         new()
         {
             DataFolder = Data,
-            Database = Database,
+            PostgresConnectionString = Database,
             JournalKey = JournalKey,
             NewOperatorKey = NewOperatorKey,
             SignInLink = SignInLink,
-            Restored = Restored,
+            WasRestored = Restored,
             KeysSecret = KeysSecret,
             SourcesAllowLoopback = SourcesAllowLoopback,
-            Offline = Offline || Sandbox,
-            CallsItself = Sandbox,
-            SourcesContact = SourcesContact,
+            IsOffline = Offline || Sandbox,
+            AllowsLocalCallsWhenOffline = Sandbox,
+            ContactUrlForSources = SourcesContact,
             PublicAddress = PublicAddress,
-            Smtp = Smtp,
+            SmtpSetting = Smtp,
             NoMailSignIn = NoMailSignIn,
-            Hearings = [.. HearingAddresses.OfType<Uri>()],
+            ConsultationListUrls = [.. ConsultationSourceUrls.OfType<Uri>()],
             Cluster = Advertise is null ? null : new(IPAddress.Parse(Advertise), SiloPort, GatewayPort),
             DemoFile = Empty ? null : Demo ?? Path.Combine(AppContext.BaseDirectory, "demo", "today.json"),
         };
 
     /// <summary>The settings for telemetry.</summary>
-    internal TelemetrySettings Telemetry => new() { Endpoint = OtlpEndpoint, Grpc = OtlpProtocol == "grpc" };
+    internal TelemetrySettings Telemetry => new() { CollectorUrl = OtlpEndpoint, UsesGrpc = OtlpProtocol == "grpc" };
 
-    private IEnumerable<Uri?> HearingAddresses =>
+    private IEnumerable<Uri?> ConsultationSourceUrls =>
         (Hearings ?? "")
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
             .Select(text =>
@@ -278,7 +278,7 @@ internal sealed record StartOptions
             );
 
     /// <summary>Describes an invalid option or combination, in one sentence; null if there is none.</summary>
-    internal string? Contradiction() =>
+    internal string? DescribeInvalidOptions() =>
         this switch
         {
             _ when !IPAddress.TryParse(Bind, out _) => $"--bind must be an IP address, not '{Bind}'.",
@@ -297,16 +297,16 @@ internal sealed record StartOptions
             { Role: "api", Database: not null } => "--role api uses no database: leave out --database.",
             { Role: not "api", Silos: not null } =>
                 "--silos can only be used with --role api: silos find each other in the database.",
-            { Silos: { } silos } when SiloName.Read(silos) is null =>
+            { Silos: { } silos } when SiloHostAndPort.ParseList(silos) is null =>
                 $"--silos must be names with ports, e.g. silo:30000, not '{silos}'.",
             { Advertise: { } address } when !IPAddress.TryParse(address, out _) =>
                 $"--advertise must be an IP address, not '{address}'.",
             { Advertise: not null, Database: null } =>
                 "Several silos need PostgreSQL: give --database, or leave out --advertise.",
-            _ when MaintenanceCommand.Contradiction(this) is { } sentence => sentence,
+            _ when MaintenanceCommand.DescribeConflictingOptions(this) is { } sentence => sentence,
             { SourcesContact: { } contact } when contact.Scheme is not ("http" or "https") =>
                 "--sources-contact must be an http or https URL.",
-            _ when HearingAddresses.Contains(null) => "--hearings must be comma-separated http or https URLs.",
+            _ when ConsultationSourceUrls.Contains(null) => "--hearings must be comma-separated http or https URLs.",
             { PublicAddress: { } address }
                 when address.Scheme is not ("http" or "https") || address.AbsolutePath != "/" =>
                 "--public-address must be an http or https URL without a path.",

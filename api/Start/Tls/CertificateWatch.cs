@@ -28,27 +28,27 @@ internal sealed partial class CertificateWatch(
     {
         _meter.CreateObservableGauge<double>(
             "network.certificate.remaining",
-            () => Remaining().TotalSeconds,
+            () => RemainingValidity().TotalSeconds,
             "s",
             "Remaining validity of the TLS certificate; negative after its expiry."
         );
         using PeriodicTimer timer = new(between, clock);
         do
         {
-            Warn();
+            WarnIfExpiring();
         } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    private TimeSpan Remaining() => certificate.Until(log) - clock.GetUtcNow().UtcDateTime;
+    private TimeSpan RemainingValidity() => certificate.ExpiresAt(log) - clock.GetUtcNow().UtcDateTime;
 
-    private void Warn()
+    private void WarnIfExpiring()
     {
-        var until = certificate.Until(log);
-        if (Remaining() <= TimeSpan.Zero)
+        var until = certificate.ExpiresAt(log);
+        if (RemainingValidity() <= TimeSpan.Zero)
         {
             Expired(until);
         }
-        else if (Remaining() < soon)
+        else if (RemainingValidity() < soon)
         {
             Expires(until);
         }

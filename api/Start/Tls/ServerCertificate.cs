@@ -32,13 +32,13 @@ internal sealed partial class ServerCertificate
     {
         _certificate = certificate;
         _key = key;
-        _seen = Read();
-        _shown = Made(_seen);
+        _seen = ReadPemFiles();
+        _shown = CreateContext(_seen);
     }
 
     /// <summary>The configured certificate; null if there is none.</summary>
     /// <exception cref="SiloRefusedException">The files cannot be read or do not match.</exception>
-    public static ServerCertificate? Of(StartOptions options)
+    public static ServerCertificate? LoadIfConfigured(StartOptions options)
     {
         if (options.TlsCertificate is not { } certificate)
         {
@@ -49,7 +49,7 @@ internal sealed partial class ServerCertificate
         {
             return new(certificate, options.TlsKey ?? certificate);
         }
-        catch (Exception e) when (IsOfFiles(e))
+        catch (Exception e) when (IsCertificateFileError(e))
         {
             throw new SiloRefusedException(
                 $"The TLS certificate in '{certificate}' with the key in '{options.TlsKey ?? certificate}' cannot be used: {e.Message.ReplaceLineEndings(" ")}",
@@ -59,27 +59,27 @@ internal sealed partial class ServerCertificate
     }
 
     /// <summary>The expiry of the certificate for the next connection, in UTC. Reads the files, like a connection does.</summary>
-    public DateTime Until(ILogger log) => Newest(log).TargetCertificate.NotAfter.ToUniversalTime();
+    public DateTime ExpiresAt(ILogger log) => CurrentContext(log).TargetCertificate.NotAfter.ToUniversalTime();
 
     /// <summary>Enables TLS on an endpoint, without plain HTTP.</summary>
-    public void Serve(ListenOptions listen)
+    public void EnableTls(ListenOptions listen)
     {
         var log = listen.ApplicationServices.GetRequiredService<ILogger<ServerCertificate>>();
         listen.UseHttps(
             new TlsHandshakeCallbackOptions
             {
-                OnConnection = _ => new(new SslServerAuthenticationOptions { ServerCertificateContext = Newest(log) }),
+                OnConnection = _ => new(new SslServerAuthenticationOptions { ServerCertificateContext = CurrentContext(log) }),
             }
         );
     }
 
-    private SslStreamCertificateContext Newest(ILogger log)
+    private SslStreamCertificateContext CurrentContext(ILogger log)
     {
         if (TimeProvider.System.GetElapsedTime(Volatile.Read(ref _lastCheck)) >= between && _checking.TryEnter())
         {
             try
             {
-                Check(log);
+                ReloadIfChanged(log);
                 Volatile.Write(ref _lastCheck, TimeProvider.System.GetTimestamp());
             }
             finally
@@ -91,20 +91,20 @@ internal sealed partial class ServerCertificate
         return _shown;
     }
 
-    private void Check(ILogger log)
+    private void ReloadIfChanged(ILogger log)
     {
         try
         {
-            var found = Read();
+            var found = ReadPemFiles();
             if (found != _seen)
             {
                 _seen = found;
-                _shown = Made(found);
+                _shown = CreateContext(found);
                 _complaint = null;
                 Renewed(log, _shown.TargetCertificate.NotAfter.ToUniversalTime());
             }
         }
-        catch (Exception e) when (IsOfFiles(e))
+        catch (Exception e) when (IsCertificateFileError(e))
         {
             if (_complaint != e.Message)
             {
@@ -114,10 +114,10 @@ internal sealed partial class ServerCertificate
         }
     }
 
-    private (string Certificate, string Key) Read() => (File.ReadAllText(_certificate), File.ReadAllText(_key));
+    private (string Certificate, string Key) ReadPemFiles() => (File.ReadAllText(_certificate), File.ReadAllText(_key));
 
     /// <summary>Uses the first certificate as the server's own and the others as intermediates, which is the usual order.</summary>
-    private static SslStreamCertificateContext Made((string Certificate, string Key) texts)
+    private static SslStreamCertificateContext CreateContext((string Certificate, string Key) texts)
     {
         var own = X509Certificate2.CreateFromPem(texts.Certificate, texts.Key);
         X509Certificate2Collection others = [];
@@ -126,7 +126,7 @@ internal sealed partial class ServerCertificate
         return SslStreamCertificateContext.Create(own, others, offline: true);
     }
 
-    private static bool IsOfFiles(Exception e) =>
+    private static bool IsCertificateFileError(Exception e) =>
         e is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
 
     [LoggerMessage(1, LogLevel.Information, "Uses the renewed TLS certificate, valid until {Until:O}")]

@@ -10,19 +10,19 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// Finds silos by DNS, because gateways cannot read the membership table in the database. A name server that fails or hangs takes no silo away.
 /// For one caller at a time.
 /// </summary>
-internal sealed class NamedSilos(ImmutableArray<SiloName> names, Func<string, Task<IPAddress[]>> resolve)
+internal sealed class NamedSilos(ImmutableArray<SiloHostAndPort> names, Func<string, Task<IPAddress[]>> resolve)
 {
     private readonly ConcurrentDictionary<string, IPAddress[]> _addresses = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Task> _lookups = new(StringComparer.Ordinal);
 
     /// <summary>Resolves the names again, and returns what is known so far. Waits for the name server only if no silo is known.</summary>
-    public async Task<ImmutableArray<IPEndPoint>> Find()
+    public async Task<ImmutableArray<IPEndPoint>> ResolveEndpoints()
     {
         foreach (var host in names.Select(it => it.Host).Distinct())
         {
             if (_lookups.GetValueOrDefault(host) is not { IsCompleted: false })
             {
-                _lookups[host] = Resolve(host);
+                _lookups[host] = ResolveHost(host);
             }
         }
 
@@ -35,13 +35,13 @@ internal sealed class NamedSilos(ImmutableArray<SiloName> names, Func<string, Ta
         [
             .. names
                 .SelectMany(name =>
-                    _addresses.GetValueOrDefault(name.Host, []).Select(it => new IPEndPoint(it, name.Port))
+                    _addresses.GetValueOrDefault(name.Host, []).Select(it => new IPEndPoint(it, name.GatewayPort))
                 )
                 .Distinct(),
         ];
     }
 
-    private async Task Resolve(string host)
+    private async Task ResolveHost(string host)
     {
         try
         {

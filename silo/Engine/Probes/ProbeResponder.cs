@@ -12,10 +12,10 @@ namespace NetworkBackend.Silo.Engine.Probes;
 internal static class ProbeResponder
 {
     /// <summary>Orleans' connections begin with a length of at most 1,024 in four bytes, so none begins like this.</summary>
-    public static ReadOnlyMemory<byte> Question { get; } = "who?"u8.ToArray();
+    public static ReadOnlyMemory<byte> ProbeRequest { get; } = "who?"u8.ToArray();
 
     /// <summary>Serves a probe's connection until it ends, and passes every other one on with all its bytes.</summary>
-    public static async Task Serve(
+    public static async Task ServeOrPassOn(
         ConnectionContext connection,
         ConnectionDelegate next,
         Func<ProbeResult.Responded> report
@@ -24,12 +24,12 @@ internal static class ProbeResponder
         var input = connection.Transport.Input;
         var output = connection.Transport.Output;
         while (
-            await input.ReadAtLeastAsync(Question.Length) is { IsCanceled: false, Buffer: var received }
-            && received.Length >= Question.Length
+            await input.ReadAtLeastAsync(ProbeRequest.Length) is { IsCanceled: false, Buffer: var received }
+            && received.Length >= ProbeRequest.Length
         )
         {
-            var start = received.Slice(0, Question.Length);
-            if (!Question.Span.SequenceEqual(start.ToArray()))
+            var start = received.Slice(0, ProbeRequest.Length);
+            if (!ProbeRequest.Span.SequenceEqual(start.ToArray()))
             {
                 input.AdvanceTo(start.Start);
                 await next(connection);

@@ -45,25 +45,25 @@ internal sealed partial class RespondingSilos(
     {
         lock (_gate)
         {
-            return _round = _round is { IsCompleted: false } running ? running : Choose();
+            return _round = _round is { IsCompleted: false } running ? running : ProbeAndChooseSilos();
         }
     }
 
-    public void Dispose() => Close(_probes.Keys);
+    public void Dispose() => CloseProbes(_probes.Keys);
 
-    private async Task<IList<Uri>> Choose()
+    private async Task<IList<Uri>> ProbeAndChooseSilos()
     {
         var before = _choice;
-        var silos = await named.Find();
-        Close(_probes.Keys.Except(silos));
-        var probes = await Task.WhenAll(silos.Select(async it => (it, await Probe(it, before.TimeoutFor(it)))));
+        var silos = await named.ResolveEndpoints();
+        CloseProbes(_probes.Keys.Except(silos));
+        var probes = await Task.WhenAll(silos.Select(async it => (it, await Probe(it, before.ProbeTimeoutFor(it)))));
         if (!stopping.IsCancellationRequested)
         {
-            _choice = before.After(probes);
-            Report(before, probes);
+            _choice = before.AfterProbes(probes);
+            LogChanges(before, probes);
         }
 
-        return [.. _choice.Used.Select(it => SiloAddress.New(it, 0).ToGatewayUri())];
+        return [.. _choice.UsedSilos.Select(it => SiloAddress.New(it, 0).ToGatewayUri())];
     }
 
     /// <summary>Ends at once when the gateway stops, because Orleans waits for the round.</summary>
@@ -71,10 +71,10 @@ internal sealed partial class RespondingSilos(
     {
         using CancellationTokenSource timeout = new(limit, clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, stopping);
-        return await _probes.GetOrAdd(silo, it => new(it)).Ask(either.Token);
+        return await _probes.GetOrAdd(silo, it => new(it)).Probe(either.Token);
     }
 
-    private void Close(IEnumerable<IPEndPoint> silos)
+    private void CloseProbes(IEnumerable<IPEndPoint> silos)
     {
         foreach (var silo in silos)
         {
@@ -86,19 +86,19 @@ internal sealed partial class RespondingSilos(
     }
 
     /// <summary>Only a time-out is a warning: a silo also closes its port and counts as dead when it was stopped on purpose.</summary>
-    private void Report(SiloChoice before, (IPEndPoint Silo, ProbeResult Result)[] probes)
+    private void LogChanges(SiloChoice before, (IPEndPoint Silo, ProbeResult Result)[] probes)
     {
         foreach (var (silo, result) in probes)
         {
-            switch (before.Used.Contains(silo), _choice.Used.Contains(silo))
+            switch (before.UsedSilos.Contains(silo), _choice.UsedSilos.Contains(silo))
             {
-                case (true, false) when result is ProbeResult.TimedOut && before.IsConfirmed:
+                case (true, false) when result is ProbeResult.TimedOut && before.HasRespondingSilo:
                     Silent(silo);
                     break;
-                case (true, false) when before.IsConfirmed:
+                case (true, false) when before.HasRespondingSilo:
                     Gone(silo);
                     break;
-                case (false, true) when _choice.IsConfirmed && !before.Used.IsEmpty:
+                case (false, true) when _choice.HasRespondingSilo && !before.UsedSilos.IsEmpty:
                     Back(silo);
                     break;
             }

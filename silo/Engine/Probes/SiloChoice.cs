@@ -16,43 +16,43 @@ internal sealed record SiloChoice
 
     public static SiloChoice Initial { get; } = new();
 
-    public ImmutableArray<IPEndPoint> Used { get; private init; } = [];
+    public ImmutableArray<IPEndPoint> UsedSilos { get; private init; } = [];
 
-    /// <summary>False if no living silo responded in the last round, so that <see cref="Used"/> is a guess.</summary>
-    public bool IsConfirmed { get; private init; }
+    /// <summary>False if no living silo responded in the last round, so that <see cref="UsedSilos"/> is a guess.</summary>
+    public bool HasRespondingSilo { get; private init; }
 
     /// <summary>Kept for good: a dead silo never returns under its name, and the silo that reported it may be silent next time.</summary>
-    private ImmutableHashSet<string> Dead { get; init; } = [];
+    private ImmutableHashSet<string> DeadSilos { get; init; } = [];
 
-    public TimeSpan TimeoutFor(IPEndPoint silo) => IsConfirmed && !Used.Contains(silo) ? ShortTimeout : LongTimeout;
+    public TimeSpan ProbeTimeoutFor(IPEndPoint silo) => HasRespondingSilo && !UsedSilos.Contains(silo) ? ShortTimeout : LongTimeout;
 
     /// <summary>
     /// Uses the silos that responded and that none calls dead. If there is none, the gateway itself or all machines may be slow: it keeps the silos that it
     /// had, or else tries all.
     /// </summary>
     /// <param name="probes">The result for every silo that the names resolve to.</param>
-    public SiloChoice After(IReadOnlyList<(IPEndPoint Silo, ProbeResult Result)> probes)
+    public SiloChoice AfterProbes(IReadOnlyList<(IPEndPoint Silo, ProbeResult Result)> probes)
     {
-        var dead = Dead.Union(probes.Select(it => it.Result).OfType<ProbeResult.Responded>().SelectMany(it => it.Dead));
-        var living = Where(it => it is ProbeResult.Responded responded && !dead.Contains(responded.Silo));
+        var dead = DeadSilos.Union(probes.Select(it => it.Result).OfType<ProbeResult.Responded>().SelectMany(it => it.DeadSilos));
+        var living = Where(it => it is ProbeResult.Responded responded && !dead.Contains(responded.SiloIdentity));
         if (!living.IsEmpty)
         {
             return new()
             {
-                Used = living,
-                IsConfirmed = true,
-                Dead = dead,
+                UsedSilos = living,
+                HasRespondingSilo = true,
+                DeadSilos = dead,
             };
         }
 
         var slow = Where(it => it is ProbeResult.TimedOut);
         ImmutableArray<IPEndPoint>[] guesses =
         [
-            [.. slow.Intersect(Used)],
+            [.. slow.Intersect(UsedSilos)],
             slow,
             Where(_ => true),
         ];
-        return new() { Used = guesses.FirstOrDefault(it => !it.IsEmpty, []), Dead = dead };
+        return new() { UsedSilos = guesses.FirstOrDefault(it => !it.IsEmpty, []), DeadSilos = dead };
 
         ImmutableArray<IPEndPoint> Where(Func<ProbeResult, bool> holds) =>
             [.. probes.Where(it => holds(it.Result)).Select(it => it.Silo)];

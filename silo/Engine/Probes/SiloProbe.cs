@@ -24,9 +24,9 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
     private Socket? _socket;
 
     /// <summary>Gives <see cref="ProbeResult.TimedOut"/> when it is cancelled.</summary>
-    public async Task<ProbeResult> Ask(CancellationToken timeout)
+    public async Task<ProbeResult> Probe(CancellationToken timeout)
     {
-        var result = await Try(timeout);
+        var result = await SendProbe(timeout);
         if (result is ProbeResult.Responded)
         {
             return result;
@@ -40,7 +40,7 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
 
     public void Dispose() => Interlocked.Exchange(ref _socket, null)?.Dispose();
 
-    private async Task<ProbeResult> Try(CancellationToken timeout)
+    private async Task<ProbeResult> SendProbe(CancellationToken timeout)
     {
         try
         {
@@ -50,8 +50,8 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
                 await socket.ConnectAsync(silo, timeout);
             }
 
-            await socket.SendAsync(ProbeResponder.Question, timeout);
-            return await Read(socket, timeout) is [var own, .. var dead]
+            await socket.SendAsync(ProbeResponder.ProbeRequest, timeout);
+            return await ReadResponseLines(socket, timeout) is [var own, .. var dead]
                 ? new ProbeResult.Responded(own, [.. dead])
                 : new ProbeResult.Refused();
         }
@@ -66,7 +66,7 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
     }
 
     /// <summary>The lines before the empty one; none if the connection ends first.</summary>
-    private static async Task<List<string>> Read(Socket socket, CancellationToken timeout)
+    private static async Task<List<string>> ReadResponseLines(Socket socket, CancellationToken timeout)
     {
         using StreamReader reader = new(new NetworkStream(socket, ownsSocket: false), Encoding.ASCII);
         List<string> lines = [];

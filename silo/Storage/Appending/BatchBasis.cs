@@ -34,29 +34,29 @@ internal sealed class BatchBasis
     private BatchBasis(StreamHeads cache) => this.cache = cache;
 
     /// <summary>The last position in the event log; null for a batch without events, which needs no lock.</summary>
-    public long? End { get; private set; }
+    public long? EndPosition { get; private set; }
 
     /// <summary>The statement that takes the lock, and affects no row if the basis is wrong; null if the basis was read.</summary>
-    public Statement? Check { get; private init; }
+    public Statement? LockAndCheckStatement { get; private init; }
 
     /// <summary>True if another process has appended since this one did.</summary>
-    public bool FoundOthers { get; private set; }
+    public bool FoundOtherWriter { get; private set; }
 
-    public IEnumerable<StreamHead> Heads => heads.Values;
+    public IEnumerable<StreamHead> PrecedingEvents => heads.Values;
 
-    public IEnumerable<StreamHead> Tails => tails.Values.OfType<StreamHead>();
+    public IEnumerable<StreamHead> LastEventsOfStreams => tails.Values.OfType<StreamHead>();
 
     /// <summary>The basis if no other process has appended since this one did; null if something has to be read.</summary>
-    public static BatchBasis? Assume(IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
+    public static BatchBasis? AssumeFromCache(IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
     {
-        var newest = claim.Known.Newest;
-        BatchBasis basis = new(cache) { End = newest.Position, Check = JournalSql.LockIfEndsWith(newest, claim.Name) };
-        return HasEvents(items) && items.All(basis.TryAdd) ? basis : null;
+        var newest = claim.KnownJournalState.Newest;
+        BatchBasis basis = new(cache) { EndPosition = newest.Position, LockAndCheckStatement = JournalSql.LockIfEndsWith(newest, claim.HolderName) };
+        return HasEvents(items) && items.All(basis.TryAddFromCache) ? basis : null;
     }
 
     /// <summary>Takes the lock if the items have events, and reads their basis, in one round trip.</summary>
     /// <exception cref="Journals.StorageException">This process has lost the database.</exception>
-    public static async ValueTask<BatchBasis> Read(
+    public static async ValueTask<BatchBasis> LockAndRead(
         ISession session,
         IReadOnlyList<WriteItem> items,
         StreamHeads cache,
@@ -64,88 +64,88 @@ internal sealed class BatchBasis
     )
     {
         BatchBasis basis = new(cache);
-        var newest = claim.Known.Newest;
+        var newest = claim.KnownJournalState.Newest;
         List<Statement> queries = [];
-        foreach (var request in Requests(items))
+        foreach (var request in AppendRequestsOf(items))
         {
-            if (!basis.FindHead(request))
+            if (!basis.TryFindHead(request))
             {
-                queries.Add(JournalSql.Head(request.Stream, request.ExpectedVersion));
+                queries.Add(JournalSql.SelectEventAtVersion(request.Stream, request.ExpectedVersion));
             }
 
-            basis.ends.Add(EndOf(request));
+            basis.ends.Add(LastEventKeyOf(request));
         }
 
         if (HasEvents(items))
         {
-            queries.Add(JournalSql.Lock(newest));
+            queries.Add(JournalSql.LockAndReadEnd(newest));
         }
 
         // After the lock, so that they stay the last events until the commit.
-        foreach (var stream in Requests(items).SelectMany(NeedTails).Where(it => basis.tails.TryAdd(it, null)))
+        foreach (var stream in AppendRequestsOf(items).SelectMany(StreamsNeedingTail).Where(it => basis.tails.TryAdd(it, null)))
         {
-            queries.Add(JournalSql.Tail(stream));
+            queries.Add(JournalSql.SelectLastOfStream(stream));
         }
 
         var rows = await session.Query<object>(queries, row =>
-            JournalSql.IsEnd(row) ? JournalSql.ToEnd(row, newest) : JournalSql.ToHead(row)
+            JournalSql.IsLockRow(row) ? JournalSql.ToJournalEnd(row, newest) : JournalSql.ToHead(row)
         );
         foreach (var row in rows)
         {
             if (row is JournalEnd end)
             {
-                claim.Demand(end);
-                basis.End = end.Position;
-                basis.FoundOthers = end.Position != newest.Position;
+                claim.DemandValidJournalEnd(end);
+                basis.EndPosition = end.Position;
+                basis.FoundOtherWriter = end.Position != newest.Position;
             }
             else
             {
-                basis.Found((StreamHead)row);
+                basis.AddFoundHead((StreamHead)row);
             }
         }
 
-        if (basis is { FoundOthers: true, End: { } position })
+        if (basis is { FoundOtherWriter: true, EndPosition: { } position })
         {
-            cache.Doubt(position);
+            cache.NoteOtherWriterUpTo(position);
         }
 
         return basis;
     }
 
-    /// <summary>Adds what an item builds on, if that is cached. Only for a basis with an <see cref="End"/>.</summary>
+    /// <summary>Adds what an item builds on, if that is cached. Only for a basis with an <see cref="EndPosition"/>.</summary>
     /// <returns>False if it needs a query, and so another batch.</returns>
-    public bool TryAdd(WriteItem item)
+    public bool TryAddFromCache(WriteItem item)
     {
         if (item is not AppendItem { Request: var request })
         {
             return true;
         }
 
-        if (!FindHead(request) || !NeedTails(request).All(FindTail))
+        if (!TryFindHead(request) || !StreamsNeedingTail(request).All(TryFindTail))
         {
             return false;
         }
 
-        ends.Add(EndOf(request));
+        ends.Add(LastEventKeyOf(request));
         return true;
     }
 
-    private static IEnumerable<AppendRequest> Requests(IEnumerable<WriteItem> items) =>
+    private static IEnumerable<AppendRequest> AppendRequestsOf(IEnumerable<WriteItem> items) =>
         items.OfType<AppendItem>().Select(item => item.Request);
 
     private static bool HasEvents(IEnumerable<WriteItem> items) =>
-        Requests(items).Any(request => !request.IsWithoutEvents);
+        AppendRequestsOf(items).Any(request => !request.IsWithoutEvents);
 
     /// <summary>The last event that the request writes to its own stream; version 0 for none.</summary>
-    private static (string, long) EndOf(AppendRequest request) =>
+    private static (string, long) LastEventKeyOf(AppendRequest request) =>
         (request.Stream, request.Events.IsEmpty ? 0 : request.ExpectedVersion + request.Events.Length);
 
     /// <summary>The streams that get shared events, or a command without events. For other events, the insert itself checks the version.</summary>
-    private static IEnumerable<string> NeedTails(AppendRequest request) =>
+    private static IEnumerable<string> StreamsNeedingTail(AppendRequest request) =>
         request.SharedEvents.Select(it => it.Stream).Concat(request.Events.IsEmpty ? [request.Stream] : []);
 
     /// <summary>Finds the event that the request's first one follows: earlier in the batch, or cached. True also if it follows none.</summary>
-    private bool FindHead(AppendRequest request)
+    private bool TryFindHead(AppendRequest request)
     {
         var head = (request.Stream, request.ExpectedVersion);
         if (request.Events.IsEmpty || request.ExpectedVersion == 0 || ends.Contains(head) || heads.ContainsKey(head))
@@ -153,12 +153,12 @@ internal sealed class BatchBasis
             return true;
         }
 
-        return cache.Find(request.Stream, request.ExpectedVersion) is { } cached && heads.TryAdd(head, cached);
+        return cache.FindAtVersion(request.Stream, request.ExpectedVersion) is { } cached && heads.TryAdd(head, cached);
     }
 
-    private bool FindTail(string stream)
+    private bool TryFindTail(string stream)
     {
-        if (!tails.ContainsKey(stream) && cache.Last(stream) is { } last)
+        if (!tails.ContainsKey(stream) && cache.FindLast(stream) is { } last)
         {
             tails[stream] = heads[(stream, last.Version)] = last;
         }
@@ -166,7 +166,7 @@ internal sealed class BatchBasis
         return tails.ContainsKey(stream);
     }
 
-    private void Found(StreamHead head)
+    private void AddFoundHead(StreamHead head)
     {
         heads[(head.Stream, head.Version)] = head;
         if (tails.TryGetValue(head.Stream, out var last) && head.Version > (last?.Version ?? 0))

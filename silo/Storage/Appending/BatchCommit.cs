@@ -9,13 +9,13 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// Rejected alternative: Writing the search index once for the whole batch. It saves little time, and two texts in one
 /// batch could be given the same row number in the index.
 /// </remarks>
-internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IInserts inserts)
+internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IBatchInserts inserts)
 {
     private readonly AppendResult[] results = new AppendResult[items.Count];
-    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.Heads.ToDictionary(it =>
+    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.PrecedingEvents.ToDictionary(it =>
         (it.Stream, it.Version)
     );
-    private readonly Dictionary<string, StreamHead> tails = basis.Tails.ToDictionary(
+    private readonly Dictionary<string, StreamHead> tails = basis.LastEventsOfStreams.ToDictionary(
         it => it.Stream,
         StringComparer.Ordinal
     );
@@ -27,34 +27,34 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     private IEnumerable<AppendRequest> Requests => items.OfType<AppendItem>().Select(item => item.Request);
 
     /// <summary>The result of each item, or the one that failed.</summary>
-    internal sealed record Outcome(IReadOnlyList<AppendResult> Results, FailedItem? Failed);
+    internal sealed record BatchOutcome(IReadOnlyList<AppendResult> Results, FailedItem? Failed);
 
     /// <summary>An item that cannot be written, with its result or error.</summary>
-    /// <param name="Item">Its index; null if it is unknown, and then there is neither result nor error.</param>
+    /// <param name="ItemIndex">Its index; null if it is unknown, and then there is neither result nor error.</param>
     /// <param name="Result">Its result, unless it is an error.</param>
-    internal sealed record FailedItem(int? Item, AppendResult? Result, Exception? Error)
+    internal sealed record FailedItem(int? ItemIndex, AppendResult? Result, Exception? Error)
     {
-        /// <summary>True if its command may have been recorded before. <see cref="FirstOrStale"/> has its result.</summary>
-        public bool MayBeRepeated { get; init; }
+        /// <summary>True if its command may have been recorded before. ReadFirstResultOrStale has its result.</summary>
+        public bool MayBeDuplicate { get; init; }
 
         /// <summary>True if no item is the reason: the assumed basis may be outdated, and has to be read.</summary>
-        public bool IsOvertaken { get; init; }
+        public bool IsBasisOutdated { get; init; }
 
-        public static FailedItem Overtaken { get; } = new(Item: null, Result: null, Error: null) { IsOvertaken = true };
+        public static FailedItem OutdatedBasis { get; } = new(ItemIndex: null, Result: null, Error: null) { IsBasisOutdated = true };
     }
 
-    public async ValueTask<Outcome> Run(ISession session)
+    public async ValueTask<BatchOutcome> Run(ISession session)
     {
-        var position = basis.End ?? 0;
+        var position = basis.EndPosition ?? 0;
         for (var i = 0; i < items.Count; i++)
         {
-            if (items[i] is AppendItem { Request: var request } && !IsCurrent(request))
+            if (items[i] is AppendItem { Request: var request } && !IsDecidedOnCurrentState(request))
             {
                 return new(
                     [],
-                    basis.Check is null
-                        ? new(i, Result: null, Error: null) { MayBeRepeated = true }
-                        : FailedItem.Overtaken
+                    basis.LockAndCheckStatement is null
+                        ? new(i, Result: null, Error: null) { MayBeDuplicate = true }
+                        : FailedItem.OutdatedBasis
                 );
             }
 
@@ -63,26 +63,26 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
 
         List<BatchStatement> steps =
         [
-            .. basis.Check is { } check ? [new(null, Expectation.AssumedBasis, check)] : Array.Empty<BatchStatement>(),
-            .. position > basis.End
-                ? [new(null, Expectation.Nothing, JournalSql.EndAt(position))]
+            .. basis.LockAndCheckStatement is { } check ? [new(null, Expectation.AssumedBasis, check)] : Array.Empty<BatchStatement>(),
+            .. position > basis.EndPosition
+                ? [new(null, Expectation.Nothing, JournalSql.SetEndPosition(position))]
                 : Array.Empty<BatchStatement>(),
-            .. batch.Steps(inserts),
+            .. batch.ToStatements(inserts),
         ];
         return await Commit(session, steps) is { } failed ? new([], failed) : new(results, null);
     }
 
     /// <summary>Forgets the cached heads of the streams, because they may be the reason for the failure.</summary>
-    public void Forget(StreamHeads heads)
+    public void EvictHeads(StreamHeads heads)
     {
         foreach (var stream in Requests.Select(request => request.Stream).Concat(tails.Keys))
         {
-            heads.Forget(stream);
+            heads.Evict(stream);
         }
     }
 
     /// <summary>Caches the new heads of the streams and of the event log; call it only after the commit.</summary>
-    public void Remember(StreamHeads heads, KnownJournal journal)
+    public void CacheNewHeads(StreamHeads heads, KnownJournal journal)
     {
         foreach (var last in tails.Values)
         {
@@ -91,7 +91,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
 
         if (batch.Events is [.., var newest])
         {
-            journal.Remember(new(newest.Position, newest.Hash));
+            journal.RememberNewest(new(newest.Position, newest.Hash));
         }
     }
 
@@ -99,7 +99,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// True when the request was decided on the current state: without events, at the expected version; after another append, exactly after that one. The
     /// insert itself checks the version of requests with events.
     /// </summary>
-    private bool IsCurrent(AppendRequest request)
+    private bool IsDecidedOnCurrentState(AppendRequest request)
     {
         var needsVersionCheck = request.Events.IsEmpty && request.ExpectedVersion != AppendRequest.AnyVersion;
         if (needsVersionCheck && (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) != request.ExpectedVersion)
@@ -108,14 +108,14 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         }
 
         return request.PrecedingAppend is not { } follows
-            || (known.TryGetValue((request.Stream, request.ExpectedVersion), out var head) && head.Append == follows);
+            || (known.TryGetValue((request.Stream, request.ExpectedVersion), out var head) && head.WrittenByAppend == follows);
     }
 
     private long Add(int item, long position)
     {
         if (items[item] is StatementItem alone)
         {
-            batch.Rows.Add(new(item, Expectation.Nothing, alone.Statement));
+            batch.OtherStatements.Add(new(item, Expectation.Nothing, alone.Statement));
             results[item] = new AppendResult.Appended(0);
             return position;
         }
@@ -126,7 +126,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             TimeSpan.Zero
         );
         position = AddEvents(item, request, position, at);
-        position = AddShared(item, request, position, at);
+        position = AddSharedEvents(item, request, position, at);
         var (version, last) = tails.TryGetValue(request.Stream, out var tail) ? (tail.Version, tail.Position) : (0, 0);
         if (request.CommandToRemember is { } command)
         {
@@ -134,10 +134,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         }
 
         batch.Texts.AddRange(request.Texts.Select(text => new TextRow(item, request.Stream, text)));
-        batch.Rows.AddRange(request.ExtraStatements.Select(statement => BatchStatement.Of(item, statement, last)));
+        batch.OtherStatements.AddRange(request.ExtraStatements.Select(statement => BatchStatement.ForEventRow(item, statement, last)));
         if (request.OutboxJson is { } tell)
         {
-            batch.Messages.Add(new(item, request.Stream, version, tell, at));
+            batch.OutboxMessages.Add(new(item, request.Stream, version, tell, at));
         }
 
         results[item] = new AppendResult.Appended(last);
@@ -156,10 +156,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
                     Version: ++version,
                     Type: change.Type,
                     Payload: change.Payload,
-                    Person: request.By.Person?.Value,
-                    Organisation: request.By.Organisation?.Value,
+                    PersonId: request.By.Person?.Value,
+                    OrganisationId: request.By.Organisation?.Value,
                     Role: Roles.ToText(request.By.Role),
-                    Command: request.CommandToRemember?.Id,
+                    CommandId: request.CommandToRemember?.Id,
                     At: at
                 ),
                 ++position,
@@ -171,7 +171,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     }
 
     /// <summary>Appends each shared event after the last event of its stream, in the database or in this batch.</summary>
-    private long AddShared(int item, AppendRequest request, long position, DateTimeOffset at)
+    private long AddSharedEvents(int item, AppendRequest request, long position, DateTimeOffset at)
     {
         foreach (var change in request.SharedEvents)
         {
@@ -183,10 +183,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
                     Version: version,
                     Type: change.Type,
                     Payload: change.Payload,
-                    Person: change.By.Person?.Value,
-                    Organisation: change.By.Organisation?.Value,
+                    PersonId: change.By.Person?.Value,
+                    OrganisationId: change.By.Organisation?.Value,
                     Role: Roles.ToText(change.By.Role),
-                    Command: request.CommandToRemember?.Id,
+                    CommandId: request.CommandToRemember?.Id,
                     At: at
                 ),
                 ++position,
@@ -202,18 +202,18 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         var previous = known.TryGetValue((hashed.Stream, hashed.Version - 1), out var head)
             ? head.Hash
             : HashedEvent.Beginning;
-        var hash = hashed.Hash(key, previous);
+        var hash = hashed.ComputeHash(key, previous);
         batch.Events.Add(
-            new(item, position, hashed, hash, previous, Follows: written.Contains((hashed.Stream, hashed.Version - 1)))
+            new(item, position, hashed, hash, previous, FollowsEventInBatch: written.Contains((hashed.Stream, hashed.Version - 1)))
         );
-        batch.Rows.AddRange(rows.Select(statement => BatchStatement.Of(item, statement, position)));
+        batch.OtherStatements.AddRange(rows.Select(statement => BatchStatement.ForEventRow(item, statement, position)));
         written.Add((hashed.Stream, hashed.Version));
         tails[hashed.Stream] = known[(hashed.Stream, hashed.Version)] = new(
             hashed.Stream,
             hashed.Version,
             position,
             hash,
-            new(hashed.Command ?? string.Empty, hashed.At)
+            new(hashed.CommandId ?? string.Empty, hashed.At)
         );
     }
 
@@ -228,15 +228,15 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
                 { } unmet
             )
             {
-                return Unmet(steps[unmet]);
+                return FailureForUnmetExpectation(steps[unmet]);
             }
         }
         catch (StatementFailedException error)
         {
-            var failed = steps[error.Index];
-            return error.IsConstraint && failed.Statement.ConstraintName is { } rule
-                ? new(failed.Item, new AppendResult.ConstraintViolated(rule), null)
-                : new(failed.Item, null, error.InnerException);
+            var failed = steps[error.StatementIndex];
+            return error.IsConstraintViolation && failed.Statement.ConstraintName is { } rule
+                ? new(failed.ItemIndex, new AppendResult.ConstraintViolated(rule), null)
+                : new(failed.ItemIndex, null, error.InnerException);
         }
 
         FailurePoint.TriggerIfSelected("after-commit", isRecorded);
@@ -244,25 +244,25 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     }
 
     /// <summary>What it means that a statement affected too few rows.</summary>
-    private static FailedItem Unmet(BatchStatement step) =>
+    private static FailedItem FailureForUnmetExpectation(BatchStatement step) =>
         step switch
         {
-            { Expectation: Expectation.AssumedBasis } => FailedItem.Overtaken,
-            { Item: null } => new(Item: null, Result: null, Error: null),
-            { Item: var item, Expectation: Expectation.NewCommand } => new(item, Result: null, Error: null)
+            { Expectation: Expectation.AssumedBasis } => FailedItem.OutdatedBasis,
+            { ItemIndex: null } => new(ItemIndex: null, Result: null, Error: null),
+            { ItemIndex: var item, Expectation: Expectation.NewCommand } => new(item, Result: null, Error: null)
             {
-                MayBeRepeated = true,
+                MayBeDuplicate = true,
             },
-            { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.VersionConflict(), null),
-            { Item: var item, Statement.ConstraintName: var rule } => new(item, new AppendResult.ConstraintViolated(rule!), null),
+            { ItemIndex: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.VersionConflict(), null),
+            { ItemIndex: var item, Statement.ConstraintName: var rule } => new(item, new AppendResult.ConstraintViolated(rule!), null),
         };
 
     /// <summary>
     /// The result of the first time that an item's command was carried out; stale if this is the first time. In a transaction of its own, without the lock.
     /// </summary>
-    public async ValueTask<AppendResult> FirstOrStale(ISession session, int item) =>
+    public async ValueTask<AppendResult> ReadFirstResultOrStale(ISession session, int item) =>
         ((AppendItem)items[item]).Request.CommandToRemember is { } command
-        && await session.Query([JournalSql.FindCommand(command.Id)], JournalSql.ToCommand) is [var first]
+        && await session.Query([JournalSql.SelectCommandById(command.Id)], JournalSql.ToCommand) is [var first]
             ? new AppendResult.DuplicateCommand(first)
             : new AppendResult.VersionConflict();
 }

@@ -13,12 +13,12 @@ internal enum Expectation
 }
 
 /// <summary>One statement of a batch.</summary>
-/// <param name="Item">The index of its item; null if it belongs to several.</param>
+/// <param name="ItemIndex">The index of its item; null if it belongs to several.</param>
 /// <param name="Expectation">What it means if the statement affects too few rows.</param>
-/// <param name="Rows">The number of rows that it must affect.</param>
-internal sealed record BatchStatement(int? Item, Expectation Expectation, Statement Statement, int Rows = 1)
+/// <param name="ExpectedRows">The number of rows that it must affect.</param>
+internal sealed record BatchStatement(int? ItemIndex, Expectation Expectation, Statement Statement, int ExpectedRows = 1)
 {
     /// <summary>A row of the read model or of personal data that belongs to an event.</summary>
-    public static BatchStatement Of(int work, Statement statement, long position) =>
-        new(work, statement.ConstraintName is null ? Expectation.Nothing : Expectation.Rule, statement.At(position));
+    public static BatchStatement ForEventRow(int work, Statement statement, long position) =>
+        new(work, statement.ConstraintName is null ? Expectation.Nothing : Expectation.Rule, statement.WithEventPosition(position));
 }

@@ -46,16 +46,16 @@ internal sealed class CommitQueue : IAsyncDisposable
         this.key = key;
         this.claim = claim;
         this.diagnostics = diagnostics;
-        loop = Run();
+        loop = RunLoop();
     }
 
     public Task<AppendResult> Add(WriteItem item, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         return
-            !claim.Lost.IsCancellationRequested && waiting.Reader.Count < MostWaiting && waiting.Writer.TryWrite(item)
-            ? item.Outcome(cancellation)
-            : throw Fault.Unavailable.ToException();
+            !claim.LostToken.IsCancellationRequested && waiting.Reader.Count < MostWaiting && waiting.Writer.TryWrite(item)
+            ? item.WaitForResult(cancellation)
+            : throw DatabaseFault.Unavailable.ToException();
     }
 
     public async ValueTask DisposeAsync()
@@ -64,7 +64,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         await loop;
     }
 
-    private async Task Run()
+    private async Task RunLoop()
     {
         // The loop must not continue in the context of the first caller.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
@@ -73,17 +73,17 @@ internal sealed class CommitQueue : IAsyncDisposable
         var took = TimeSpan.Zero;
         while (await waiting.Reader.WaitToReadAsync())
         {
-            await LetCallersReturn(batch.Count, took);
+            await WaitForReturningCallers(batch.Count, took);
             var began = Stopwatch.GetTimestamp();
             batch.Clear();
-            TakeWaiting(batch, _ => true);
-            await WriteAll(batch);
+            MoveWaitingToBatch(batch, _ => true);
+            await WriteAllCatchingErrors(batch);
             took = Stopwatch.GetElapsedTime(began);
         }
     }
 
     /// <summary>Moves waiting items to a batch, in their order, until one does not fit.</summary>
-    private void TakeWaiting(List<WriteItem> batch, Func<WriteItem, bool> fits)
+    private void MoveWaitingToBatch(List<WriteItem> batch, Func<WriteItem, bool> fits)
     {
         while (
             batch.Count < LargestBatch
@@ -92,7 +92,7 @@ internal sealed class CommitQueue : IAsyncDisposable
             && waiting.Reader.TryRead(out _)
         )
         {
-            if (item.TryTake())
+            if (item.TryTakeForBatch())
             {
                 batch.Add(item);
             }
@@ -104,7 +104,7 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// its own, and twice as many commits would be needed. The wait is a small part of the time of a commit, and short: callers with more to do between their
     /// items should do it during the next commit.
     /// </summary>
-    private async Task LetCallersReturn(int callers, TimeSpan commit)
+    private async Task WaitForReturningCallers(int callers, TimeSpan commit)
     {
         var began = Stopwatch.GetTimestamp();
         var wait = commit / ShareOfCommitToWait;
@@ -116,11 +116,11 @@ internal sealed class CommitQueue : IAsyncDisposable
     }
 
     /// <summary>Writes items, and keeps the loop alive after an unexpected error.</summary>
-    private async Task WriteAll(List<WriteItem> items)
+    private async Task WriteAllCatchingErrors(List<WriteItem> items)
     {
         try
         {
-            await WriteTogether(items, mayGrow: true);
+            await WriteBatchSplittingOnFailure(items, mayGrow: true);
         }
         catch (Exception error)
         {
@@ -133,11 +133,11 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// on its own.
     /// </summary>
     /// <param name="mayGrow">True if items that arrive while it waits for the lock are added. False for a part of a batch, whose rest comes first.</param>
-    private async Task WriteTogether(List<WriteItem> items, bool mayGrow = false)
+    private async Task WriteBatchSplittingOnFailure(List<WriteItem> items, bool mayGrow = false)
     {
         for (; items.Count > 0; mayGrow = false)
         {
-            var failed = await Try(items, mayGrow);
+            var failed = await TryCommit(items, mayGrow);
             if (failed is null)
             {
                 return;
@@ -145,24 +145,24 @@ internal sealed class CommitQueue : IAsyncDisposable
 
             if (items.Count == 1)
             {
-                Complete(items[0], failed);
+                CompleteFailedItem(items[0], failed);
                 return;
             }
 
-            var before = failed.Item ?? items.Count / 2;
-            await WriteTogether(items[..before]);
-            if (failed.Item is not null)
+            var before = failed.ItemIndex ?? items.Count / 2;
+            await WriteBatchSplittingOnFailure(items[..before]);
+            if (failed.ItemIndex is not null)
             {
-                await WriteTogether([items[before++]]);
+                await WriteBatchSplittingOnFailure([items[before++]]);
             }
 
             items = items[before..];
         }
     }
 
-    private async Task<BatchCommit.FailedItem?> Try(List<WriteItem> items, bool mayGrow)
+    private async Task<BatchCommit.FailedItem?> TryCommit(List<WriteItem> items, bool mayGrow)
     {
-        using var span = diagnostics.BeginCommit(Spans(items));
+        using var span = diagnostics.BeginCommit(CallerTraceContexts(items));
         try
         {
             FailurePoint.TriggerIfSelected(
@@ -170,31 +170,31 @@ internal sealed class CommitQueue : IAsyncDisposable
                 items.Any(it => it is AppendItem { Request.IsWithoutEvents: false })
             );
             var taken = items.Count;
-            var (commit, outcome) = await CommitAssuming(items)
-                ?? await database.WriteWithRetry(session => ReadAndCommit(items, mayGrow, session));
-            foreach (var late in Spans(items.Skip(taken)))
+            var (commit, outcome) = await CommitOnAssumedBasis(items)
+                ?? await database.WriteWithRetry(session => ReadBasisAndCommit(items, mayGrow, session));
+            foreach (var late in CallerTraceContexts(items.Skip(taken)))
             {
                 span?.AddLink(new(late));
             }
 
             if (outcome.Failed is { } failed)
             {
-                commit.Forget(heads);
-                if (failed is not { MayBeRepeated: true, Item: { } repeated })
+                commit.EvictHeads(heads);
+                if (failed is not { MayBeDuplicate: true, ItemIndex: { } repeated })
                 {
                     return failed;
                 }
 
-                var result = await database.WriteWithRetry(session => commit.FirstOrStale(session, repeated));
+                var result = await database.WriteWithRetry(session => commit.ReadFirstResultOrStale(session, repeated));
                 return failed with { Result = result };
             }
 
-            commit.Remember(heads, claim.Known);
-            isOnlyWriter = commit.Basis.End is null ? isOnlyWriter : !commit.Basis.FoundOthers;
-            assumesUntil = isOnlyWriter ? BusyUntil() : 0;
+            commit.CacheNewHeads(heads, claim.KnownJournalState);
+            isOnlyWriter = commit.Basis.EndPosition is null ? isOnlyWriter : !commit.Basis.FoundOtherWriter;
+            assumesUntil = isOnlyWriter ? BusyUntilTimestamp() : 0;
             for (var i = 0; i < items.Count; i++)
             {
-                items[i].Finish(outcome.Results[i]);
+                items[i].Complete(outcome.Results[i]);
             }
 
             return null;
@@ -203,7 +203,7 @@ internal sealed class CommitQueue : IAsyncDisposable
         {
             foreach (var item in items)
             {
-                item.Fail(error as StorageException ?? Fault.Unavailable.ToException());
+                item.Fail(error as StorageException ?? DatabaseFault.Unavailable.ToException());
             }
 
             return null;
@@ -211,18 +211,18 @@ internal sealed class CommitQueue : IAsyncDisposable
         catch (Exception error)
         {
             // A bug in one of the requests; it is unknown which.
-            return new(Item: null, Result: null, error);
+            return new(ItemIndex: null, Result: null, error);
         }
     }
 
     /// <summary>The timestamp until which this process counts as busy. There is no limit while writes are waiting.</summary>
-    private long BusyUntil() => waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
+    private long BusyUntilTimestamp() => waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
 
     /// <summary>Commits in one round trip, if this process is busy and nobody else has appended; otherwise null, and nothing is written.</summary>
     /// <exception cref="StorageException">The database is unavailable, or the outcome is unknown.</exception>
-    private async Task<(BatchCommit Commit, BatchCommit.Outcome Outcome)?> CommitAssuming(List<WriteItem> items)
+    private async Task<(BatchCommit Commit, BatchCommit.BatchOutcome Outcome)?> CommitOnAssumedBasis(List<WriteItem> items)
     {
-        var basis = Stopwatch.GetTimestamp() < assumesUntil ? BatchBasis.Assume(items, heads, claim) : null;
+        var basis = Stopwatch.GetTimestamp() < assumesUntil ? BatchBasis.AssumeFromCache(items, heads, claim) : null;
         assumesUntil = 0;
         if (basis is null)
         {
@@ -234,59 +234,59 @@ internal sealed class CommitQueue : IAsyncDisposable
         {
             // Only one attempt can find that the log ends as assumed.
             attempts++;
-            session.AllowRepeat();
+            session.AllowRetry();
             return Commit(items, basis, session);
         });
 
-        if (outcome.Failed is not { IsOvertaken: true })
+        if (outcome.Failed is not { IsBasisOutdated: true })
         {
             return (commit, outcome);
         }
 
         // A second attempt may have been overtaken by the first, so its outcome is unknown.
-        return attempts == 1 ? null : throw Fault.Unavailable.ToException();
+        return attempts == 1 ? null : throw DatabaseFault.Unavailable.ToException();
     }
 
     /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>
-    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> ReadAndCommit(
+    private async ValueTask<(BatchCommit Commit, BatchCommit.BatchOutcome Outcome)> ReadBasisAndCommit(
         List<WriteItem> items,
         bool mayGrow,
         ISession session
     )
     {
-        var basis = await BatchBasis.Read(session, items, heads, claim);
-        if (mayGrow && basis.End is not null)
+        var basis = await BatchBasis.LockAndRead(session, items, heads, claim);
+        if (mayGrow && basis.EndPosition is not null)
         {
-            TakeWaiting(items, basis.TryAdd);
+            MoveWaitingToBatch(items, basis.TryAddFromCache);
         }
 
         // These read nothing, so a connection that broke while it was idle shows only with their commit.
         if (items.TrueForAll(it => it is StatementItem))
         {
-            session.AllowRepeat();
+            session.AllowRetry();
         }
 
         return await Commit(items, basis, session);
     }
 
-    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Commit(
+    private async ValueTask<(BatchCommit Commit, BatchCommit.BatchOutcome Outcome)> Commit(
         List<WriteItem> items,
         BatchBasis basis,
         ISession session
     )
     {
-        BatchCommit commit = new(items, basis, key.Bytes, database.Inserts);
+        BatchCommit commit = new(items, basis, key.Bytes, database.InsertStatements);
         return (commit, await commit.Run(session));
     }
 
-    private static IEnumerable<ActivityContext> Spans(IEnumerable<WriteItem> items) =>
-        items.Select(it => it.Span).OfType<ActivityContext>();
+    private static IEnumerable<ActivityContext> CallerTraceContexts(IEnumerable<WriteItem> items) =>
+        items.Select(it => it.CallerTraceContext).OfType<ActivityContext>();
 
-    private static void Complete(WriteItem item, BatchCommit.FailedItem failed)
+    private static void CompleteFailedItem(WriteItem item, BatchCommit.FailedItem failed)
     {
         if (failed.Result is { } result)
         {
-            item.Finish(result);
+            item.Complete(result);
         }
         else
         {

@@ -6,7 +6,7 @@ namespace NetworkBackend.Silo.Storage.Appending;
 internal static class Increments
 {
     /// <summary>The same statements, with each increment folded into the one before it unless another uses the table between them.</summary>
-    public static List<BatchStatement> Summed(IReadOnlyList<BatchStatement> statements)
+    public static List<BatchStatement> MergeByRow(IReadOnlyList<BatchStatement> statements)
     {
         List<BatchStatement> result = new(statements.Count);
         Dictionary<object, int> indexOfKey = [];
@@ -17,7 +17,7 @@ internal static class Increments
             var text = StatementText.Of(sql);
             if (next.Statement.IncrementIndex is not { } place)
             {
-                counting = counting is not null && text.Concerns(counting.Inserted!.Table) ? null : counting;
+                counting = counting is not null && text.MayTouchTable(counting.Inserted!.Table) ? null : counting;
                 result.Add(next);
                 continue;
             }
@@ -30,7 +30,7 @@ internal static class Increments
 
             if (indexOfKey.TryGetValue(values[0]!, out var index))
             {
-                result[index] = Sum(result[index], next, place);
+                result[index] = AddIncrements(result[index], next, place);
             }
             else
             {
@@ -42,13 +42,13 @@ internal static class Increments
         return result;
     }
 
-    private static BatchStatement Sum(BatchStatement earlier, BatchStatement later, int place)
+    private static BatchStatement AddIncrements(BatchStatement earlier, BatchStatement later, int place)
     {
         var values = later.Statement.Values;
         var sum = (long)earlier.Statement.Values[place]! + (long)values[place]!;
         return later with
         {
-            Item = earlier.Item == later.Item ? later.Item : null,
+            ItemIndex = earlier.ItemIndex == later.ItemIndex ? later.ItemIndex : null,
             Statement = later.Statement with { Values = values.SetItem(place, sum) },
         };
     }

@@ -9,7 +9,7 @@ internal static class JournalSql
 {
     /// <summary>Takes the lock of all appends, and reads the end of the log. It is held until the commit, so positions become visible in order.</summary>
     /// <param name="known">An event that the log must contain.</param>
-    public static Statement Lock(KnownEvent known) =>
+    public static Statement LockAndReadEnd(KnownEvent known) =>
         Statement.Of(
             $"""
             UPDATE journal_head SET holder = holder
@@ -27,29 +27,29 @@ internal static class JournalSql
         );
 
     /// <summary>Moves the end of the log; needs the lock.</summary>
-    public static Statement EndAt(long position) => Statement.Of($"UPDATE journal_head SET position = {position}");
+    public static Statement SetEndPosition(long position) => Statement.Of($"UPDATE journal_head SET position = {position}");
 
     /// <summary>The last event.</summary>
-    public static Statement Newest() =>
+    public static Statement SelectNewestEvent() =>
         Statement.Of($"SELECT position, hash FROM journal ORDER BY position DESC LIMIT 1");
 
-    public static Statement Head(string stream, long version) =>
+    public static Statement SelectEventAtVersion(string stream, long version) =>
         Statement.Of(
             $"SELECT stream, version, position, hash, command, at FROM journal WHERE stream = {stream} AND version = {version}"
         );
 
-    public static Statement Tail(string stream) =>
+    public static Statement SelectLastOfStream(string stream) =>
         Statement.Of(
             $"SELECT stream, version, position, hash, command, at FROM journal WHERE stream = {stream} ORDER BY version DESC LIMIT 1"
         );
 
-    public static Statement FindCommand(string id) =>
+    public static Statement SelectCommandById(string id) =>
         Statement.Of($"SELECT id, stream, fingerprint, version, position FROM command WHERE id = {id}");
 
     /// <summary>Changes no data. PostgreSQL waits for a standby only if a commit has changed a row, so this one does.</summary>
-    public static Statement Confirm() => Statement.Of($"UPDATE journal_head SET position = position");
+    public static Statement TouchJournalHead() => Statement.Of($"UPDATE journal_head SET position = position");
 
-    public static Statement MarkDelivered(string stream, long version) =>
+    public static Statement DeleteOutboxMessages(string stream, long version) =>
         Statement.Of($"DELETE FROM untold WHERE stream = {stream} AND version = {version}");
 
     /// <summary>An event as the head of its stream.</summary>
@@ -60,11 +60,11 @@ internal static class JournalSql
     private static Predecessor ToPredecessor(IRow row) =>
         new(row.TextOrNull("command") ?? string.Empty, row.Time("at"));
 
-    /// <summary>Tells the row of <see cref="Lock"/> from those of events.</summary>
-    public static bool IsEnd(IRow row) => row.TextOrNull("stream") is null;
+    /// <summary>Distinguishes the row of LockAndReadEnd from those of events.</summary>
+    public static bool IsLockRow(IRow row) => row.TextOrNull("stream") is null;
 
-    public static JournalEnd ToEnd(DatabaseRow row, KnownEvent known) =>
-        JournalEnd.Of(row.Long("position"), row.Text("holder"), known, row.BytesOrNull("known"));
+    public static JournalEnd ToJournalEnd(DatabaseRow row, KnownEvent known) =>
+        JournalEnd.FromComparison(row.Long("position"), row.Text("holder"), known, row.BytesOrNull("known"));
 
     public static RecordedCommand ToCommand(IRow row) =>
         new(row.Text("id"), row.Text("stream"), row.Text("fingerprint"), row.Long("version"), row.Long("position"));

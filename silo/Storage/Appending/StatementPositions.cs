@@ -5,7 +5,7 @@ namespace NetworkBackend.Silo.Storage.Appending;
 internal static class StatementPositions
 {
     /// <summary>Replaces the placeholder for the position with that of the event.</summary>
-    public static Statement At(this Statement statement, long position)
+    public static Statement WithEventPosition(this Statement statement, long position)
     {
         if (!statement.Values.Contains(EventPosition.OfThisEvent))
         {

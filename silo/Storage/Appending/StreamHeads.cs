@@ -14,7 +14,7 @@ internal sealed class StreamHeads(int capacity)
     /// <summary>Other processes may have appended to streams whose cached event is not after this position.</summary>
     private long doubtful;
 
-    public StreamHead? Find(string stream, long version)
+    public StreamHead? FindAtVersion(string stream, long version)
     {
         if (!heads.TryGetValue(stream, out var node) || node.Value.Version != version)
         {
@@ -27,17 +27,17 @@ internal sealed class StreamHeads(int capacity)
     }
 
     /// <summary>The last event of a stream; null if another process may have appended since.</summary>
-    public StreamHead? Last(string stream) =>
+    public StreamHead? FindLast(string stream) =>
         heads.TryGetValue(stream, out var node) && node.Value.Position > doubtful
-            ? Find(stream, node.Value.Version)
+            ? FindAtVersion(stream, node.Value.Version)
             : null;
 
     /// <summary>Notes that another process has appended, up to this position.</summary>
-    public void Doubt(long position) => doubtful = position;
+    public void NoteOtherWriterUpTo(long position) => doubtful = position;
 
     public void Set(StreamHead head)
     {
-        Forget(head.Stream);
+        Evict(head.Stream);
         if (heads.Count >= capacity)
         {
             heads.Remove(byUse.Last!.Value.Stream);
@@ -47,7 +47,7 @@ internal sealed class StreamHeads(int capacity)
         heads[head.Stream] = byUse.AddFirst(head);
     }
 
-    public void Forget(string stream)
+    public void Evict(string stream)
     {
         if (heads.Remove(stream, out var old))
         {
@@ -59,5 +59,5 @@ internal sealed class StreamHeads(int capacity)
 /// <summary>An event that the next append to a stream can follow.</summary>
 /// <param name="Position">The event's position.</param>
 /// <param name="Hash">The event's hash.</param>
-/// <param name="Append">The append that wrote it.</param>
-internal sealed record StreamHead(string Stream, long Version, long Position, byte[] Hash, Predecessor Append);
+/// <param name="WrittenByAppend">The append that wrote it.</param>
+internal sealed record StreamHead(string Stream, long Version, long Position, byte[] Hash, Predecessor WrittenByAppend);

@@ -13,10 +13,10 @@ internal abstract class WriteItem
     private int state = Waiting;
 
     /// <summary>The span of the caller.</summary>
-    public ActivityContext? Span { get; } = Activity.Current?.Context;
+    public ActivityContext? CallerTraceContext { get; } = Activity.Current?.Context;
 
     /// <summary>The result. The caller can cancel until the item is in a batch; after that it is written anyway.</summary>
-    public async Task<AppendResult> Outcome(CancellationToken cancellation)
+    public async Task<AppendResult> WaitForResult(CancellationToken cancellation)
     {
         await using var withdrawal = cancellation.Register(() =>
         {
@@ -28,9 +28,9 @@ internal abstract class WriteItem
         return await done.Task;
     }
 
-    public bool TryTake() => Interlocked.CompareExchange(ref state, Taken, Waiting) == Waiting;
+    public bool TryTakeForBatch() => Interlocked.CompareExchange(ref state, Taken, Waiting) == Waiting;
 
-    public void Finish(AppendResult result) => done.TrySetResult(result);
+    public void Complete(AppendResult result) => done.TrySetResult(result);
 
     public void Fail(Exception error) => done.TrySetException(error);
 }

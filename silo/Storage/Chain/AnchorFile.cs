@@ -6,11 +6,11 @@ namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>Proves the state of the event log at a position.</summary>
 /// <param name="Digest">A keyed digest over the previous anchor and the hashes of all events since.</param>
-/// <param name="IsFirst">True if it has no previous anchor: the very first one, and the first after a restore.</param>
-internal sealed record Anchor(long Position, string Digest, bool IsFirst)
+/// <param name="StartsChain">True if it has no previous anchor: the very first one, and the first after a restore.</param>
+internal sealed record Anchor(long Position, string Digest, bool StartsChain)
 {
     /// <summary>The predecessor of the first anchor.</summary>
-    public static Anchor Beginning { get; } = new(0, Convert.ToHexStringLower(HashedEvent.Beginning), true);
+    public static Anchor BeforeFirst { get; } = new(0, Convert.ToHexStringLower(HashedEvent.Beginning), true);
 }
 
 /// <summary>
@@ -23,7 +23,7 @@ internal sealed class AnchorFile(string file)
     private const int Tail = 4096;
 
     /// <summary>The last two lines in order, or fewer; null for an unreadable line.</summary>
-    public ImmutableArray<Anchor?> Last()
+    public ImmutableArray<Anchor?> ReadLastTwo()
     {
         if (!File.Exists(file))
         {
@@ -31,7 +31,7 @@ internal sealed class AnchorFile(string file)
         }
 
         using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        var end = WholeLines(stream);
+        var end = LengthOfCompleteLines(stream);
         var bytes = new byte[Math.Min(Tail, end)];
         stream.Position = end - bytes.Length;
         stream.ReadExactly(bytes);
@@ -40,15 +40,15 @@ internal sealed class AnchorFile(string file)
     }
 
     /// <summary>All lines up to a length, so without those that are added meanwhile; null for an unreadable line.</summary>
-    public IEnumerable<Anchor?> All(long length) => Lines(length).Where(it => it.Length > 0).Select(Parse);
+    public IEnumerable<Anchor?> ReadUpTo(long length) => ReadLines(length).Where(it => it.Length > 0).Select(Parse);
 
     /// <summary>The length of the lines before the first restore at or after an offset, in bytes.</summary>
-    public long LengthToRestore(long after)
+    public long LengthBeforeNextRestore(long after)
     {
         long end = 0;
-        foreach (var line in Lines(Length()))
+        foreach (var line in ReadLines(Length()))
         {
-            if (end >= after && Parse(line) is { IsFirst: true })
+            if (end >= after && Parse(line) is { StartsChain: true })
             {
                 break;
             }
@@ -68,7 +68,7 @@ internal sealed class AnchorFile(string file)
         }
 
         using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        return WholeLines(stream);
+        return LengthOfCompleteLines(stream);
     }
 
     /// <summary>Copies all complete lines to a new file, or does nothing if there are none.</summary>
@@ -94,16 +94,16 @@ internal sealed class AnchorFile(string file)
     }
 
     /// <summary>Adds a line and syncs it to disk.</summary>
-    public void Append(FormattableString line)
+    public void AppendLine(FormattableString line)
     {
         using var stream = PrivateFile.Open(file, FileMode.OpenOrCreate, FileShare.Read);
-        stream.Position = WholeLines(stream);
+        stream.Position = LengthOfCompleteLines(stream);
         stream.SetLength(stream.Position);
         stream.Write(Encoding.ASCII.GetBytes($"{FormattableString.Invariant(line)}\n"));
         stream.Flush(flushToDisk: true);
     }
 
-    private IEnumerable<string> Lines(long length)
+    private IEnumerable<string> ReadLines(long length)
     {
         if (length == 0)
         {
@@ -124,7 +124,7 @@ internal sealed class AnchorFile(string file)
             ? new(number, digest, rest is [_, "restored", ..])
             : null;
 
-    private static long WholeLines(FileStream stream)
+    private static long LengthOfCompleteLines(FileStream stream)
     {
         for (var end = stream.Length; end > 0; end--)
         {

@@ -28,9 +28,9 @@ internal sealed partial class AnchorService(
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);
-        if (start.Ready.IsCompleted && claim.WhyLost is null && !await WriteLast())
+        if (start.Ready.IsCompleted && claim.LossReason is null && !await TryWriteFinalAnchor())
         {
-            claim.Known.Keep();
+            claim.KnownJournalState.SaveNewestToFile();
         }
     }
 
@@ -40,24 +40,24 @@ internal sealed partial class AnchorService(
         long last = 0;
         var written = clock.GetTimestamp();
         using var timer = new PeriodicTimer(
-            pollInterval < options.AnchorDelay ? pollInterval : options.AnchorDelay,
+            pollInterval < options.MaxAnchorDelay ? pollInterval : options.MaxAnchorDelay,
             clock
         );
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            var head = await Head(stoppingToken) ?? last;
+            var head = await TryReadHeadPosition(stoppingToken) ?? last;
             if (
-                head - last >= options.AnchorEvents
-                || (head != last && clock.GetElapsedTime(written) >= options.AnchorDelay)
+                head - last >= options.EventsPerAnchor
+                || (head != last && clock.GetElapsedTime(written) >= options.MaxAnchorDelay)
             )
             {
-                last = await Write(stoppingToken) ? head : last;
+                last = await TryWriteAnchor(stoppingToken) ? head : last;
                 written = clock.GetTimestamp();
             }
         }
     }
 
-    private async Task<long?> Head(CancellationToken cancellation)
+    private async Task<long?> TryReadHeadPosition(CancellationToken cancellation)
     {
         try
         {
@@ -70,17 +70,17 @@ internal sealed partial class AnchorService(
         }
         catch (StorageException)
         {
-            claim.Known.Keep();
+            claim.KnownJournalState.SaveNewestToFile();
             return null;
         }
     }
 
-    private async Task<bool> WriteLast()
+    private async Task<bool> TryWriteFinalAnchor()
     {
         using CancellationTokenSource late = new(atTheStop, clock);
         try
         {
-            return await Write(late.Token);
+            return await TryWriteAnchor(late.Token);
         }
         catch (OperationCanceledException error)
         {
@@ -89,11 +89,11 @@ internal sealed partial class AnchorService(
         }
     }
 
-    private async Task<bool> Write(CancellationToken cancellation)
+    private async Task<bool> TryWriteAnchor(CancellationToken cancellation)
     {
         try
         {
-            await anchors.Write(cancellation);
+            await anchors.AddAnchor(cancellation);
             return true;
         }
         catch (Exception error) when (error is StorageException or IOException or InvalidDataException)

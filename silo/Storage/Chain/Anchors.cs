@@ -13,7 +13,7 @@ internal sealed class Anchors(
     StorageOptions options,
     IDatabase database,
     JournalKey key,
-    RestoreDue due,
+    RestoreDueFile due,
     TimeProvider clock
 ) : IDisposable
 {
@@ -25,27 +25,27 @@ internal sealed class Anchors(
     private readonly AnchorFile file = new(Path.Combine(options.DataFolder, DataFiles.Anchors));
 
     /// <summary>The position of the last anchor; 0 for none.</summary>
-    public long Last() => file.Last() is [.., { } last] ? last.Position : 0;
+    public long LastPosition() => file.ReadLastTwo() is [.., { } last] ? last.Position : 0;
 
     /// <summary>Adds an anchor at the end of the event log, if there are new events.</summary>
     /// <exception cref="InvalidDataException">The log is shorter than its last anchor.</exception>
-    public async Task Write(CancellationToken cancellation)
+    public async Task AddAnchor(CancellationToken cancellation)
     {
         await writing.WaitAsync(cancellation);
         try
         {
-            var last = file.Last() is [.., var line]
+            var last = file.ReadLastTwo() is [.., var line]
                 ? line ?? throw new InvalidDataException("the last line of anchors.log is unreadable")
-                : Anchor.Beginning;
-            var head = await Head(cancellation);
+                : Anchor.BeforeFirst;
+            var head = await ReadHeadPosition(cancellation);
             if (head < last.Position)
             {
                 throw new InvalidDataException($"the event log ends at position {head}, before its last anchor");
             }
 
-            if (head > last.Position && await Digest(last, head, cancellation) is { } digest)
+            if (head > last.Position && await ComputeDigest(last, head, cancellation) is { } digest)
             {
-                file.Append($"{head} {digest} {clock.GetUtcNow():O}");
+                file.AppendLine($"{head} {digest} {clock.GetUtcNow():O}");
             }
         }
         finally
@@ -55,9 +55,9 @@ internal sealed class Anchors(
     }
 
     /// <summary>How the event log differs from its last anchor, as half a sentence; null if it matches.</summary>
-    public async Task<string?> Doubt(CancellationToken cancellation)
+    public async Task<string?> DescribeMismatch(CancellationToken cancellation)
     {
-        var lines = file.Last();
+        var lines = file.ReadLastTwo();
         if (lines.Contains(null))
         {
             return Unreadable;
@@ -68,28 +68,28 @@ internal sealed class Anchors(
             return null;
         }
 
-        var head = await Head(cancellation);
+        var head = await ReadHeadPosition(cancellation);
         if (head < last.Position)
         {
             return $"the event log ends at position {head}, but there is an anchor at {last.Position}";
         }
 
-        var before = last.IsFirst || lines.Length == 1 ? Anchor.Beginning : lines[0]!;
-        return await Digest(before, last.Position, cancellation) == last.Digest
+        var before = last.StartsChain || lines.Length == 1 ? Anchor.BeforeFirst : lines[0]!;
+        return await ComputeDigest(before, last.Position, cancellation) == last.Digest
             ? null
             : $"the events up to position {last.Position} do not match their anchor";
     }
 
     /// <summary>Starts a new chain of anchors after a restore.</summary>
     /// <exception cref="StartRefusedException">An event is missing.</exception>
-    public async Task BeginAnew(long epoch, CancellationToken cancellation)
+    public async Task BeginNewChain(long epoch, CancellationToken cancellation)
     {
-        var head = await Head(cancellation);
-        var digest = await Digest(Anchor.Beginning, head, cancellation)
+        var head = await ReadHeadPosition(cancellation);
+        var digest = await ComputeDigest(Anchor.BeforeFirst, head, cancellation)
             ?? throw new StartRefusedException(
                 "The event log in this database is not intact: --verify shows the first problem."
             );
-        file.Append($"{head} {digest} {clock.GetUtcNow():O} restored {epoch}");
+        file.AppendLine($"{head} {digest} {clock.GetUtcNow():O} restored {epoch}");
     }
 
     /// <summary>Compares the event log with the anchors since the last restore, beginning after one of them.</summary>
@@ -98,7 +98,7 @@ internal sealed class Anchors(
     /// <param name="isLate">Called after each anchor; true stops.</param>
     /// <param name="cancellation">Stops the comparison.</param>
     /// <returns>The position to continue after, if there are more; a skipped anchor; and the first mismatch.</returns>
-    public async Task<(long? Next, long? Left, JournalBreak? Break)> Verify(
+    public async Task<(long? Next, long? Left, JournalBreak? Break)> VerifyAgainstJournal(
         long after,
         long largest,
         Func<bool> isLate,
@@ -106,11 +106,11 @@ internal sealed class Anchors(
     )
     {
         // In this order: anchors that are added meanwhile may be beyond this head.
-        var length = due.Anchored ?? file.Length();
-        var head = await Head(cancellation);
-        var last = Anchor.Beginning;
+        var length = due.AnchorsLength ?? file.Length();
+        var head = await ReadHeadPosition(cancellation);
+        var last = Anchor.BeforeFirst;
         long? left = null;
-        foreach (var line in file.All(length).Skip(LastRestore(length)))
+        foreach (var line in file.ReadUpTo(length).Skip(IndexOfLastRestore(length)))
         {
             if (line is not { } anchor)
             {
@@ -121,7 +121,7 @@ internal sealed class Anchors(
                 );
             }
 
-            if (anchor.Position > head && (options.IsCopy || due.IsThere))
+            if (anchor.Position > head && (options.IsBackupCopy || due.Exists))
             {
                 return (null, left, null);
             }
@@ -151,7 +151,7 @@ internal sealed class Anchors(
                 {
                     left ??= anchor.Position;
                 }
-                else if (await Digest(last, anchor.Position, cancellation) != anchor.Digest)
+                else if (await ComputeDigest(last, anchor.Position, cancellation) != anchor.Digest)
                 {
                     return (
                         null,
@@ -174,11 +174,11 @@ internal sealed class Anchors(
 
     public void Dispose() => writing.Dispose();
 
-    private int LastRestore(long length) =>
-        file.All(length).Index().Where(it => it.Item is { IsFirst: true }).Select(it => it.Index).LastOrDefault();
+    private int IndexOfLastRestore(long length) =>
+        file.ReadUpTo(length).Index().Where(it => it.Item is { StartsChain: true }).Select(it => it.Index).LastOrDefault();
 
     /// <summary>The keyed digest over an anchor and the hashes after it; null if an event is missing.</summary>
-    private async Task<string?> Digest(Anchor from, long to, CancellationToken cancellation)
+    private async Task<string?> ComputeDigest(Anchor from, long to, CancellationToken cancellation)
     {
         using var digest = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, key.Bytes);
         digest.AppendData(Encoding.ASCII.GetBytes(from.Digest));
@@ -206,7 +206,7 @@ internal sealed class Anchors(
         return Convert.ToHexStringLower(digest.GetHashAndReset());
     }
 
-    private async Task<long> Head(CancellationToken cancellation)
+    private async Task<long> ReadHeadPosition(CancellationToken cancellation)
     {
         var positions = await database.Read(
             Statement.Of($"SELECT position FROM journal_head"),

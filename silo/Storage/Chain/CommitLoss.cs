@@ -25,7 +25,7 @@ internal static class CommitLoss
     /// <summary>Marks the database and commits. The session must hold the lock of the event log.</summary>
     /// <param name="session">The transaction.</param>
     /// <param name="epoch">The epoch of the missing events. In a later one, an operator has accepted the loss.</param>
-    public static async ValueTask Mark(ISession session, long epoch)
+    public static async ValueTask MarkAndCommit(ISession session, long epoch)
     {
         var marked = await session.Execute(
             $"""
@@ -35,7 +35,7 @@ internal static class CommitLoss
         );
         if (marked is [> 0])
         {
-            await session.InterruptOthers();
+            await session.InterruptOtherLockHolders();
             await session.Commit();
         }
     }
@@ -47,6 +47,6 @@ internal static class CommitLoss
     }
 
     /// <summary>Belongs in the transaction that raises the epoch. It takes the lock, so no mark slips in.</summary>
-    public static Statement Accept(string newHolder) =>
+    public static Statement ClearMarkStatement(string newHolder) =>
         Statement.Of($"UPDATE journal_head SET holder = CASE WHEN holder = {Holder} THEN {newHolder} ELSE holder END");
 }

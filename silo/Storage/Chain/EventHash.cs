@@ -11,10 +11,10 @@ internal sealed record HashedEvent(
     long Version,
     string Type,
     string Payload,
-    string? Person,
-    string? Organisation,
+    string? PersonId,
+    string? OrganisationId,
     string Role,
-    string? Command,
+    string? CommandId,
     DateTimeOffset At
 )
 {
@@ -22,35 +22,35 @@ internal sealed record HashedEvent(
     public static readonly byte[] Beginning = new byte[HMACSHA256.HashSizeInBytes];
 
     /// <summary>HMAC-SHA256 over the previous hash and every field with its length, so that different events never give the same input.</summary>
-    public byte[] Hash(byte[] key, byte[] previous)
+    public byte[] ComputeHash(byte[] key, byte[] previous)
     {
         var bytes = new ArrayBufferWriter<byte>(512 + Payload.Length);
         bytes.Write(previous);
-        Write(bytes, Stream);
-        Write(bytes, Version);
-        Write(bytes, Type);
-        Write(bytes, Payload);
-        Write(bytes, Person);
-        Write(bytes, Organisation);
-        Write(bytes, Role);
-        Write(bytes, Command);
-        Write(bytes, At.UtcTicks / TimeSpan.TicksPerMicrosecond);
+        AppendHashInput(bytes, Stream);
+        AppendHashInput(bytes, Version);
+        AppendHashInput(bytes, Type);
+        AppendHashInput(bytes, Payload);
+        AppendHashInput(bytes, PersonId);
+        AppendHashInput(bytes, OrganisationId);
+        AppendHashInput(bytes, Role);
+        AppendHashInput(bytes, CommandId);
+        AppendHashInput(bytes, At.UtcTicks / TimeSpan.TicksPerMicrosecond);
         return HMACSHA256.HashData(key, bytes.WrittenSpan);
     }
 
-    private static void Write(ArrayBufferWriter<byte> bytes, string? text)
+    private static void AppendHashInput(ArrayBufferWriter<byte> bytes, string? text)
     {
         if (text is null)
         {
-            Write(bytes, -1L);
+            AppendHashInput(bytes, -1L);
             return;
         }
 
-        Write(bytes, Encoding.UTF8.GetByteCount(text));
+        AppendHashInput(bytes, Encoding.UTF8.GetByteCount(text));
         Encoding.UTF8.GetBytes(text, bytes);
     }
 
-    private static void Write(ArrayBufferWriter<byte> bytes, long number)
+    private static void AppendHashInput(ArrayBufferWriter<byte> bytes, long number)
     {
         BinaryPrimitives.WriteInt64BigEndian(bytes.GetSpan(sizeof(long)), number);
         bytes.Advance(sizeof(long));

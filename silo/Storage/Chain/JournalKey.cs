@@ -7,16 +7,16 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// <summary>The key of the event log's hash chain, stored outside of the database.</summary>
 internal sealed class JournalKey(StorageOptions options, IDatabase database)
 {
-    private readonly ProvenSecret secret = new(
+    private readonly VerifiedSecret secret = new(
         "journal-key",
         Path.Combine(options.DataFolder, DataFiles.JournalKey),
         options.JournalKey
     )
     {
-        Missing =
+        MissingMessage =
             $"The database has an event log, but the journal key is missing: put it into '{Path.Combine(options.DataFolder, DataFiles.JournalKey)}' or in NETWORK_JOURNAL_KEY.",
-        Wrong = "The journal key is not the one of the event log in this database: restore the right key.",
-        Malformed = "The journal key must be 64 hex digits.",
+        WrongSecretMessage = "The journal key is not the one of the event log in this database: restore the right key.",
+        MalformedMessage = "The journal key must be 64 hex digits.",
     };
 
     private byte[]? key;
@@ -25,16 +25,16 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
 
     /// <summary>Reads the key, or creates one for an empty event log, and checks that it belongs to this log.</summary>
     /// <exception cref="StartRefusedException">The key is missing, malformed or the wrong one.</exception>
-    public async Task Prepare() => key = await secret.FindOrMake(database);
+    public async Task LoadOrCreate() => key = await secret.FindOrCreate(database);
 
-    /// <inheritdoc cref="ProvenSecret.Keep"/>
-    public KeptSecret Keep() => secret.Keep(Bytes);
+    /// <inheritdoc cref="VerifiedSecret.VerifyOrRestoreFile"/>
+    public SecretFileState EnsureKeyFile() => secret.VerifyOrRestoreFile(Bytes);
 
     /// <summary>Replaces a lost key. Execute the returned statement in the transaction that computes all hashes again.</summary>
     /// <exception cref="StartRefusedException">The right key is available.</exception>
-    public async Task<Statement> Replace()
+    public async Task<Statement> ReplaceLostKey()
     {
-        (key, var proof) = await secret.Replace(
+        (key, var proof) = await secret.ReplaceLost(
             database,
             "The journal key is the right one, so there is nothing to replace."
         );
@@ -43,7 +43,7 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
 
     /// <summary>Reads the key of an existing event log.</summary>
     /// <exception cref="StartRefusedException">The key is missing, malformed or the wrong one.</exception>
-    public async Task Find() =>
-        key = await secret.Find(database)
+    public async Task LoadExisting() =>
+        key = await secret.ReadAndVerify(database)
             ?? throw new StartRefusedException("The database has no event log with a key.");
 }

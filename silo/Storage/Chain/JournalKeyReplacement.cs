@@ -24,20 +24,20 @@ internal sealed class JournalKeyReplacement(
     /// <exception cref="StartRefusedException">There is no event log, its key is not lost, or another server runs on the database.</exception>
     public async Task Run(Action<long, long> progress, CancellationToken cancellation)
     {
-        await claim.Take(cancellation);
-        if (!(await Tables.Of(database, cancellation)).Contains("journal_head"))
+        await claim.Acquire(cancellation);
+        if (!(await Tables.ListNames(database, cancellation)).Contains("journal_head"))
         {
             throw new StartRefusedException("There is no event log in this database.");
         }
 
-        var proof = await key.Replace();
-        var restore = new RestoreDue(options, database).NameForNewKey();
-        RestoreDue.Write(options.DataFolder, restore, anchored: 0);
-        await database.Write(
+        var proof = await key.ReplaceLostKey();
+        var restore = new RestoreDueFile(options, database).NameForNewKey();
+        RestoreDueFile.Write(options.DataFolder, restore, anchored: 0);
+        await database.RunInTransaction(
             async session =>
             {
-                await Hash(session, progress);
-                await session.Execute([proof, RestoreDue.Named(restore)]);
+                await RehashAllEvents(session, progress);
+                await session.Execute([proof, RestoreDueFile.WriteNameStatement(restore)]);
                 await session.Commit();
                 return true;
             },
@@ -45,19 +45,19 @@ internal sealed class JournalKeyReplacement(
         );
     }
 
-    private async ValueTask Hash(ISession session, Action<long, long> progress)
+    private async ValueTask RehashAllEvents(ISession session, Action<long, long> progress)
     {
         var all = (await session.Query($"SELECT count(*) AS number FROM journal", row => row.Long("number")))[0];
         var stream = "";
         var version = 0L;
         var hash = HashedEvent.Beginning;
         var done = 0L;
-        while (await Next(session, stream, version) is { IsEmpty: false } page)
+        while (await ReadPageAfter(session, stream, version) is { IsEmpty: false } page)
         {
             List<Statement> changes = [];
             foreach (var (position, hashed) in page)
             {
-                hash = hashed.Hash(key.Bytes, hashed.Stream == stream ? hash : HashedEvent.Beginning);
+                hash = hashed.ComputeHash(key.Bytes, hashed.Stream == stream ? hash : HashedEvent.Beginning);
                 stream = hashed.Stream;
                 version = hashed.Version;
                 changes.Add(Statement.Of($"UPDATE journal SET hash = {hash} WHERE position = {position}"));
@@ -69,13 +69,13 @@ internal sealed class JournalKeyReplacement(
         }
     }
 
-    private static ValueTask<ImmutableArray<(long Position, HashedEvent Event)>> Next(
+    private static ValueTask<ImmutableArray<(long Position, HashedEvent Event)>> ReadPageAfter(
         ISession session,
         string stream,
         long version
     ) =>
         session.Query(
             $"SELECT position, stream, version, type, payload, person, organisation, role, command, at FROM journal WHERE (stream, version) > ({stream}, {version}) ORDER BY stream, version LIMIT {Page}",
-            row => (row.Long("position"), ChainWalk.ToHashed(row))
+            row => (row.Long("position"), HashChainVerifier.ToHashedEvent(row))
         );
 }

@@ -11,11 +11,11 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// <param name="Position">The position of the changed or missing event; null if it has none.</param>
 /// <param name="Stream">The stream, if the problem is in one.</param>
 /// <param name="Version">The version in that stream.</param>
-/// <param name="What">The problem, as one sentence.</param>
-internal sealed record JournalBreak(long? Position, string? Stream, long? Version, string What);
+/// <param name="Problem">The problem, as one sentence.</param>
+internal sealed record JournalBreak(long? Position, string? Stream, long? Version, string Problem);
 
 /// <summary>The result of a complete verification.</summary>
-internal sealed record Verification(long Events, long Streams, long Texts, JournalBreak? Break);
+internal sealed record JournalVerificationResult(long EventCount, long StreamCount, long TextCount, JournalBreak? Break);
 
 /// <summary>
 /// Verifies the hash chains, the sequence of positions, the anchors and the texts, in one run or in slices. Appends can continue meanwhile.
@@ -23,7 +23,7 @@ internal sealed record Verification(long Events, long Streams, long Texts, Journ
 internal sealed partial class JournalVerifier(
     StorageOptions options,
     IDatabase database,
-    ChainWalk chains,
+    HashChainVerifier chains,
     Anchors anchors,
     TextVerifier texts,
     TimeProvider clock
@@ -35,7 +35,7 @@ internal sealed partial class JournalVerifier(
     private const long LargestAnchor = 100_000;
 
     /// <summary>The parts of a verification, in order.</summary>
-    private enum Part
+    private enum VerificationPart
     {
         Chains,
         Positions,
@@ -48,98 +48,98 @@ internal sealed partial class JournalVerifier(
     /// <summary>Verifies everything up to the first problem.</summary>
     /// <param name="cancellation">Stops the verification.</param>
     /// <param name="seen">Called after each event with their number so far.</param>
-    public async Task<Verification> Verify(CancellationToken cancellation, Action<long>? seen = null)
+    public async Task<JournalVerificationResult> Verify(CancellationToken cancellation, Action<long>? seen = null)
     {
-        Walk walk = new(new VerificationCursor(Part.Chains, 0, ""), await Head(cancellation), null, long.MaxValue, () =>
+        VerificationProgress walk = new(new VerificationCursor(VerificationPart.Chains, 0, ""), await ReadHeadPosition(cancellation), null, long.MaxValue, () =>
             false
         )
         {
-            Seen = seen,
+            OnEventVerified = seen,
         };
-        while (walk is { Break: null, At.Part: not Part.End })
+        while (walk is { Break: null, Cursor.Part: not VerificationPart.End })
         {
-            await Step(walk, cancellation);
+            await VerifyNextSlice(walk, cancellation);
         }
 
-        return new(walk.Events, walk.Streams, walk.Texts, walk.Break);
+        return new(walk.EventCount, walk.StreamCount, walk.TextCount, walk.Break);
     }
 
     public async Task<VerifiedSlice> Verify(string? stream, string? place, CancellationToken cancellation)
     {
         var began = clock.GetTimestamp();
         var from =
-            VerificationCursor.Read(place) is { } known
-            && (stream is null || known is { Part: Part.Chains } && known.Name == stream)
+            VerificationCursor.Parse(place) is { } known
+            && (stream is null || known is { Part: VerificationPart.Chains } && known.StreamOrLastText == stream)
                 ? known
-                : new(Part.Chains, 0, stream ?? ""); // a caller who may see one stream cannot continue in another
-        Walk walk = new(from, await Head(cancellation), stream, LargestAnchor, () =>
-            clock.GetElapsedTime(began) >= options.SlicePatience
+                : new(VerificationPart.Chains, 0, stream ?? ""); // a caller who may see one stream cannot continue in another
+        VerificationProgress walk = new(from, await ReadHeadPosition(cancellation), stream, LargestAnchor, () =>
+            clock.GetElapsedTime(began) >= options.VerificationSliceTimeout
         );
         do
         {
-            await Step(walk, cancellation);
-        } while (walk is { Break: null, At.Part: not Part.End } && !walk.IsLate());
+            await VerifyNextSlice(walk, cancellation);
+        } while (walk is { Break: null, Cursor.Part: not VerificationPart.End } && !walk.IsOutOfTime());
 
         return new(
-            walk.Streams,
-            walk.Events,
-            walk.Texts,
-            from is { Part: Part.Chains, Name: { Length: > 0 } name } ? name : null,
-            walk is { Break: null, At.Part: not Part.End } ? walk.At.ToString() : null,
-            walk.Break is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.What) : null,
-            walk.Left
+            walk.StreamCount,
+            walk.EventCount,
+            walk.TextCount,
+            from is { Part: VerificationPart.Chains, StreamOrLastText: { Length: > 0 } name } ? name : null,
+            walk is { Break: null, Cursor.Part: not VerificationPart.End } ? walk.Cursor.ToString() : null,
+            walk.Break is { } fault ? new(fault.Stream, fault.Version, fault.Position, fault.Problem) : null,
+            walk.SkippedAnchorNote
         );
     }
 
-    private Task Step(Walk walk, CancellationToken cancellation) =>
-        walk.At.Part switch
+    private Task VerifyNextSlice(VerificationProgress walk, CancellationToken cancellation) =>
+        walk.Cursor.Part switch
         {
-            Part.Chains => Chains(walk, cancellation),
-            Part.Positions => Positions(walk, cancellation),
-            Part.Anchors => AllAnchors(walk, cancellation),
-            Part.Texts => AllTexts(walk, cancellation),
-            _ => AllSaid(walk, cancellation),
+            VerificationPart.Chains => VerifyChains(walk, cancellation),
+            VerificationPart.Positions => VerifyPositions(walk, cancellation),
+            VerificationPart.Anchors => VerifyAnchors(walk, cancellation),
+            VerificationPart.Texts => VerifyTexts(walk, cancellation),
+            _ => VerifyRevisionTextsExist(walk, cancellation),
         };
 
-    private async Task Chains(Walk walk, CancellationToken cancellation)
+    private async Task VerifyChains(VerificationProgress walk, CancellationToken cancellation)
     {
-        var last = walk.Last ?? await chains.LinkAt(walk.At.Name, walk.At.Number, cancellation);
+        var last = walk.LastLink ?? await chains.ReadLinkAt(walk.Cursor.StreamOrLastText, walk.Cursor.VersionOrPosition, cancellation);
         if (last is null)
         {
-            walk.Break = new(null, walk.At.Name, walk.At.Number, $"Version {walk.At.Number} is missing.");
+            walk.Break = new(null, walk.Cursor.StreamOrLastText, walk.Cursor.VersionOrPosition, $"Version {walk.Cursor.VersionOrPosition} is missing.");
             return;
         }
 
-        var page = await chains.Next(last, walk.Only, cancellation);
-        for (var i = 0; i < page.Events; i++)
+        var page = await chains.VerifyNextPage(last, walk.OnlyStream, cancellation);
+        for (var i = 0; i < page.IntactEventCount; i++)
         {
-            walk.Events++;
-            walk.Seen?.Invoke(walk.Events);
+            walk.EventCount++;
+            walk.OnEventVerified?.Invoke(walk.EventCount);
         }
 
-        walk.Last = page.Last;
-        walk.Streams += page.Streams;
-        walk.Break = page.Break;
-        if (walk is { Only: { } stream, Break: null })
+        walk.LastLink = page.LastIntactLink;
+        walk.StreamCount += page.NewStreamCount;
+        walk.Break = page.FirstBreak;
+        if (walk is { OnlyStream: { } stream, Break: null })
         {
             var (compared, wrong) = await texts.Verify(
                 stream,
-                page.Payloads.SelectMany(it => Hash().Matches(it)).Select(it => it.Value),
+                page.Payloads.SelectMany(it => HashPattern().Matches(it)).Select(it => it.Value),
                 cancellation
             );
-            walk.Texts += compared;
+            walk.TextCount += compared;
             walk.Break = wrong;
         }
 
-        walk.At = !page.IsLast
-            ? new(Part.Chains, page.Last.Version, page.Last.Stream)
-            : new(walk.Only is null ? Part.Positions : Part.End, 0, "");
+        walk.Cursor = !page.IsLastPage
+            ? new(VerificationPart.Chains, page.LastIntactLink.Version, page.LastIntactLink.Stream)
+            : new(walk.OnlyStream is null ? VerificationPart.Positions : VerificationPart.End, 0, "");
     }
 
-    private async Task Positions(Walk walk, CancellationToken cancellation)
+    private async Task VerifyPositions(VerificationProgress walk, CancellationToken cancellation)
     {
-        var after = walk.At.Number;
-        var until = Math.Min(walk.At.Number + PositionsAtOnce, walk.Head);
+        var after = walk.Cursor.VersionOrPosition;
+        var until = Math.Min(walk.Cursor.VersionOrPosition + PositionsAtOnce, walk.HeadPosition);
         var found = await database.Read(
             Statement.Of(
                 $"SELECT position FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"
@@ -158,35 +158,35 @@ internal sealed partial class JournalVerifier(
             walk.Break = new(missing, Stream: null, Version: null, "An event is missing: positions have no gaps.");
         }
 
-        walk.At = until < walk.Head ? new(Part.Positions, until, "") : new(Part.Anchors, 0, "");
+        walk.Cursor = until < walk.HeadPosition ? new(VerificationPart.Positions, until, "") : new(VerificationPart.Anchors, 0, "");
     }
 
-    private async Task AllAnchors(Walk walk, CancellationToken cancellation)
+    private async Task VerifyAnchors(VerificationProgress walk, CancellationToken cancellation)
     {
-        var found = await anchors.Verify(walk.At.Number, walk.LargestAnchor, walk.IsLate, cancellation);
+        var found = await anchors.VerifyAgainstJournal(walk.Cursor.VersionOrPosition, walk.MaxEventsPerAnchor, walk.IsOutOfTime, cancellation);
         walk.Break = found.Break;
-        walk.Left ??= found.Left is { } position
+        walk.SkippedAnchorNote ??= found.Left is { } position
             ? $"The anchor at {position} covers too many events for a request: --verify compares it."
             : null;
-        walk.At = found.Next is { } next ? new(Part.Anchors, next, "") : new(Part.Texts, 0, "");
+        walk.Cursor = found.Next is { } next ? new(VerificationPart.Anchors, next, "") : new(VerificationPart.Texts, 0, "");
     }
 
-    private async Task AllTexts(Walk walk, CancellationToken cancellation)
+    private async Task VerifyTexts(VerificationProgress walk, CancellationToken cancellation)
     {
-        var page = await texts.Next(walk.At.Name, cancellation);
-        walk.Texts += page.Texts;
+        var page = await texts.VerifyNextPage(walk.Cursor.StreamOrLastText, cancellation);
+        walk.TextCount += page.Texts;
         walk.Break = page.Break;
-        walk.At = page.Last is { } last ? new(Part.Texts, 0, last) : new(Part.Said, 0, "");
+        walk.Cursor = page.Last is { } last ? new(VerificationPart.Texts, 0, last) : new(VerificationPart.Said, 0, "");
     }
 
-    private async Task AllSaid(Walk walk, CancellationToken cancellation)
+    private async Task VerifyRevisionTextsExist(VerificationProgress walk, CancellationToken cancellation)
     {
-        var (last, found) = await texts.NextVariants(walk.At.Name, cancellation);
+        var (last, found) = await texts.VerifyNextRevisionTexts(walk.Cursor.StreamOrLastText, cancellation);
         walk.Break = found;
-        walk.At = last is null ? new(Part.End, 0, "") : new(Part.Said, 0, last);
+        walk.Cursor = last is null ? new(VerificationPart.End, 0, "") : new(VerificationPart.Said, 0, last);
     }
 
-    private async Task<long> Head(CancellationToken cancellation)
+    private async Task<long> ReadHeadPosition(CancellationToken cancellation)
     {
         var positions = await database.Read(
             Statement.Of($"SELECT position FROM journal_head"),
@@ -197,22 +197,22 @@ internal sealed partial class JournalVerifier(
     }
 
     [GeneratedRegex("(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])")]
-    private static partial Regex Hash();
+    private static partial Regex HashPattern();
 
     /// <summary>Where a verification continues.</summary>
-    /// <param name="Number">The version, for hash chains; otherwise the position.</param>
-    /// <param name="Name">The stream, for hash chains; the last text, for texts.</param>
-    private sealed record VerificationCursor(Part Part, long Number, string Name)
+    /// <param name="VersionOrPosition">The version, for hash chains; otherwise the position.</param>
+    /// <param name="StreamOrLastText">The stream, for hash chains; the last text, for texts.</param>
+    private sealed record VerificationCursor(VerificationPart Part, long VersionOrPosition, string StreamOrLastText)
     {
         /// <summary>Parses a cursor; null if it is invalid.</summary>
-        public static VerificationCursor? Read(string? text)
+        public static VerificationCursor? Parse(string? text)
         {
             if (text?.Split(' ', 3) is not [var part, var number, var name])
             {
                 return null;
             }
 
-            if (!Enum.TryParse<Part>(part, out var known) || !Enum.IsDefined(known) || known == Part.End)
+            if (!Enum.TryParse<VerificationPart>(part, out var known) || !Enum.IsDefined(known) || known == VerificationPart.End)
             {
                 return null;
             }
@@ -223,35 +223,35 @@ internal sealed partial class JournalVerifier(
         }
 
         public override string ToString() =>
-            string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {Number} {Name}");
+            string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {VersionOrPosition} {StreamOrLastText}");
     }
 
     /// <summary>The state of a running verification.</summary>
-    private sealed class Walk(VerificationCursor at, long head, string? only, long largestAnchor, Func<bool> isLate)
+    private sealed class VerificationProgress(VerificationCursor at, long head, string? only, long largestAnchor, Func<bool> isLate)
     {
-        public VerificationCursor At { get; set; } = at;
+        public VerificationCursor Cursor { get; set; } = at;
 
-        public long Head => head;
+        public long HeadPosition => head;
 
         /// <summary>The only stream to verify; null for all.</summary>
-        public string? Only => only;
+        public string? OnlyStream => only;
 
-        public long LargestAnchor => largestAnchor;
+        public long MaxEventsPerAnchor => largestAnchor;
 
-        public Func<bool> IsLate => isLate;
+        public Func<bool> IsOutOfTime => isLate;
 
-        public Action<long>? Seen { get; init; }
+        public Action<long>? OnEventVerified { get; init; }
 
-        public ChainWalk.Link? Last { get; set; }
+        public HashChainVerifier.ChainLink? LastLink { get; set; }
 
-        public long Events { get; set; }
+        public long EventCount { get; set; }
 
-        public long Streams { get; set; }
+        public long StreamCount { get; set; }
 
-        public long Texts { get; set; }
+        public long TextCount { get; set; }
 
         public JournalBreak? Break { get; set; }
 
-        public string? Left { get; set; }
+        public string? SkippedAnchorNote { get; set; }
     }
 }

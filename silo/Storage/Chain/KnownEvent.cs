@@ -10,7 +10,7 @@ internal sealed record KnownEvent(long Position, byte[] Hash)
 
     /// <summary>Parses the result of <see cref="ToString"/>.</summary>
     /// <exception cref="FormatException">The text is something else.</exception>
-    public static KnownEvent Read(string line) =>
+    public static KnownEvent Parse(string line) =>
         line.Trim().Split(' ') is [var position, var hash]
             ? new(long.Parse(position, NumberStyles.None, CultureInfo.InvariantCulture), Convert.FromHexString(hash))
             : throw new FormatException();
@@ -21,15 +21,15 @@ internal sealed record KnownEvent(long Position, byte[] Hash)
 
 /// <summary>The end of the event log, as a writer sees it when it takes the lock.</summary>
 /// <param name="Position">The last position.</param>
-/// <param name="Holder">The name of the process that may write.</param>
-/// <param name="Doubt">How the log differs from what was known, as half a sentence; null if it does not.</param>
-internal sealed record JournalEnd(long Position, string Holder, string? Doubt)
+/// <param name="HolderName">The name of the process that may write.</param>
+/// <param name="Mismatch">How the log differs from what was known, as half a sentence; null if it does not.</param>
+internal sealed record JournalEnd(long Position, string HolderName, string? Mismatch)
 {
     /// <param name="position">The last position.</param>
     /// <param name="holder">The name of the process that may write.</param>
     /// <param name="known">An event that the log must contain.</param>
     /// <param name="there">The hash of the event at that position, if there is one.</param>
-    public static JournalEnd Of(long position, string holder, KnownEvent known, byte[]? there) =>
+    public static JournalEnd FromComparison(long position, string holder, KnownEvent known, byte[]? there) =>
         new(
             position,
             holder,

@@ -40,38 +40,38 @@ internal sealed partial class KnownJournal(
 
     /// <summary>Compares the event log with the anchors and with what an earlier process knew.</summary>
     /// <exception cref="StartRefusedException">It is an older copy, or was changed.</exception>
-    public async Task Begin(CancellationToken cancellation)
+    public async Task VerifyAtStart(CancellationToken cancellation)
     {
-        StartRefusedException.ThrowIf(await Contradiction($"'{file}'", Kept(), cancellation));
+        StartRefusedException.ThrowIfReasonGiven(await FindContradiction($"'{file}'", ReadSavedEvent(), cancellation));
 
-        await TakeIn(cancellation);
+        await AdoptCurrentJournal(cancellation);
     }
 
     /// <summary>Accepts the event log as it is, after a restore.</summary>
-    public async Task BeginAnew(long epoch, CancellationToken cancellation)
+    public async Task AcceptAfterRestore(long epoch, CancellationToken cancellation)
     {
-        await anchors.BeginAnew(epoch, cancellation);
-        await TakeIn(cancellation);
+        await anchors.BeginNewChain(epoch, cancellation);
+        await AdoptCurrentJournal(cancellation);
     }
 
     /// <summary>Called after the commit of an event.</summary>
-    public void Remember(KnownEvent known) => newest = known;
+    public void RememberNewest(KnownEvent known) => newest = known;
 
     /// <summary>Why nothing may be recorded on the database any more, as a sentence; null if the event log matches.</summary>
-    public async Task<string?> Contradiction(CancellationToken cancellation) =>
-        hasBegun ? await Contradiction(Process, newest, cancellation) : null;
+    public async Task<string?> FindContradiction(CancellationToken cancellation) =>
+        hasBegun ? await FindContradiction(Process, newest, cancellation) : null;
 
     /// <summary>The same for the end of the log that an append has seen.</summary>
-    public string? Contradiction(JournalEnd end) =>
+    public string? FindContradiction(JournalEnd end) =>
         end switch
         {
-            { Doubt: { } doubt } => Sentence(Process, doubt, Remedy()),
-            { Holder: CommitLoss.Holder } => CommitLoss.Sentence,
+            { Mismatch: { } doubt } => FormatMismatch(Process, doubt, RemedyText()),
+            { HolderName: CommitLoss.Holder } => CommitLoss.Sentence,
             _ => null,
         };
 
     /// <summary>Writes the newest event to a file for the next start, when no anchor can be written. Does nothing if it is already there.</summary>
-    public void Keep()
+    public void SaveNewestToFile()
     {
         try
         {
@@ -91,68 +91,68 @@ internal sealed partial class KnownJournal(
         }
     }
 
-    private static string Sentence(string who, string doubt, string remedy) =>
+    private static string FormatMismatch(string who, string doubt, string remedy) =>
         $"The database does not match {who}: {doubt}. {remedy}";
 
-    private string Remedy() => siloEpoch.Last() is null ? AfterRestore : $"{AfterRestore} {InCluster}";
+    private string RemedyText() => siloEpoch.ReadSaved() is null ? AfterRestore : $"{AfterRestore} {InCluster}";
 
     /// <summary>Also stops the other silos if events are missing.</summary>
-    private async Task<string?> Contradiction(string who, KnownEvent known, CancellationToken cancellation)
+    private async Task<string?> FindContradiction(string who, KnownEvent known, CancellationToken cancellation)
     {
-        var remedy = await siloEpoch.IsOutdated(cancellation) ? AfterRestoreElsewhere : Remedy();
-        var end = await CompareAndMark(known, lacksAnchor: false);
-        if (end.Doubt is { } doubt)
+        var remedy = await siloEpoch.IsOutdated(cancellation) ? AfterRestoreElsewhere : RemedyText();
+        var end = await CompareAndMarkLoss(known, lacksAnchor: false);
+        if (end.Mismatch is { } doubt)
         {
-            return Sentence(who, doubt, remedy);
+            return FormatMismatch(who, doubt, remedy);
         }
 
-        if (await anchors.Doubt(cancellation) is { } anchored)
+        if (await anchors.DescribeMismatch(cancellation) is { } anchored)
         {
-            await CompareAndMark(known, lacksAnchor: anchored != Anchors.Unreadable);
-            return Sentence($"'{Path.Combine(options.DataFolder, DataFiles.Anchors)}'", anchored, remedy);
+            await CompareAndMarkLoss(known, lacksAnchor: anchored != Anchors.Unreadable);
+            return FormatMismatch($"'{Path.Combine(options.DataFolder, DataFiles.Anchors)}'", anchored, remedy);
         }
 
-        return Contradiction(end);
+        return FindContradiction(end);
     }
 
     /// <summary>Uses a write transaction in any case, because a standby does not accept one.</summary>
-    private Task<JournalEnd> CompareAndMark(KnownEvent known, bool lacksAnchor) =>
-        database.Write(async session =>
+    private Task<JournalEnd> CompareAndMarkLoss(KnownEvent known, bool lacksAnchor) =>
+        database.RunInTransaction(async session =>
         {
-            var end = (await session.Query([JournalSql.Lock(known)], row => JournalSql.ToEnd(row, known)))[0];
-            var lacksEvents = lacksAnchor || end.Doubt is not null;
-            if (lacksEvents && siloEpoch.Last() is { } epoch)
+            var end = (await session.Query([JournalSql.LockAndReadEnd(known)], row => JournalSql.ToJournalEnd(row, known)))[0];
+            var lacksEvents = lacksAnchor || end.Mismatch is not null;
+            if (lacksEvents && siloEpoch.ReadSaved() is { } epoch)
             {
-                await CommitLoss.Mark(session, epoch);
+                await CommitLoss.MarkAndCommit(session, epoch);
             }
 
             return end;
         });
 
-    private async Task TakeIn(CancellationToken cancellation)
+    private async Task AdoptCurrentJournal(CancellationToken cancellation)
     {
         var events = await database.Read(
-            JournalSql.Newest(),
+            JournalSql.SelectNewestEvent(),
             row => new KnownEvent(row.Long("position"), row.Bytes("hash")),
             cancellation
         );
         newest = events.FirstOrDefault(KnownEvent.None);
-        await siloEpoch.Store(cancellation);
+        await siloEpoch.SaveCurrent(cancellation);
         File.Delete(file);
         kept = KnownEvent.None;
         hasBegun = true;
     }
 
     /// <summary>The newest event that an earlier process left in the file.</summary>
-    private KnownEvent Kept()
+    private KnownEvent ReadSavedEvent()
     {
         try
         {
-            return File.Exists(file) ? KnownEvent.Read(File.ReadAllText(file)) : KnownEvent.None;
+            return File.Exists(file) ? KnownEvent.Parse(File.ReadAllText(file)) : KnownEvent.None;
         }
         catch (FormatException error)
         {
-            throw new StartRefusedException(Sentence($"'{file}'", "the file cannot be read", AfterRestore), error);
+            throw new StartRefusedException(FormatMismatch($"'{file}'", "the file cannot be read", AfterRestore), error);
         }
     }
 

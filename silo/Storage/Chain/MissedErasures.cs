@@ -18,7 +18,7 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
 
         var path = Path.Combine(options.DataFolder, DataFiles.Erased);
         ErasureFile file = new(path);
-        if (await LacksErasure(file, cancellation) || await LacksRemoval(file, cancellation))
+        if (await DatabaseLacksErasure(file, cancellation) || await DatabaseLacksRemoval(file, cancellation))
         {
             throw new StartRefusedException(
                 $"The restore has missed erasures or revocations that '{path}' lists, so that data is back. "
@@ -28,14 +28,14 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         }
     }
 
-    private async Task<bool> LacksErasure(ErasureFile file, CancellationToken cancellation)
+    private async Task<bool> DatabaseLacksErasure(ErasureFile file, CancellationToken cancellation)
     {
         const string Select = "SELECT number, kind, owner, id FROM erasure WHERE id IN";
-        foreach (var page in file.All().Chunk(Page))
+        foreach (var page in file.ReadErasures().Chunk(Page))
         {
-            var rows = await database.Read(Statements.WithInList(Select, page.Select(it => it.Id)), Erasure.Of, cancellation);
-            var numbers = rows.ToDictionary(it => (it.Kind, it.Owner, it.Id), it => it.Number);
-            if (page.Any(it => numbers.GetValueOrDefault((it.Kind, it.Owner, it.Id)) < it.Number))
+            var rows = await database.Read(Statements.WithInList(Select, page.Select(it => it.ErasedId)), Erasure.Of, cancellation);
+            var numbers = rows.ToDictionary(it => (it.Kind, it.ActivityOrStream, it.ErasedId), it => it.SequenceNumber);
+            if (page.Any(it => numbers.GetValueOrDefault((it.Kind, it.ActivityOrStream, it.ErasedId)) < it.SequenceNumber))
             {
                 return true;
             }
@@ -44,15 +44,15 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         return false;
     }
 
-    private async Task<bool> LacksRemoval(ErasureFile file, CancellationToken cancellation)
+    private async Task<bool> DatabaseLacksRemoval(ErasureFile file, CancellationToken cancellation)
     {
         const string Select = "SELECT number, stream, step, reversed FROM removal WHERE stream IN";
-        foreach (var page in file.Removals().Where(it => !it.IsReversed).Chunk(Page))
+        foreach (var page in file.ReadRemovals().Where(it => !it.IsReversed).Chunk(Page))
         {
             var query = Statements.WithInList(Select, page.Select(it => it.Stream));
             var rows = await database.Read(query, LoggedRemoval.Of, cancellation);
-            var numbers = rows.ToDictionary(it => (it.Stream, it.Step), it => it.Number);
-            if (page.Any(it => numbers.GetValueOrDefault((it.Stream, it.Step)) < it.Number))
+            var numbers = rows.ToDictionary(it => (it.Stream, it.Step), it => it.SequenceNumber);
+            if (page.Any(it => numbers.GetValueOrDefault((it.Stream, it.Step)) < it.SequenceNumber))
             {
                 return true;
             }

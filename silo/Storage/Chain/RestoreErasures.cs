@@ -26,10 +26,10 @@ internal sealed partial class RestoreErasures(
     private const int Page = 200;
 
     /// <summary>Safe to repeat. Erasures that the restored database knows of are skipped: what was erased before and written again later stays.</summary>
-    public async Task Repeat(CancellationToken cancellation)
+    public async Task EraseAgain(CancellationToken cancellation)
     {
         ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
-        if (!file.IsThere)
+        if (!file.Exists)
         {
             NoFile(options.DataFolder);
             return;
@@ -38,16 +38,16 @@ internal sealed partial class RestoreErasures(
         // Above every number in the file, so that it continues with these.
         var number = Math.Max(
             clock.GetUtcNow().ToUnixTimeSeconds() * 1_000_000,
-            file.All().Select(it => it.Number).DefaultIfEmpty().Max()
+            file.ReadErasures().Select(it => it.SequenceNumber).DefaultIfEmpty().Max()
         );
-        foreach (var page in file.All().Chunk(Page))
+        foreach (var page in file.ReadErasures().Chunk(Page))
         {
             cancellation.ThrowIfCancellationRequested();
-            number = await Remember(page, number);
+            number = await RegisterErasures(page, number);
         }
 
         // Only now, because one erasure can take away what another one is about: with a person go their registrations.
-        for (long? after = 0; after is not null; after = await EraseDue(after.Value))
+        for (long? after = 0; after is not null; after = await EraseNextDuePage(after.Value))
         {
             cancellation.ThrowIfCancellationRequested();
         }
@@ -61,25 +61,25 @@ internal sealed partial class RestoreErasures(
         Repeated(
             counts.GetValueOrDefault(Erasure.Person),
             counts.GetValueOrDefault(Erasure.Registration),
-            Erasure.Notes.Sum(it => counts.GetValueOrDefault(it)),
+            Erasure.NoteKinds.Sum(it => counts.GetValueOrDefault(it)),
             counts.GetValueOrDefault(Erasure.Text) + counts.GetValueOrDefault(Erasure.Replaced),
             counts.GetValueOrDefault(Erasure.Picture),
             counts.GetValueOrDefault(Erasure.File)
         );
     }
 
-    private Task<long> Remember(Erasure[] page, long number) =>
-        database.Write(async session =>
+    private Task<long> RegisterErasures(Erasure[] page, long number) =>
+        database.RunInTransaction(async session =>
         {
             var rows = await session.Query(
-                [Statements.WithInList("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.Id))],
+                [Statements.WithInList("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.ErasedId))],
                 Erasure.Of
             );
-            var known = rows.ToDictionary(it => it with { Number = 0 }, it => it.Number);
-            foreach (var erasure in page.Where(it => known.GetValueOrDefault(it with { Number = 0 }) < it.Number))
+            var known = rows.ToDictionary(it => it with { SequenceNumber = 0 }, it => it.SequenceNumber);
+            foreach (var erasure in page.Where(it => known.GetValueOrDefault(it with { SequenceNumber = 0 }) < it.SequenceNumber))
             {
-                known[erasure with { Number = 0 }] = ++number;
-                await session.Execute([Remember(erasure with { Number = number })]);
+                known[erasure with { SequenceNumber = 0 }] = ++number;
+                await session.Execute([RegisterErasures(erasure with { SequenceNumber = number })]);
             }
 
             await session.Commit();
@@ -87,7 +87,7 @@ internal sealed partial class RestoreErasures(
         });
 
     /// <summary>Notes whether there is something to erase.</summary>
-    private static Statement Remember(Erasure erasure)
+    private static Statement RegisterErasures(Erasure erasure)
     {
         var there = erasure.Kind switch
         {
@@ -96,7 +96,7 @@ internal sealed partial class RestoreErasures(
             Erasure.Text or Erasure.Replaced => "content WHERE NOT redacted AND stream = @p2 AND hash = @p3",
             Erasure.Picture => "picture WHERE id = @p3",
             Erasure.File => "file WHERE id = @p3",
-            _ when Erasure.Notes.Contains(erasure.Kind) =>
+            _ when Erasure.NoteKinds.Contains(erasure.Kind) =>
                 $"registrant WHERE {erasure.Kind} IS NOT NULL AND registration = @p3",
             _ => "installation WHERE FALSE",
         };
@@ -105,13 +105,13 @@ internal sealed partial class RestoreErasures(
             INSERT INTO erasure (number, kind, owner, id, due) VALUES (@p0, @p1, @p2, @p3, EXISTS (SELECT 1 FROM {there}))
             ON CONFLICT (kind, owner, id) DO UPDATE SET number = excluded.number, due = excluded.due OR erasure.due
             """,
-            [erasure.Number, erasure.Kind, erasure.Owner, erasure.Id]
+            [erasure.SequenceNumber, erasure.Kind, erasure.ActivityOrStream, erasure.ErasedId]
         );
     }
 
     /// <summary>Returns the number of the last erasure, or null if there are no more.</summary>
-    private Task<long?> EraseDue(long after) =>
-        database.Write<long?>(async session =>
+    private Task<long?> EraseNextDuePage(long after) =>
+        database.RunInTransaction<long?>(async session =>
         {
             var due = await session.Query(
                 [
@@ -121,24 +121,24 @@ internal sealed partial class RestoreErasures(
                 ],
                 Erasure.Of
             );
-            await session.Execute([.. due.SelectMany(it => Erase(it))]);
+            await session.Execute([.. due.SelectMany(it => ErasureStatements(it))]);
             await session.Commit();
-            return due is [.., var last] ? last.Number : null;
+            return due is [.., var last] ? last.SequenceNumber : null;
         });
 
-    private static ImmutableArray<Statement> Erase(Erasure erasure) =>
+    private static ImmutableArray<Statement> ErasureStatements(Erasure erasure) =>
         erasure.Kind switch
         {
-            Erasure.Registration => Registrants.Erase([new RegistrationId(erasure.Id)]),
+            Erasure.Registration => Registrants.Erase([new RegistrationId(erasure.ErasedId)]),
             Erasure.Person =>
             [
-                Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.Id}"),
-                Statement.Of($"DELETE FROM identity WHERE person = {erasure.Id}"),
-                Statement.Of($"DELETE FROM attention WHERE person = {erasure.Id}"),
-                SignInAddressRows.EraseForPerson(new(erasure.Id)),
-                UnsavedTextGrain.EraseForPerson(new(erasure.Id)),
-                .. Registrants.Erase(new PersonId(erasure.Id)),
-                .. KeyLabels.EraseForPerson(new(erasure.Id)),
+                Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.ErasedId}"),
+                Statement.Of($"DELETE FROM identity WHERE person = {erasure.ErasedId}"),
+                Statement.Of($"DELETE FROM attention WHERE person = {erasure.ErasedId}"),
+                SignInAddressRows.EraseForPerson(new(erasure.ErasedId)),
+                UnsavedTextGrain.EraseForPerson(new(erasure.ErasedId)),
+                .. Registrants.Erase(new PersonId(erasure.ErasedId)),
+                .. KeyLabels.EraseForPerson(new(erasure.ErasedId)),
             ],
             Erasure.Text =>
             [
@@ -151,20 +151,20 @@ internal sealed partial class RestoreErasures(
                       AND {EventTexts.TextsHashSql("j")} = c.hash)
                     ON CONFLICT (name) DO NOTHING
                     """,
-                    [ReadModelRebuild.Due, erasure.Owner, erasure.Id]
+                    [ReadModelRebuild.Due, erasure.ActivityOrStream, erasure.ErasedId]
                 ),
-                Statement.Of($"DELETE FROM grain_state WHERE name = {erasure.Owner.Split('/')[0]}"),
+                Statement.Of($"DELETE FROM grain_state WHERE name = {erasure.ActivityOrStream.Split('/')[0]}"),
                 Statement.Of(
-                    $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {erasure.Owner} AND hash = {erasure.Id}"
+                    $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {erasure.ActivityOrStream} AND hash = {erasure.ErasedId}"
                 ),
-                UnsavedCopies.DeleteFormsStatement(erasure.Owner),
+                UnsavedCopies.DeleteFormsStatement(erasure.ActivityOrStream),
             ],
             Erasure.Replaced =>
             [
-                .. ErasedTexts.DeleteReplacedStatements(erasure.Owner, [erasure.Id]),
-                UnsavedCopies.DeleteFormsStatement(erasure.Owner),
+                .. ErasedTexts.DeleteReplacedStatements(erasure.ActivityOrStream, [erasure.ErasedId]),
+                UnsavedCopies.DeleteFormsStatement(erasure.ActivityOrStream),
             ],
-            Erasure.Picture => StoredPictures.EraseStatements(new PictureId(erasure.Id)),
+            Erasure.Picture => StoredPictures.EraseStatements(new PictureId(erasure.ErasedId)),
             Erasure.File =>
             [
                 // The search has its words.
@@ -173,13 +173,13 @@ internal sealed partial class RestoreErasures(
                     INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (SELECT 1 FROM file_use WHERE file = @p1 AND shown)
                     ON CONFLICT (name) DO NOTHING
                     """,
-                    [ReadModelRebuild.Due, erasure.Id]
+                    [ReadModelRebuild.Due, erasure.ErasedId]
                 ),
-                .. FileTables.EraseStatements(new FileId(erasure.Id)),
+                .. FileTables.EraseStatements(new FileId(erasure.ErasedId)),
             ],
-            _ when Erasure.Notes.Contains(erasure.Kind) =>
+            _ when Erasure.NoteKinds.Contains(erasure.Kind) =>
             [
-                new($"UPDATE registrant SET {erasure.Kind} = NULL WHERE registration = @p0", [erasure.Id]),
+                new($"UPDATE registrant SET {erasure.Kind} = NULL WHERE registration = @p0", [erasure.ErasedId]),
             ],
             _ => [],
         };

@@ -27,36 +27,36 @@ internal sealed class RestoreRecord(
     private const int Page = 200;
 
     /// <summary>Safe to repeat.</summary>
-    public async Task Begin(CancellationToken cancellation)
+    public async Task RecordLossAndDueRemovals(CancellationToken cancellation)
     {
         ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
-        foreach (var page in file.Removals().Chunk(Page))
+        foreach (var page in file.ReadRemovals().Chunk(Page))
         {
             cancellation.ThrowIfCancellationRequested();
-            await Write([.. page.Select(Remember)]);
+            await ExecuteAndCommit([.. page.Select(RegisterRemovalStatement)]);
         }
 
-        await Load(cancellation);
+        await LoadLastRestore(cancellation);
         if (last.IsUnfinished)
         {
             return;
         }
 
         var now = clock.Now();
-        if (!await ContinuesEarlier(now, cancellation))
+        if (!await ContinuesEarlierRestore(now, cancellation))
         {
             var known = await ClockWatch.ReadLastTrustedTime(readModel, cancellation);
-            await Write([
+            await ExecuteAndCommit([
                 InstallationTimes.SetStatement(LostFrom, known < now ? known.Value : now),
                 Statement.Of($"UPDATE removal SET repeated = FALSE WHERE repeated"),
             ]);
         }
 
-        await Write([InstallationTimes.SetStatement(LostUntil, now), InstallationTimes.SetStatement(Unfinished, now)]);
+        await ExecuteAndCommit([InstallationTimes.SetStatement(LostUntil, now), InstallationTimes.SetStatement(Unfinished, now)]);
     }
 
-    /// <summary>Tells the grains of the last restore.</summary>
-    public async Task Load(CancellationToken cancellation)
+    /// <summary>Reads the last restore, for the grains.</summary>
+    public async Task LoadLastRestore(CancellationToken cancellation)
     {
         if (await InstallationTimes.Read(readModel, LostUntil, cancellation) is { } until)
         {
@@ -66,11 +66,11 @@ internal sealed class RestoreRecord(
     }
 
     /// <summary>Only what the backup does not know is due, and only for items that it has.</summary>
-    private static Statement Remember(LoggedRemoval line) =>
+    private static Statement RegisterRemovalStatement(LoggedRemoval line) =>
         Statement.Of(
             $"""
             INSERT INTO removal (stream, step, number, reversed, due)
-            VALUES ({line.Stream}, {line.Step}, {line.Number}, {line.IsReversed},
+            VALUES ({line.Stream}, {line.Step}, {line.SequenceNumber}, {line.IsReversed},
               {!line.IsReversed} AND EXISTS (SELECT 1 FROM journal WHERE stream = {line.Stream}))
             ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
             WHERE removal.number < excluded.number
@@ -78,7 +78,7 @@ internal sealed class RestoreRecord(
         );
 
     /// <summary>True if staff are still checking a recent restore, as when <c>erased.log</c> was found only after it.</summary>
-    private async Task<bool> ContinuesEarlier(DateTimeOffset now, CancellationToken cancellation)
+    private async Task<bool> ContinuesEarlierRestore(DateTimeOffset now, CancellationToken cancellation)
     {
         var open = await readModel.Query(
             $"SELECT type FROM restore_task WHERE type = {RestoreTaskTypes.Check} LIMIT 1",
@@ -88,8 +88,8 @@ internal sealed class RestoreRecord(
         return !open.IsEmpty && now - last.PeriodLost?.Until < LastRestore.LongestDoubt;
     }
 
-    private Task<bool> Write(Statement[] statements) =>
-        database.Write(async session =>
+    private Task<bool> ExecuteAndCommit(Statement[] statements) =>
+        database.RunInTransaction(async session =>
         {
             await session.Execute(statements);
             await session.Commit();

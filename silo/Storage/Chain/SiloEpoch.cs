@@ -13,9 +13,9 @@ internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
     private readonly string file = Path.Combine(options.DataFolder, DataFiles.Epoch);
 
     /// <summary>Null if the folder has not been part of a cluster.</summary>
-    public long? Last()
+    public long? ReadSaved()
     {
-        if (options.Database is null || !File.Exists(file))
+        if (options.PostgresConnectionString is null || !File.Exists(file))
         {
             return null;
         }
@@ -25,25 +25,25 @@ internal sealed class SiloEpoch(StorageOptions options, IDatabase database)
 
     /// <summary>True if another silo has begun a new epoch since this one ran.</summary>
     public async Task<bool> IsOutdated(CancellationToken cancellation) =>
-        Last() is { } last && last < await Current(cancellation);
+        ReadSaved() is { } last && last < await ReadFromDatabase(cancellation);
 
     /// <summary>Called when a start has accepted the database.</summary>
-    public async Task Store(CancellationToken cancellation)
+    public async Task SaveCurrent(CancellationToken cancellation)
     {
-        if (options.Alone || options.Database is null)
+        if (options.IsSingleProcess || options.PostgresConnectionString is null)
         {
             File.Delete(file);
             return;
         }
 
-        var current = await Current(cancellation);
-        if (current != Last())
+        var current = await ReadFromDatabase(cancellation);
+        if (current != ReadSaved())
         {
             PrivateFile.Write(file, current.ToString(CultureInfo.InvariantCulture));
         }
     }
 
-    private async Task<long> Current(CancellationToken cancellation)
+    private async Task<long> ReadFromDatabase(CancellationToken cancellation)
     {
         var query = Statement.Of($"SELECT value::bigint AS epoch FROM installation WHERE name = 'epoch'");
         return (await database.Read(query, row => row.Long("epoch"), cancellation))[0];

@@ -27,17 +27,17 @@ internal sealed class TextVerifier(IDatabase database)
     /// <param name="after">The last text of the previous page; empty to begin.</param>
     /// <param name="cancellation">Stops the query.</param>
     /// <returns>The number of compared texts, the last one if there are more, and the first mismatch.</returns>
-    public async Task<(long Texts, string? Last, JournalBreak? Break)> Next(
+    public async Task<(long Texts, string? Last, JournalBreak? Break)> VerifyNextPage(
         string after,
         CancellationToken cancellation
     )
     {
         var (hash, stream) = after.Split(' ') is [var one, var other] ? (one, other) : ("", "");
-        var page = await Read(
+        var page = await ReadAndCompare(
             new($"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2", [hash, stream, Page]),
             cancellation
         );
-        return Broken(page) is { } found
+        return FirstBreakIn(page) is { } found
             ? (0, null, found)
             : (page.Length, page.Length == Page ? $"{page[^1].Hash} {page[^1].Stream}" : null, null);
     }
@@ -53,11 +53,11 @@ internal sealed class TextVerifier(IDatabase database)
         foreach (var some in hashes.Distinct().Chunk(HashesAtOnce))
         {
             var places = string.Join(", ", Enumerable.Range(1, some.Length).Select(place => $"@p{place}"));
-            var page = await Read(
+            var page = await ReadAndCompare(
                 new($"{Select} WHERE stream = @p0 AND hash IN ({places})", [stream, .. some]),
                 cancellation
             );
-            if (Broken(page) is { } found)
+            if (FirstBreakIn(page) is { } found)
             {
                 return (texts, found);
             }
@@ -72,7 +72,7 @@ internal sealed class TextVerifier(IDatabase database)
     /// <param name="after">The last entry of the previous page; empty to begin.</param>
     /// <param name="cancellation">Stops the query.</param>
     /// <returns>The last entry if there are more, and the first missing text.</returns>
-    public async Task<(string? Last, JournalBreak? Break)> NextVariants(string after, CancellationToken cancellation)
+    public async Task<(string? Last, JournalBreak? Break)> VerifyNextRevisionTexts(string after, CancellationToken cancellation)
     {
         var place = after.Split(' ') is [var id, var number, var index]
             ? (Id: id, Revision: Number(number), At: Number(index))
@@ -114,22 +114,22 @@ internal sealed class TextVerifier(IDatabase database)
             long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
     }
 
-    private async Task<ImmutableArray<(string Hash, string Stream, string? Wrong)>> Read(
+    private async Task<ImmutableArray<(string Hash, string Stream, string? Wrong)>> ReadAndCompare(
         Statement query,
         CancellationToken cancellation
     ) =>
         await database.Read(
             query,
-            row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Wrong: Wrong(row)),
+            row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Wrong: DescribeMismatch(row)),
             cancellation
         );
 
-    private static JournalBreak? Broken(ImmutableArray<(string Hash, string Stream, string? Wrong)> page) =>
+    private static JournalBreak? FirstBreakIn(ImmutableArray<(string Hash, string Stream, string? Wrong)> page) =>
         page.FirstOrDefault(it => it.Wrong is not null) is { Wrong: { } wrong } text
             ? new(Position: null, text.Stream, Version: null, $"The text {text.Hash} {wrong}.")
             : null;
 
-    private static string? Wrong(DatabaseRow row)
+    private static string? DescribeMismatch(DatabaseRow row)
     {
         if (row.Bool("redacted"))
         {

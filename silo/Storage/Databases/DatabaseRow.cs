@@ -10,22 +10,22 @@ internal abstract class DatabaseRow(DbDataReader reader) : IRow
 
     public string Text(string column) => reader.GetString(reader.GetOrdinal(column));
 
-    public string? TextOrNull(string column) => Place(column) is { } place ? reader.GetString(place) : null;
+    public string? TextOrNull(string column) => OrdinalIfNotNull(column) is { } place ? reader.GetString(place) : null;
 
     public long Long(string column) => reader.GetInt64(reader.GetOrdinal(column));
 
-    public long? LongOrNull(string column) => Place(column) is { } place ? reader.GetInt64(place) : null;
+    public long? LongOrNull(string column) => OrdinalIfNotNull(column) is { } place ? reader.GetInt64(place) : null;
 
     public bool Bool(string column) => reader.GetBoolean(reader.GetOrdinal(column));
 
     public DateTimeOffset Time(string column) => TimeAt(reader.GetOrdinal(column));
 
-    public DateTimeOffset? TimeOrNull(string column) => Place(column) is { } place ? TimeAt(place) : null;
+    public DateTimeOffset? TimeOrNull(string column) => OrdinalIfNotNull(column) is { } place ? TimeAt(place) : null;
 
     public byte[] Bytes(string column) => reader.GetFieldValue<byte[]>(reader.GetOrdinal(column));
 
     public byte[]? BytesOrNull(string column) =>
-        Place(column) is { } place ? reader.GetFieldValue<byte[]>(place) : null;
+        OrdinalIfNotNull(column) is { } place ? reader.GetFieldValue<byte[]>(place) : null;
 
     /// <summary>All values in the order of the columns, with the driver's types.</summary>
     public object[] Values()
@@ -37,7 +37,7 @@ internal abstract class DatabaseRow(DbDataReader reader) : IRow
 
     protected abstract DateTimeOffset TimeAt(int place);
 
-    private int? Place(string column)
+    private int? OrdinalIfNotNull(string column)
     {
         var place = reader.GetOrdinal(column);
         return reader.IsDBNull(place) ? null : place;

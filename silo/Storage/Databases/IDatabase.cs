@@ -22,13 +22,13 @@ internal interface IDatabase : IAsyncDisposable
     /// The connections for Orleans' providers. On PostgreSQL they come from the pool of this process, so that one limit applies to all; a connection string
     /// would create a second pool. On SQLite they overwrite what they delete. Null if there is only a connection string.
     /// </summary>
-    DbDataSource? Pool { get; }
+    DbDataSource? OrleansDataSource { get; }
 
     /// <summary>How many queries can run at once. Known after <see cref="Open"/>.</summary>
-    int ReadConnections { get; }
+    int MaxConcurrentReads { get; }
 
     /// <summary>Creates the insert statements of an append.</summary>
-    IInserts Inserts { get; }
+    IBatchInserts InsertStatements { get; }
 
     /// <summary>Opens the database for the first time and checks its settings.</summary>
     /// <exception cref="StartRefusedException">It cannot be reached, or its settings could lose acknowledged data.</exception>
@@ -43,21 +43,21 @@ internal interface IDatabase : IAsyncDisposable
     Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation);
 
     /// <summary>Replaces the placeholders of a portable migration with the database's own types.</summary>
-    string Translate(string script);
+    string TranslateScript(string script);
 
     /// <summary>
     /// Runs work in one transaction, which is rolled back unless the work commits it. The work may await calls of its session only.
     /// </summary>
     /// <param name="hasNoTimeLimit">True for rare long work, which has no time limit for statements.</param>
     /// <exception cref="StorageException">The database is unavailable.</exception>
-    Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false);
+    Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false);
 
     /// <summary>
-    /// Like <see cref="Write"/>, but runs the work once more if the database failed and certainly did not commit it. The work must keep no
+    /// Like <see cref="RunInTransaction"/>, but runs the work once more if the database failed and certainly did not commit it. The work must keep no
     /// state from its first attempt. A time-out is not repeated, and SQLite has no connection that could be lost.
     /// </summary>
     /// <exception cref="StorageException">The database is unavailable.</exception>
-    Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => Write(work);
+    Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => RunInTransaction(work);
 
     /// <summary>
     /// Removes overwritten and deleted data from the files, if the database allows it: SQLite does, PostgreSQL does not
@@ -75,14 +75,14 @@ internal interface IDatabase : IAsyncDisposable
 internal interface IProcessLock : IAsyncDisposable
 {
     /// <summary>Completes when the lock may be lost.</summary>
-    Task Broken(CancellationToken cancellation);
+    Task WaitUntilBroken(CancellationToken cancellation);
 }
 
 /// <summary>A transaction. On SQLite, every call is complete when it returns.</summary>
 internal interface ISession
 {
     /// <summary>Lets <see cref="IDatabase.WriteWithRetry"/> run the work again also if the connection broke after the commit was sent.</summary>
-    void AllowRepeat() { }
+    void AllowRetry() { }
 
     /// <summary>Runs statements in order, on PostgreSQL in one round trip, and returns the number of rows that each affected.</summary>
     /// <exception cref="StatementFailedException">A statement failed; the transaction can only be rolled back.</exception>
@@ -93,7 +93,7 @@ internal interface ISession
     ValueTask<ImmutableArray<T>> Query<T>(IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view);
 
     /// <summary>Runs SQL of this database, which may have several statements.</summary>
-    ValueTask Script(string text);
+    ValueTask RunScript(string text);
 
     /// <summary>Waits until no other process migrates the schema, and prevents it until the end of the transaction.</summary>
     ValueTask LockSchema();
@@ -101,10 +101,10 @@ internal interface ISession
     /// <summary>
     /// The hosts of other processes that hold the database's lock. Empty if all of them wait for the schema: they are only starting, and will find it migrated.
     /// </summary>
-    ValueTask<ImmutableArray<string>> Others();
+    ValueTask<ImmutableArray<string>> ReadOtherLockHolders();
 
     /// <summary>At the commit, the other processes take their lock again, and so check the database.</summary>
-    ValueTask InterruptOthers() => ValueTask.CompletedTask;
+    ValueTask InterruptOtherLockHolders() => ValueTask.CompletedTask;
 
     /// <summary>Commits the transaction durably.</summary>
     ValueTask Commit();
@@ -123,10 +123,10 @@ internal interface ISession
 internal sealed class StatementFailedException(int index, bool constraint, Exception inner)
     : Exception(inner.Message, inner)
 {
-    public int Index => index;
+    public int StatementIndex => index;
 
     /// <summary>True for a violated constraint, false for an invalid statement.</summary>
-    public bool IsConstraint => constraint;
+    public bool IsConstraintViolation => constraint;
 }
 
 internal static class SessionQueries

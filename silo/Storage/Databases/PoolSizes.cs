@@ -1,10 +1,10 @@
 namespace NetworkBackend.Silo.Storage.Databases;
 
 /// <summary>What PostgreSQL allows this installation.</summary>
-/// <param name="Available">The lowest limit of the server, the database and the role, without what other roles use.</param>
+/// <param name="AvailableConnections">The lowest limit of the server, the database and the role, without what other roles use.</param>
 /// <param name="IsBehindPooler">True behind PgBouncer or the like, whose own limit no ordinary role can read.</param>
 /// <param name="RunningSilos">The number of processes that already use the database.</param>
-internal sealed record ConnectionLimits(int Available, bool IsBehindPooler, int RunningSilos);
+internal sealed record ConnectionLimits(int AvailableConnections, bool IsBehindPooler, int RunningSilos);
 
 /// <summary>
 /// The most connections of a process, beside the one for its lock.
@@ -16,7 +16,7 @@ internal sealed record ConnectionLimits(int Available, bool IsBehindPooler, int 
 /// <para>Rejected alternative: Connection pools of a fixed size. A size that suits a large database would exceed a
 /// small one's limit, and the operator would find out only under load.</para>
 /// </remarks>
-internal sealed record PoolSizes(int Reads, int Writes)
+internal sealed record PoolSizes(int ReadConnections, int WriteConnections)
 {
     /// <summary>PgBouncer's <c>default_pool_size</c>.</summary>
     private const int AssumedPoolerLimit = 20;
@@ -29,21 +29,21 @@ internal sealed record PoolSizes(int Reads, int Writes)
 
     private const int Smallest = 2;
 
-    public static PoolSizes Usual { get; } = new(Reads: 32, Writes: 4);
+    public static PoolSizes Default { get; } = new(ReadConnections: 32, WriteConnections: 4);
 
     /// <param name="limits">What the database allows.</param>
     /// <param name="isAlone">False for a silo of a cluster.</param>
     /// <param name="chosenReads">The operator's choice, which replaces the assumptions, but no known limit.</param>
-    public static PoolSizes Within(ConnectionLimits limits, bool isAlone, int? chosenReads)
+    public static PoolSizes FitToLimits(ConnectionLimits limits, bool isAlone, int? chosenReads)
     {
         var available =
             limits.IsBehindPooler && chosenReads is null
-                ? Math.Min(limits.Available, AssumedPoolerLimit)
-                : limits.Available;
+                ? Math.Min(limits.AvailableConnections, AssumedPoolerLimit)
+                : limits.AvailableConnections;
         var processes = isAlone || chosenReads is not null ? 1 : Math.Max(AssumedSilos, limits.RunningSilos + 1);
         var share = (available - Math.Min(Spare, available / 2)) / processes;
-        var writes = Math.Clamp(share / 4, Smallest, Usual.Writes);
+        var writes = Math.Clamp(share / 4, Smallest, Default.WriteConnections);
         var reads = Math.Max(Smallest, share - writes - 1);
-        return new(Math.Min(reads, chosenReads ?? Usual.Reads), writes);
+        return new(Math.Min(reads, chosenReads ?? Default.ReadConnections), writes);
     }
 }

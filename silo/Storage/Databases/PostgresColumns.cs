@@ -15,7 +15,7 @@ internal sealed class PostgresColumns(InsertedRow row)
 
     /// <param name="rows">The values of each row, in the order of the single-row statement.</param>
     /// <param name="rule">The rule of the single-row statement.</param>
-    public Statement Insert(IReadOnlyList<ImmutableArray<object?>> rows, string? rule)
+    public Statement BuildInsert(IReadOnlyList<ImmutableArray<object?>> rows, string? rule)
     {
         for (var place = 0; place < types.Length; place++)
         {
@@ -29,13 +29,13 @@ internal sealed class PostgresColumns(InsertedRow row)
             }
         }
 
-        sql ??= Text();
-        return new(sql, [.. Known.Select(place => Column(types[place]!, rows, place))], rule);
+        sql ??= BuildSql();
+        return new(sql, [.. TypedColumnIndexes.Select(place => BuildColumnArray(types[place]!, rows, place))], rule);
     }
 
-    private IEnumerable<int> Known => Enumerable.Range(0, types.Length).Where(place => types[place] is not null);
+    private IEnumerable<int> TypedColumnIndexes => Enumerable.Range(0, types.Length).Where(place => types[place] is not null);
 
-    private string Text()
+    private string BuildSql()
     {
         var values = row.Values.Select(value =>
             value.Place switch
@@ -45,15 +45,15 @@ internal sealed class PostgresColumns(InsertedRow row)
                 int place => string.Create(CultureInfo.InvariantCulture, $"n.v{place}"),
             }
         );
-        var columns = Known.Select(place => string.Create(CultureInfo.InvariantCulture, $"v{place}"));
-        var places = Known.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{i}"));
+        var columns = TypedColumnIndexes.Select(place => string.Create(CultureInfo.InvariantCulture, $"v{place}"));
+        var places = TypedColumnIndexes.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{i}"));
         return $"""
             INSERT INTO {row.Table} ({string.Join(", ", row.Columns)}) SELECT {string.Join(", ", values)}
-            FROM unnest({string.Join(", ", places)}) AS n ({string.Join(", ", columns)}) {row.Rest}
+            FROM unnest({string.Join(", ", places)}) AS n ({string.Join(", ", columns)}) {row.ConflictClause}
             """.TrimEnd();
     }
 
-    private static Array Column(Type type, IReadOnlyList<ImmutableArray<object?>> rows, int place)
+    private static Array BuildColumnArray(Type type, IReadOnlyList<ImmutableArray<object?>> rows, int place)
     {
         if (type == typeof(string))
         {

@@ -24,8 +24,8 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         this.options = options;
         this.log = log;
-        ConnectionString = PostgresDialect.Connection(options).ConnectionString;
-        Readers = PostgresPool.ForReads(options);
+        ConnectionString = PostgresDialect.ReaderConnection(options).ConnectionString;
+        ReadPool = PostgresPool.ForReads(options);
         writers = PostgresPool.ForWrites(options);
         locks = PostgresPool.ForLocks(options);
     }
@@ -36,62 +36,62 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public string ConnectionString { get; }
 
-    public PostgresPool Readers { get; }
+    public PostgresPool ReadPool { get; }
 
-    public NpgsqlDataSource Source => Readers.Source;
+    public NpgsqlDataSource ReadDataSource => ReadPool.DataSource;
 
-    public DbDataSource? Pool => Readers;
+    public DbDataSource? OrleansDataSource => ReadPool;
 
-    public int ReadConnections { get; private set; } = PoolSizes.Usual.Reads;
+    public int MaxConcurrentReads { get; private set; } = PoolSizes.Default.ReadConnections;
 
-    public IInserts Inserts { get; } = new PostgresInserts();
+    public IBatchInserts InsertStatements { get; } = new PostgresInserts();
 
     public async Task Open(CancellationToken cancellation)
     {
-        var limits = await PostgresInspection.Run(options, cancellation);
+        var limits = await PostgresInspection.InspectAndReadLimits(options, cancellation);
         if (isSized)
         {
             return;
         }
 
         isSized = true;
-        var sizes = PoolSizes.Within(limits, options.Alone, PostgresDialect.ChosenPoolSize(options));
-        ReadConnections = sizes.Reads;
-        await Readers.ShrinkTo(sizes.Reads);
-        await writers.ShrinkTo(sizes.Writes);
-        Sized(limits.Available, sizes.Reads, sizes.Writes);
+        var sizes = PoolSizes.FitToLimits(limits, options.IsSingleProcess, PostgresDialect.ChosenPoolSize(options));
+        MaxConcurrentReads = sizes.ReadConnections;
+        await ReadPool.ShrinkTo(sizes.ReadConnections);
+        await writers.ShrinkTo(sizes.WriteConnections);
+        Sized(limits.AvailableConnections, sizes.ReadConnections, sizes.WriteConnections);
     }
 
     public async Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation)
     {
         try
         {
-            held = await PostgresLock.Try(locks.Source, alone, cancellation);
+            held = await PostgresLock.TryAcquire(locks.DataSource, alone, cancellation);
             if (held is not null)
             {
                 // The lock notices a lost primary within seconds, so no request has to search for the new one.
-                locks.Follow(held.Place);
-                writers.Follow(held.Place);
-                Readers.Follow(held.Place);
+                locks.FollowPrimary(held.Endpoint);
+                writers.FollowPrimary(held.Endpoint);
+                ReadPool.FollowPrimary(held.Endpoint);
             }
 
             return held;
         }
-        catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
+        catch (Exception error) when (PostgresDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
         {
-            throw Fault.Unavailable.ToException();
+            throw DatabaseFault.Unavailable.ToException();
         }
     }
 
-    public string Translate(string script) => PostgresDialect.Translate(script);
+    public string TranslateScript(string script) => PostgresDialect.TranslateScript(script);
 
-    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) =>
-        Write(work, hasNoTimeLimit, mayRetry: false);
+    public Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) =>
+        RunInTransaction(work, hasNoTimeLimit, mayRetry: false);
 
     public Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) =>
-        Write(work, hasNoTimeLimit: false, mayRetry: true);
+        RunInTransaction(work, hasNoTimeLimit: false, mayRetry: true);
 
-    /// <summary>Does nothing: <see cref="ErasedTables"/> writes the tables anew at night, because that blocks everybody.</summary>
+    /// <summary>Does nothing: <see cref="PostgresErasurePurger"/> writes the tables anew at night, because that blocks everybody.</summary>
     public Task<bool> TryPurgeErased() => Task.FromResult(true);
 
     public ValueTask<ImmutableArray<T>> Read<T>(
@@ -104,12 +104,12 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         await writers.DisposeAsync();
         await locks.DisposeAsync();
-        await Readers.DisposeAsync();
+        await ReadPool.DisposeAsync();
     }
 
-    private async Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit, bool mayRetry)
+    private async Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit, bool mayRetry)
     {
-        var source = writers.Source;
+        var source = writers.DataSource;
         PostgresSession? session = null;
         try
         {
@@ -117,30 +117,30 @@ internal sealed partial class PostgresDatabase : IDatabase
             {
                 if (hasNoTimeLimit)
                 {
-                    await session.Script(
+                    await session.RunScript(
                         "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; SET LOCAL lock_timeout = 0"
                     );
-                    await session.Script(StalledSessions.Exempt);
+                    await session.RunScript(StalledSessions.Exempt);
                 }
 
                 return await work(session);
             }
         }
-        catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
+        catch (Exception error) when (PostgresDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
         {
             var fault = PostgresDialect.ToFault(error);
             var state = (error as PostgresException)?.SqlState;
 
             // PostgreSQL ends an idle transaction before it reads the next statement, also if that is COMMIT.
-            var canBeRepeated = session is not { CanBeRepeated: false } || state == IdleInTransaction;
+            var canBeRepeated = session is not { CanBeRetried: false } || state == IdleInTransaction;
             var hasFreedLock = state == PostgresErrorCodes.LockNotAvailable && await EndStalledSessions();
 
             // After any other time-out, a second attempt would only keep all waiting writes twice as long.
             var willRetry =
-                mayRetry && canBeRepeated && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
+                mayRetry && canBeRepeated && fault == DatabaseFault.Unavailable && (hasFreedLock || !IsTimeout(error));
             Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
-            Recover(source, error);
-            return willRetry ? await Write(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
+            ClearPoolIfConnectionLost(source, error);
+            return willRetry ? await RunInTransaction(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
         }
     }
 
@@ -157,7 +157,7 @@ internal sealed partial class PostgresDatabase : IDatabase
     private async Task<bool> EndStalledSessions()
     {
         var places = await Read(
-            StalledSessions.End(options.TransactionPatience),
+            StalledSessions.TerminateStatement(options.IdleTransactionTimeout),
             row => row.Text("place"),
             CancellationToken.None
         );
@@ -173,29 +173,29 @@ internal sealed partial class PostgresDatabase : IDatabase
     {
         for (var again = false; ; again = true)
         {
-            var source = Source;
+            var source = ReadDataSource;
             try
             {
                 await using var connection = await source.OpenConnectionAsync(cancellation);
                 return await work(connection);
             }
-            catch (Exception error) when (PostgresDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
+            catch (Exception error) when (PostgresDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
             {
                 Failed(LogLevel.Error, error);
 
                 // Idle connections may be broken. A read can safely be repeated after clearing the pool.
-                if (Recover(source, error) && !again)
+                if (ClearPoolIfConnectionLost(source, error) && !again)
                 {
                     continue;
                 }
 
-                throw Fault.Unavailable.ToException((error as PostgresException)?.SqlState);
+                throw DatabaseFault.Unavailable.ToException((error as PostgresException)?.SqlState);
             }
         }
     }
 
     /// <summary>Clears the pool after a connection error. True if it was one.</summary>
-    private static bool Recover(NpgsqlDataSource source, Exception error)
+    private static bool ClearPoolIfConnectionLost(NpgsqlDataSource source, Exception error)
     {
         var isLost = error switch
         {

@@ -30,12 +30,12 @@ internal static partial class PostgresDialect
         ("{bytes}", "bytea"),
     ];
 
-    public static string Translate(string script) =>
+    public static string TranslateScript(string script) =>
         words.Aggregate(script, (text, word) => text.Replace(word.Token, word.Word, StringComparison.Ordinal));
 
     /// <summary>Converts named parameters to positional ones, which saves the driver a lookup.</summary>
-    public static string ByPlace(string sql) =>
-        Name()
+    public static string ToPositionalParameters(string sql) =>
+        NamedParameterPattern()
             .Replace(sql, static name =>
                 "$"
                 + (int.Parse(name.Groups[1].ValueSpan, CultureInfo.InvariantCulture) + 1).ToString(
@@ -69,37 +69,37 @@ internal static partial class PostgresDialect
             _ => throw new ArgumentException($"a statement cannot have a {value.GetType().Name} as a value"),
         };
 
-    public static Fault ToFault(Exception error) =>
+    public static DatabaseFault ToFault(Exception error) =>
         error switch
         {
-            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => Fault.Full,
-            PostgresException { SqlState: ['2', '3', ..] } => Fault.Constraint,
+            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => DatabaseFault.Full,
+            PostgresException { SqlState: ['2', '3', ..] } => DatabaseFault.Constraint,
             PostgresException { SqlState: ['2', '2', ..] or ['4', '2', ..] or ['0', 'A', ..] or ['5', '4', ..] } =>
-                Fault.Wrong,
-            NpgsqlException or TimeoutException or SocketException or IOException => Fault.Unavailable,
-            _ => Fault.Wrong,
+                DatabaseFault.Wrong,
+            NpgsqlException or TimeoutException or SocketException or IOException => DatabaseFault.Unavailable,
+            _ => DatabaseFault.Wrong,
         };
 
     /// <summary>The connection string for reads. Sessions are not reset, so they keep what <see cref="PostgresPool"/> has set.</summary>
-    public static NpgsqlConnectionStringBuilder Connection(StorageOptions options)
+    public static NpgsqlConnectionStringBuilder ReaderConnection(StorageOptions options)
     {
-        var builder = new NpgsqlConnectionStringBuilder(options.Database)
+        var builder = new NpgsqlConnectionStringBuilder(options.PostgresConnectionString)
         {
             NoResetOnClose = true,
             MaxAutoPrepare = 200,
             AutoPrepareMinUsages = 2,
             IncludeFailedBatchedCommand = true, // says which request of a batch failed
         };
-        Unless(builder, "Application Name", () => builder.ApplicationName = "network-backend");
-        Unless(builder, "Maximum Pool Size", () => builder.MaxPoolSize = PoolSizes.Usual.Reads);
-        Unless(builder, "Command Timeout", () =>
-            builder.CommandTimeout = (int)options.StatementPatience.TotalSeconds + 5
+        SetUnlessConfigured(builder, "Application Name", () => builder.ApplicationName = "network-backend");
+        SetUnlessConfigured(builder, "Maximum Pool Size", () => builder.MaxPoolSize = PoolSizes.Default.ReadConnections);
+        SetUnlessConfigured(builder, "Command Timeout", () =>
+            builder.CommandTimeout = (int)options.StatementTimeout.TotalSeconds + 5
         );
-        Unless(builder, "Keepalive", () => builder.KeepAlive = 30);
+        SetUnlessConfigured(builder, "Keepalive", () => builder.KeepAlive = 30);
         if (HasSeveralHosts(builder))
         {
             // A standby would return outdated data.
-            Unless(builder, "Target Session Attributes", () => builder.TargetSessionAttributes = "primary");
+            SetUnlessConfigured(builder, "Target Session Attributes", () => builder.TargetSessionAttributes = "primary");
         }
 
         return builder;
@@ -111,32 +111,32 @@ internal static partial class PostgresDialect
     /// </summary>
     public static NpgsqlConnectionStringBuilder WriterConnection(StorageOptions options)
     {
-        var builder = Connection(options);
+        var builder = ReaderConnection(options);
         builder.CancellationTimeout = -1;
         if (builder.Host?.StartsWith('/') != true)
         {
             // Unix sockets do not support keepalives.
             builder.TcpKeepAlive = true;
-            Unless(builder, "Tcp Keepalive Time", () => builder.TcpKeepAliveTime = 10);
-            Unless(builder, "Tcp Keepalive Interval", () => builder.TcpKeepAliveInterval = 2);
+            SetUnlessConfigured(builder, "Tcp Keepalive Time", () => builder.TcpKeepAliveTime = 10);
+            SetUnlessConfigured(builder, "Tcp Keepalive Interval", () => builder.TcpKeepAliveInterval = 2);
         }
 
         builder.MinPoolSize = 0;
-        builder.MaxPoolSize = PoolSizes.Usual.Writes;
+        builder.MaxPoolSize = PoolSizes.Default.WriteConnections;
         return builder;
     }
 
     /// <summary>The connection string for a session that ends with its connection, such as that of a lock.</summary>
     public static NpgsqlConnectionStringBuilder LockConnection(StorageOptions options)
     {
-        var builder = Connection(options);
+        var builder = ReaderConnection(options);
         builder.Pooling = false;
         builder.KeepAlive = 0;
         if (HasSeveralHosts(builder))
         {
             // These connections search for the primary. A silent host must not hold them up, nor an outdated role.
-            Unless(builder, "Timeout", () => builder.Timeout = SecondsPerHost);
-            Unless(builder, "Host Recheck Seconds", () => builder.HostRecheckSeconds = 0);
+            SetUnlessConfigured(builder, "Timeout", () => builder.Timeout = SecondsPerHost);
+            SetUnlessConfigured(builder, "Host Recheck Seconds", () => builder.HostRecheckSeconds = 0);
         }
 
         return builder;
@@ -147,11 +147,11 @@ internal static partial class PostgresDialect
     /// <summary>The size of the pool that the operator has chosen; null for none.</summary>
     public static int? ChosenPoolSize(StorageOptions options)
     {
-        NpgsqlConnectionStringBuilder given = new(options.Database);
+        NpgsqlConnectionStringBuilder given = new(options.PostgresConnectionString);
         return given.ShouldSerialize("Maximum Pool Size") ? given.MaxPoolSize : null;
     }
 
-    private static void Unless(NpgsqlConnectionStringBuilder builder, string given, Action set)
+    private static void SetUnlessConfigured(NpgsqlConnectionStringBuilder builder, string given, Action set)
     {
         if (!builder.ContainsKey(given) || !builder.ShouldSerialize(given))
         {
@@ -160,5 +160,5 @@ internal static partial class PostgresDialect
     }
 
     [GeneratedRegex(@"@p(\d+)", RegexOptions.CultureInvariant)]
-    private static partial Regex Name();
+    private static partial Regex NamedParameterPattern();
 }

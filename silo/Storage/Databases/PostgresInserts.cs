@@ -5,7 +5,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <summary>
 /// Inserts all rows of a kind with one statement and a column of values for each parameter. For single rows, the cost of a statement would dominate.
 /// </summary>
-internal sealed class PostgresInserts : IInserts
+internal sealed class PostgresInserts : IBatchInserts
 {
     private const string InsertCommands =
         "INSERT INTO command (id, stream, fingerprint, version, position, at) SELECT * FROM unnest(@p0, @p1, @p2, @p3, @p4, @p5) ON CONFLICT (id) DO NOTHING";
@@ -28,82 +28,82 @@ internal sealed class PostgresInserts : IInserts
 
     private readonly Dictionary<string, PostgresColumns> columns = new(StringComparer.Ordinal);
 
-    public IEnumerable<BatchStatement> Commands(IReadOnlyList<CommandRow> rows) =>
-        Insert(
+    public IEnumerable<BatchStatement> StatementsForCommands(IReadOnlyList<CommandRow> rows) =>
+        BuildInsert(
             InsertCommands,
             Expectation.NewCommand,
             rows,
-            row => row.Item,
-            Column(rows, row => row.Command.Id),
-            Column(rows, row => row.Stream),
-            Column(rows, row => row.Command.Fingerprint),
-            Column(rows, row => row.Version),
-            Column(rows, row => row.Position),
-            Column(rows, row => row.At.UtcDateTime)
+            row => row.ItemIndex,
+            ColumnValues(rows, row => row.Command.Id),
+            ColumnValues(rows, row => row.Stream),
+            ColumnValues(rows, row => row.Command.Fingerprint),
+            ColumnValues(rows, row => row.Version),
+            ColumnValues(rows, row => row.Position),
+            ColumnValues(rows, row => row.At.UtcDateTime)
         );
 
-    public IEnumerable<BatchStatement> Texts(IReadOnlyList<TextRow> rows) =>
-        Insert(
+    public IEnumerable<BatchStatement> StatementsForTexts(IReadOnlyList<TextRow> rows) =>
+        BuildInsert(
             InsertTexts,
             Expectation.Nothing,
             rows,
-            row => row.Item,
-            Column(rows, row => row.Text.Hash),
-            Column(rows, row => row.Stream),
-            Column(rows, row => row.Text.Title),
-            Column(rows, row => row.Text.Summary),
-            Column(rows, row => row.Text.Body),
-            Column(rows, row => row.Text.SearchIndexTerms)
+            row => row.ItemIndex,
+            ColumnValues(rows, row => row.Text.Hash),
+            ColumnValues(rows, row => row.Stream),
+            ColumnValues(rows, row => row.Text.Title),
+            ColumnValues(rows, row => row.Text.Summary),
+            ColumnValues(rows, row => row.Text.Body),
+            ColumnValues(rows, row => row.Text.SearchIndexTerms)
         );
 
-    public IEnumerable<BatchStatement> Events(IReadOnlyList<EventRow> rows) =>
-        Insert(
+    public IEnumerable<BatchStatement> StatementsForEvents(IReadOnlyList<EventRow> rows) =>
+        BuildInsert(
             InsertEvents,
             Expectation.CurrentVersion,
             rows,
-            row => row.Item,
-            Column(rows, row => row.Position),
-            Column(rows, row => row.It.Stream),
-            Column(rows, row => row.It.Version),
-            Column(rows, row => row.It.Type),
-            Column(rows, row => row.It.Payload),
-            Column(rows, row => row.It.Person),
-            Column(rows, row => row.It.Organisation),
-            Column(rows, row => row.It.Role),
-            Column(rows, row => row.It.Command),
-            Column(rows, row => row.It.At.UtcDateTime),
-            Column(rows, row => row.Hash),
-            Column(rows, row => row.It.Version == 1 || row.Follows ? null : row.Previous)
+            row => row.ItemIndex,
+            ColumnValues(rows, row => row.Position),
+            ColumnValues(rows, row => row.Event.Stream),
+            ColumnValues(rows, row => row.Event.Version),
+            ColumnValues(rows, row => row.Event.Type),
+            ColumnValues(rows, row => row.Event.Payload),
+            ColumnValues(rows, row => row.Event.PersonId),
+            ColumnValues(rows, row => row.Event.OrganisationId),
+            ColumnValues(rows, row => row.Event.Role),
+            ColumnValues(rows, row => row.Event.CommandId),
+            ColumnValues(rows, row => row.Event.At.UtcDateTime),
+            ColumnValues(rows, row => row.Hash),
+            ColumnValues(rows, row => row.Event.Version == 1 || row.FollowsEventInBatch ? null : row.PreviousHash)
         );
 
-    public IEnumerable<BatchStatement> Messages(IReadOnlyList<OutboxRow> rows) =>
-        Insert(
+    public IEnumerable<BatchStatement> StatementsForOutbox(IReadOnlyList<OutboxRow> rows) =>
+        BuildInsert(
             InsertMessages,
             Expectation.Nothing,
             rows,
-            row => row.Item,
-            Column(rows, row => row.Stream),
-            Column(rows, row => row.Version),
-            Column(rows, row => row.Message),
-            Column(rows, row => row.At.UtcDateTime)
+            row => row.ItemIndex,
+            ColumnValues(rows, row => row.Stream),
+            ColumnValues(rows, row => row.Version),
+            ColumnValues(rows, row => row.Message),
+            ColumnValues(rows, row => row.At.UtcDateTime)
         );
 
-    public IEnumerable<BatchStatement> Rows(IReadOnlyList<BatchStatement> rows) =>
-        PostgresRows.Together(rows, (sql, row) =>
+    public IEnumerable<BatchStatement> StatementsForRows(IReadOnlyList<BatchStatement> rows) =>
+        PostgresRows.MergeInserts(rows, (sql, row) =>
             columns.TryGetValue(sql, out var known) ? known : columns[sql] = new(row)
         );
 
-    private static IEnumerable<BatchStatement> Insert<TRow>(
+    private static IEnumerable<BatchStatement> BuildInsert<TRow>(
         string sql,
         Expectation demand,
         IReadOnlyList<TRow> rows,
         Func<TRow, int> work,
         params object?[] columns
-    ) => rows.Count == 0 ? [] : [new BatchStatement(OnlyOne(rows, work), demand, new(sql, [.. columns]), rows.Count)];
+    ) => rows.Count == 0 ? [] : [new BatchStatement(CommonItemIndex(rows, work), demand, new(sql, [.. columns]), rows.Count)];
 
     /// <summary>The index of the item that all rows belong to; null if there are several.</summary>
-    private static int? OnlyOne<TRow>(IReadOnlyList<TRow> rows, Func<TRow, int> work) =>
+    private static int? CommonItemIndex<TRow>(IReadOnlyList<TRow> rows, Func<TRow, int> work) =>
         rows.All(row => work(row) == work(rows[0])) ? work(rows[0]) : null;
 
-    private static T[] Column<TRow, T>(IReadOnlyList<TRow> rows, Func<TRow, T> value) => [.. rows.Select(value)];
+    private static T[] ColumnValues<TRow, T>(IReadOnlyList<TRow> rows, Func<TRow, T> value) => [.. rows.Select(value)];
 }

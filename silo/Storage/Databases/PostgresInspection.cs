@@ -31,12 +31,12 @@ internal static class PostgresInspection
     );
 
     /// <exception cref="StartRefusedException">It cannot be reached, or data would not be safe in it.</exception>
-    public static async Task<ConnectionLimits> Run(StorageOptions options, CancellationToken cancellation)
+    public static async Task<ConnectionLimits> InspectAndReadLimits(StorageOptions options, CancellationToken cancellation)
     {
         try
         {
             await using var pool = PostgresPool.ForInspection(options);
-            await using var connection = await pool.Source.OpenConnectionAsync(cancellation);
+            await using var connection = await pool.DataSource.OpenConnectionAsync(cancellation);
             var found = await PostgresSession.Query(
                 connection,
                 null,
@@ -46,10 +46,10 @@ internal static class PostgresInspection
             );
             foreach (var (name, setting) in found)
             {
-                Check(name, setting);
+                DemandSafeSetting(name, setting);
             }
 
-            var isBehindPooler = await SessionOf(connection, cancellation) != connection.ProcessID;
+            var isBehindPooler = await ReadSessionProcessId(connection, cancellation) != connection.ProcessID;
             if (isBehindPooler)
             {
                 await DemandOwnSession(pool, connection, cancellation);
@@ -69,7 +69,7 @@ internal static class PostgresInspection
     }
 
     /// <summary>PostgreSQL's process id of a session. A pooler tells the driver one that it has made up.</summary>
-    public static async Task<int> SessionOf(NpgsqlConnection connection, CancellationToken cancellation)
+    public static async Task<int> ReadSessionProcessId(NpgsqlConnection connection, CancellationToken cancellation)
     {
         await using NpgsqlCommand command = new("SELECT pg_backend_pid()", connection);
         return (int)(await command.ExecuteScalarAsync(cancellation))!;
@@ -125,12 +125,12 @@ internal static class PostgresInspection
         CancellationToken cancellation
     )
     {
-        await using var other = await pool.Source.OpenConnectionAsync(cancellation);
-        var own = await SessionOf(connection, cancellation);
+        await using var other = await pool.DataSource.OpenConnectionAsync(cancellation);
+        var own = await ReadSessionProcessId(connection, cancellation);
         if (
-            await SessionOf(connection, cancellation) != own
-            || await SessionOf(other, cancellation) == own
-            || await SessionOf(connection, cancellation) != own
+            await ReadSessionProcessId(connection, cancellation) != own
+            || await ReadSessionProcessId(other, cancellation) == own
+            || await ReadSessionProcessId(connection, cancellation) != own
         )
         {
             throw new StartRefusedException(
@@ -150,7 +150,7 @@ internal static class PostgresInspection
             _ => "",
         };
 
-    private static void Check(string name, string setting)
+    private static void DemandSafeSetting(string name, string setting)
     {
         var sentence = (name, setting) switch
         {
@@ -165,6 +165,6 @@ internal static class PostgresInspection
                 $"The PostgreSQL database could lose acknowledged data: its setting {name} is off, but must be on.",
             _ => null,
         };
-        StartRefusedException.ThrowIf(sentence);
+        StartRefusedException.ThrowIfReasonGiven(sentence);
     }
 }

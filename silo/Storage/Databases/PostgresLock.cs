@@ -25,19 +25,19 @@ internal sealed class PostgresLock : IProcessLock
     private PostgresLock(NpgsqlConnection connection, int session)
     {
         this.connection = connection;
-        Session = session;
-        Place = new(connection.Host!.Trim('[', ']'), connection.Port);
+        SessionProcessId = session;
+        Endpoint = new(connection.Host!.Trim('[', ']'), connection.Port);
         connection.Notification += (_, notice) => isInterrupted |= notice.Payload != $"{session}";
     }
 
     /// <summary>The host that granted it.</summary>
-    public PostgresPlace Place { get; }
+    public PostgresEndpoint Endpoint { get; }
 
     /// <summary>The server's process id of the session.</summary>
-    public int Session { get; }
+    public int SessionProcessId { get; }
 
     /// <summary>The lock, or null if another process holds a conflicting one.</summary>
-    public static async Task<PostgresLock?> Try(NpgsqlDataSource source, bool alone, CancellationToken cancellation)
+    public static async Task<PostgresLock?> TryAcquire(NpgsqlDataSource source, bool alone, CancellationToken cancellation)
     {
         var connection = source.CreateConnection();
         try
@@ -48,7 +48,7 @@ internal sealed class PostgresLock : IProcessLock
             command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = PostgresDialect.ProcessLock });
             if (await command.ExecuteScalarAsync(cancellation) is true)
             {
-                PostgresLock held = new(connection, await PostgresInspection.SessionOf(connection, cancellation));
+                PostgresLock held = new(connection, await PostgresInspection.ReadSessionProcessId(connection, cancellation));
                 await using NpgsqlCommand listen = new($"LISTEN {Channel}", connection);
                 await listen.ExecuteNonQueryAsync(cancellation);
                 return held;
@@ -65,7 +65,7 @@ internal sealed class PostgresLock : IProcessLock
     }
 
     /// <summary>Detects a closed connection immediately, and a dead one within seconds.</summary>
-    public async Task Broken(CancellationToken cancellation)
+    public async Task WaitUntilBroken(CancellationToken cancellation)
     {
         try
         {

@@ -21,7 +21,7 @@ internal sealed class PostgresPool : DbDataSource
     private readonly string? settings;
 
     /// <summary>Those of former primaries stay, because callers may still use them.</summary>
-    private readonly Dictionary<PostgresPlace, NpgsqlDataSource> byPrimary = [];
+    private readonly Dictionary<PostgresEndpoint, NpgsqlDataSource> byPrimary = [];
     private NpgsqlDataSource initial;
 
     private PostgresPool(string purpose, NpgsqlConnectionStringBuilder target, string? settings)
@@ -34,16 +34,16 @@ internal sealed class PostgresPool : DbDataSource
             this.settings = RefuseStandby + settings;
         }
 
-        initial = Build(target, purpose);
-        Source = initial;
+        initial = BuildDataSource(target, purpose);
+        DataSource = initial;
     }
 
-    public NpgsqlDataSource Source { get; private set; }
+    public NpgsqlDataSource DataSource { get; private set; }
 
-    public override string ConnectionString => Source.ConnectionString;
+    public override string ConnectionString => DataSource.ConnectionString;
 
     public static PostgresPool ForReads(StorageOptions options) =>
-        new("reads", PostgresDialect.Connection(options), CommonSettings(options));
+        new("reads", PostgresDialect.ReaderConnection(options), CommonSettingsSql(options));
 
     /// <summary>
     /// Statements find rows by key, and a cached plan from when a table was small must not scan it after it has grown.
@@ -53,7 +53,7 @@ internal sealed class PostgresPool : DbDataSource
         new(
             "writes",
             PostgresDialect.WriterConnection(options),
-            $"{CommonSettings(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning"
+            $"{CommonSettingsSql(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning"
         );
 
     /// <summary>PostgreSQL must not close the idle session of a lock, and must release that of a lost machine within seconds.</summary>
@@ -62,7 +62,7 @@ internal sealed class PostgresPool : DbDataSource
             "locks",
             PostgresDialect.LockConnection(options),
             $"""
-            {CommonSettings(options)} SET idle_session_timeout = 0;
+            {CommonSettingsSql(options)} SET idle_session_timeout = 0;
             SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 2
             """
         );
@@ -84,14 +84,14 @@ internal sealed class PostgresPool : DbDataSource
             target.MinPoolSize = Math.Min(target.MinPoolSize, size);
             target.MaxPoolSize = size;
             var larger = initial;
-            initial = Build(target, purpose);
-            Source = initial;
+            initial = BuildDataSource(target, purpose);
+            DataSource = initial;
             await larger.DisposeAsync();
         }
     }
 
     /// <summary>Sends new connections to one of several hosts. Running work is left alone. One call at a time.</summary>
-    public void Follow(PostgresPlace primary)
+    public void FollowPrimary(PostgresEndpoint primary)
     {
         if (!PostgresDialect.HasSeveralHosts(target))
         {
@@ -100,11 +100,11 @@ internal sealed class PostgresPool : DbDataSource
 
         if (!byPrimary.TryGetValue(primary, out var source))
         {
-            source = Build(TargetFor(primary), $"{purpose} {primary}");
+            source = BuildDataSource(ConnectionStringFor(primary), $"{purpose} {primary}");
             byPrimary.Add(primary, source);
         }
 
-        Source = source;
+        DataSource = source;
     }
 
     /// <summary>Gives a connection the settings of this pool. <c>RESET</c> would return to those of the database instead.</summary>
@@ -114,7 +114,7 @@ internal sealed class PostgresPool : DbDataSource
         await command.ExecuteNonQueryAsync();
     }
 
-    protected override DbConnection CreateDbConnection() => Source.CreateConnection();
+    protected override DbConnection CreateDbConnection() => DataSource.CreateConnection();
 
     protected override async ValueTask DisposeAsyncCore()
     {
@@ -127,18 +127,18 @@ internal sealed class PostgresPool : DbDataSource
     }
 
     /// <summary>Random reads are cheap on SSDs, and the planner must know that: otherwise it scans and joins whole tables.</summary>
-    private static string CommonSettings(StorageOptions options) =>
+    private static string CommonSettingsSql(StorageOptions options) =>
         FormattableString.Invariant(
             $"""
             SET timezone = 'UTC'; SET random_page_cost = 1.1;
-            SET idle_in_transaction_session_timeout = {options.TransactionPatience.TotalMilliseconds:F0};
+            SET idle_in_transaction_session_timeout = {options.IdleTransactionTimeout.TotalMilliseconds:F0};
             SET lock_timeout = {options.LockTimeout.TotalMilliseconds:F0};
-            SET statement_timeout = {options.StatementPatience.TotalMilliseconds:F0};
-            {(options.ReadOnly ? "SET default_transaction_read_only = on;" : "")}
+            SET statement_timeout = {options.StatementTimeout.TotalMilliseconds:F0};
+            {(options.IsReadOnly ? "SET default_transaction_read_only = on;" : "")}
             """
         );
 
-    private NpgsqlConnectionStringBuilder TargetFor(PostgresPlace primary)
+    private NpgsqlConnectionStringBuilder ConnectionStringFor(PostgresEndpoint primary)
     {
         NpgsqlConnectionStringBuilder narrowed = new(target.ConnectionString);
         if (target.Pooling)
@@ -151,14 +151,14 @@ internal sealed class PostgresPool : DbDataSource
         else
         {
             // The lock's connection has to find the next primary, too.
-            narrowed.Host = string.Join(',', PostgresPlace.All(target).OrderBy(it => it != primary));
+            narrowed.Host = string.Join(',', PostgresEndpoint.ParseAll(target).OrderBy(it => it != primary));
         }
 
         return narrowed;
     }
 
     /// <summary>With built-in types only: loading the others would delay the first connection.</summary>
-    private NpgsqlDataSource Build(NpgsqlConnectionStringBuilder connection, string name)
+    private NpgsqlDataSource BuildDataSource(NpgsqlConnectionStringBuilder connection, string name)
     {
         // The metrics of pools with the same name would hide each other.
         var builder = new NpgsqlDataSourceBuilder(connection.ConnectionString) { Name = name };

@@ -31,7 +31,7 @@ internal sealed class PostgresRows
     /// <summary>Merges the inserts among the statements of a batch.</summary>
     /// <param name="statements">The statements in order.</param>
     /// <param name="columns">Returns the multi-row form of an insert, by its text.</param>
-    public static IEnumerable<BatchStatement> Together(
+    public static IEnumerable<BatchStatement> MergeInserts(
         IReadOnlyList<BatchStatement> statements,
         Func<string, InsertedRow, PostgresColumns> columns
     )
@@ -43,10 +43,10 @@ internal sealed class PostgresRows
             var text = StatementText.Of(statement.Statement.Sql);
             if (text.Inserted is { } inserted)
             {
-                if (!open.TryGetValue(inserted.Table, out var rows) || !rows.TryAdd(statement))
+                if (!open.TryGetValue(inserted.Table, out var rows) || !rows.TryMergeInsert(statement))
                 {
                     rows = new(inserted, statement.Statement);
-                    rows.TryAdd(statement);
+                    rows.TryMergeInsert(statement);
                     open[inserted.Table] = rows;
                     steps.Add((null, rows));
                 }
@@ -54,17 +54,17 @@ internal sealed class PostgresRows
             else
             {
                 steps.Add((statement, null));
-                foreach (var rows in open.Values.Where(rows => text.Concerns(rows.row.Table)))
+                foreach (var rows in open.Values.Where(rows => text.MayTouchTable(rows.row.Table)))
                 {
-                    rows.Pass(text.Changed, statement);
+                    rows.NoteInterveningStatement(text.Changed, statement);
                 }
             }
         }
 
-        return steps.SelectMany(step => step.Rows?.Statements(columns) ?? [step.Alone!]);
+        return steps.SelectMany(step => step.Rows?.ToMergedStatements(columns) ?? [step.Alone!]);
     }
 
-    private bool TryAdd(BatchStatement statement)
+    private bool TryMergeInsert(BatchStatement statement)
     {
         var values = statement.Statement.Values;
         if (isClosed || statement.Statement.Sql != first.Sql || statement.Statement.ConstraintName != first.ConstraintName)
@@ -74,7 +74,7 @@ internal sealed class PostgresRows
 
         if (
             between.Any(change =>
-                change.Item == statement.Item || Value(values, change.Column) as string == change.Value
+                change.Item == statement.ItemIndex || ColumnValue(values, change.Column) as string == change.Value
             )
         )
         {
@@ -82,11 +82,11 @@ internal sealed class PostgresRows
         }
 
         var round = 0;
-        if (row.Replaces)
+        if (row.IsUpsert)
         {
             var key = string.Join(
                 '\n',
-                row.Key.Select(column => Convert.ToString(Value(values, column), CultureInfo.InvariantCulture))
+                row.ConflictColumnIndexes.Select(column => Convert.ToString(ColumnValue(values, column), CultureInfo.InvariantCulture))
             );
             round = roundsOfKeys.GetValueOrDefault(key);
             roundsOfKeys[key] = round + 1;
@@ -105,14 +105,14 @@ internal sealed class PostgresRows
     /// Notes a statement that follows the rows so far. A later row of another item may still move ahead of an update or delete that selects its rows by
     /// another value. If they violate a unique key that way, the batch fails, and its items are written one by one.
     /// </summary>
-    private void Pass(ChangedRows? changed, BatchStatement statement)
+    private void NoteInterveningStatement(ChangedRows? changed, BatchStatement statement)
     {
         var column = changed is null ? -1 : row.Columns.IndexOf(changed.Column);
         var isComparable =
-            column >= 0 && row.Values[column].Place is not null && (row.Key.IsEmpty || row.Key.Contains(column));
-        if (isComparable && statement.Statement.Values[changed!.Value] is string value)
+            column >= 0 && row.Values[column].Place is not null && (row.ConflictColumnIndexes.IsEmpty || row.ConflictColumnIndexes.Contains(column));
+        if (isComparable && statement.Statement.Values[changed!.ValueIndex] is string value)
         {
-            between.Add((column, value, statement.Item));
+            between.Add((column, value, statement.ItemIndex));
         }
         else
         {
@@ -120,13 +120,13 @@ internal sealed class PostgresRows
         }
     }
 
-    private object? Value(ImmutableArray<object?> values, int column) => values[row.Values[column].Place!.Value];
+    private object? ColumnValue(ImmutableArray<object?> values, int column) => values[row.Values[column].Place!.Value];
 
-    private IEnumerable<BatchStatement> Statements(Func<string, InsertedRow, PostgresColumns> columns) =>
+    private IEnumerable<BatchStatement> ToMergedStatements(Func<string, InsertedRow, PostgresColumns> columns) =>
         rounds.Select(rows => new BatchStatement(
-            rows.All(it => it.Item == rows[0].Item) ? rows[0].Item : null,
+            rows.All(it => it.ItemIndex == rows[0].ItemIndex) ? rows[0].ItemIndex : null,
             rows[0].Expectation,
-            columns(first.Sql, row).Insert([.. rows.Select(it => it.Statement.Values)], first.ConstraintName),
+            columns(first.Sql, row).BuildInsert([.. rows.Select(it => it.Statement.Values)], first.ConstraintName),
             rows.Count
         ));
 }

@@ -43,7 +43,7 @@ internal sealed class PostgresSession(
     private bool isRepeatAllowed;
 
     /// <summary>True as long as PostgreSQL cannot have committed the transaction, or if a second one would do no harm.</summary>
-    public bool CanBeRepeated => committing is null || hasFailedBeforeCommit || isRepeatAllowed;
+    public bool CanBeRetried => committing is null || hasFailedBeforeCommit || isRepeatAllowed;
 
     /// <summary>Begins a transaction, which has its connection to itself until it is disposed.</summary>
     public static async Task<PostgresSession> Begin(NpgsqlDataSource writers, bool hasNoTimeLimit, PostgresLock? held)
@@ -60,7 +60,7 @@ internal sealed class PostgresSession(
         }
     }
 
-    public void AllowRepeat() => isRepeatAllowed = true;
+    public void AllowRetry() => isRepeatAllowed = true;
 
     public async ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
     {
@@ -69,16 +69,16 @@ internal sealed class PostgresSession(
             return [];
         }
 
-        await using var batch = Batch(connection, transaction, statements, hasNoTimeLimit);
+        await using var batch = CreateBatch(connection, transaction, statements, hasNoTimeLimit);
         try
         {
             await batch.ExecuteNonQueryAsync();
         }
-        catch (PostgresException error) when (PostgresDialect.ToFault(error) is Fault.Constraint or Fault.Wrong)
+        catch (PostgresException error) when (PostgresDialect.ToFault(error) is DatabaseFault.Constraint or DatabaseFault.Wrong)
         {
             throw new StatementFailedException(
-                FailedIn(batch, error) ?? 0,
-                PostgresDialect.ToFault(error) == Fault.Constraint,
+                FailedStatementIndex(batch, error) ?? 0,
+                PostgresDialect.ToFault(error) == DatabaseFault.Constraint,
                 error
             );
         }
@@ -89,7 +89,7 @@ internal sealed class PostgresSession(
     public ValueTask<ImmutableArray<T>> Query<T>(IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view) =>
         Query(connection, transaction, queries, view, CancellationToken.None, hasNoTimeLimit);
 
-    public async ValueTask Script(string text)
+    public async ValueTask RunScript(string text)
     {
         await using var command = connection.CreateCommand();
         command.Transaction = transaction;
@@ -103,9 +103,9 @@ internal sealed class PostgresSession(
     public async ValueTask LockSchema() =>
         await Query([Statement.Of($"SELECT pg_advisory_xact_lock({PostgresDialect.SchemaLock})")], _ => 0);
 
-    public async ValueTask<ImmutableArray<string>> Others()
+    public async ValueTask<ImmutableArray<string>> ReadOtherLockHolders()
     {
-        var own = held?.Session ?? 0;
+        var own = held?.SessionProcessId ?? 0;
         var processes = await this.Query(
             $"""
             SELECT coalesce(host(a.client_addr), 'the machine of the database') AS place, l.granted
@@ -121,21 +121,21 @@ internal sealed class PostgresSession(
             : [];
     }
 
-    public ValueTask InterruptOthers() => Script($"NOTIFY {PostgresLock.Channel}, '{held?.Session}'");
+    public ValueTask InterruptOtherLockHolders() => RunScript($"NOTIFY {PostgresLock.Channel}, '{held?.SessionProcessId}'");
 
     public async ValueTask Commit() => await Commit([]);
 
     public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
     {
         beforeCommit();
-        return Commit(steps.Select(it => it.Expectation == Expectation.Nothing ? it.Statement : Checked(it)));
+        return Commit(steps.Select(it => it.Expectation == Expectation.Nothing ? it.Statement : WithRowCountCheck(it)));
     }
 
     public async ValueTask DisposeAsync()
     {
         if (committing is { IsCompleted: false } goingOn)
         {
-            _ = Leave(goingOn);
+            _ = CloseAfterCommit(goingOn);
         }
         else
         {
@@ -157,13 +157,13 @@ internal sealed class PostgresSession(
         };
 
     /// <summary>The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit, and releases the locks.</summary>
-    private static Statement Checked(BatchStatement step) =>
+    private static Statement WithRowCountCheck(BatchStatement step) =>
         new(
             $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
-            step.Statement.Values.Add(step.Rows)
+            step.Statement.Values.Add(step.ExpectedRows)
         );
 
-    private static int? FailedIn(NpgsqlBatch batch, PostgresException error) =>
+    private static int? FailedStatementIndex(NpgsqlBatch batch, PostgresException error) =>
         error.BatchCommand is NpgsqlBatchCommand command ? batch.BatchCommands.IndexOf(command) : null;
 
     /// <summary>
@@ -176,7 +176,7 @@ internal sealed class PostgresSession(
     {
         string? warning = null;
         connection.Notice += (_, it) => warning = it.Notice.MessageText;
-        var sent = CommitPatiently([.. before, commit]);
+        var sent = CommitWithoutTimeout([.. before, commit]);
         committing = sent;
         var unmet = await sent.WaitAsync(
             hasNoTimeLimit || connection.CommandTimeout == 0
@@ -189,16 +189,16 @@ internal sealed class PostgresSession(
     }
 
     /// <summary>Sends statements that end with COMMIT, without the driver's time-out, which would cancel it. PostgreSQL limits the others.</summary>
-    private async Task<int?> CommitPatiently(IReadOnlyList<Statement> statements)
+    private async Task<int?> CommitWithoutTimeout(IReadOnlyList<Statement> statements)
     {
-        await using var batch = Batch(connection, transaction, statements, hasNoTimeLimit: true);
+        await using var batch = CreateBatch(connection, transaction, statements, hasNoTimeLimit: true);
         try
         {
             await batch.ExecuteNonQueryAsync();
             return null;
         }
         catch (PostgresException error)
-            when (ProvesRollback(error) && FailedIn(batch, error) is { } failed && failed < statements.Count - 1)
+            when (ProvesRollback(error) && FailedStatementIndex(batch, error) is { } failed && failed < statements.Count - 1)
         {
             hasFailedBeforeCommit = true;
             if (error.SqlState == TooFewRows)
@@ -206,9 +206,9 @@ internal sealed class PostgresSession(
                 return failed;
             }
 
-            if (PostgresDialect.ToFault(error) is var fault and (Fault.Constraint or Fault.Wrong))
+            if (PostgresDialect.ToFault(error) is var fault and (DatabaseFault.Constraint or DatabaseFault.Wrong))
             {
-                throw new StatementFailedException(failed, fault == Fault.Constraint, error);
+                throw new StatementFailedException(failed, fault == DatabaseFault.Constraint, error);
             }
 
             throw;
@@ -216,7 +216,7 @@ internal sealed class PostgresSession(
     }
 
     /// <summary>Keeps the connection until PostgreSQL completes the commit or the connection breaks.</summary>
-    private async Task Leave(Task goingOn)
+    private async Task CloseAfterCommit(Task goingOn)
     {
         await goingOn.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await Close();
@@ -243,7 +243,7 @@ internal sealed class PostgresSession(
             return [];
         }
 
-        await using var batch = Batch(connection, transaction, queries, hasNoTimeLimit);
+        await using var batch = CreateBatch(connection, transaction, queries, hasNoTimeLimit);
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
         var row = new PostgresRow(reader);
         do
@@ -256,7 +256,7 @@ internal sealed class PostgresSession(
         return answer.DrainToImmutable();
     }
 
-    private static NpgsqlBatch Batch(
+    private static NpgsqlBatch CreateBatch(
         NpgsqlConnection connection,
         NpgsqlTransaction? transaction,
         IReadOnlyList<Statement> statements,
@@ -267,7 +267,7 @@ internal sealed class PostgresSession(
         batch.Timeout = hasNoTimeLimit ? 0 : batch.Timeout;
         foreach (var statement in statements)
         {
-            var command = new NpgsqlBatchCommand(byPlace.GetOrAdd(statement.Sql, ByPlace));
+            var command = new NpgsqlBatchCommand(byPlace.GetOrAdd(statement.Sql, ToPositionalParameters));
             foreach (var value in statement.Values)
             {
                 command.Parameters.Add(PostgresDialect.ToParameter(value));
@@ -279,14 +279,14 @@ internal sealed class PostgresSession(
         return batch;
     }
 
-    private static string ByPlace(string sql)
+    private static string ToPositionalParameters(string sql)
     {
         if (byPlace.Count > MostTexts)
         {
             byPlace.Clear();
         }
 
-        return PostgresDialect.ByPlace(sql);
+        return PostgresDialect.ToPositionalParameters(sql);
     }
 
     private sealed class PostgresRow(NpgsqlDataReader reader) : DatabaseRow(reader)

@@ -19,7 +19,7 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
     private PreparedConnection? connection;
 
     /// <summary>Called on the writer's thread after each transaction.</summary>
-    public void Committed(sqlite3 writer)
+    public void OnCommitted(sqlite3 writer)
     {
         _ = raw.sqlite3_db_status(writer, CacheWrites, out var pages, out _, 1);
         written += pages;
@@ -27,7 +27,7 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
         {
             written = 0;
             running = Task.Factory.StartNew(
-                Copy,
+                RunCheckpoint,
                 CancellationToken.None,
                 TaskCreationOptions.LongRunning,
                 TaskScheduler.Default
@@ -41,12 +41,12 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
         connection?.Dispose();
     }
 
-    private void Copy()
+    private void RunCheckpoint()
     {
         try
         {
             connection ??= open();
-            connection.Run("PRAGMA wal_checkpoint(PASSIVE)");
+            connection.RunScript("PRAGMA wal_checkpoint(PASSIVE)");
         }
         catch (SqliteException)
         {

@@ -17,7 +17,7 @@ internal sealed class PreparedConnection : IDisposable
         Connection.Open();
         try
         {
-            Run(settings);
+            RunScript(settings);
         }
         catch
         {
@@ -28,7 +28,7 @@ internal sealed class PreparedConnection : IDisposable
 
     public SqliteConnection Connection { get; }
 
-    public void Run(string text)
+    public void RunScript(string text)
     {
         using var command = Connection.CreateCommand();
         command.CommandText = text;
@@ -36,28 +36,28 @@ internal sealed class PreparedConnection : IDisposable
     }
 
     /// <summary>Runs a statement that may have to wait for another process, such as the begin of a transaction.</summary>
-    public void Execute(Statement statement) => Prepare(statement).ExecuteNonQuery();
+    public void Execute(Statement statement) => PrepareAndBind(statement).ExecuteNonQuery();
 
     /// <summary>Runs a statement within a transaction, and returns the number of rows that it changed.</summary>
-    public int Write(Statement statement)
+    public int ExecuteInTransaction(Statement statement)
     {
         if (!writes.TryGetValue(statement.Sql, out var write))
         {
             if (writes.Count >= Enough)
             {
-                Forget();
+                ClearPreparedCommands();
             }
 
             write = new(Connection.Handle!, statement.Sql, statement.Values.Length);
             writes.Add(statement.Sql, write);
         }
 
-        return write.Run(statement.Values);
+        return write.Execute(statement.Values);
     }
 
     public void Query<T>(Statement statement, Func<DatabaseRow, T> view, ImmutableArray<T>.Builder answer)
     {
-        using var reader = Prepare(statement).ExecuteReader();
+        using var reader = PrepareAndBind(statement).ExecuteReader();
         var row = new SqliteRow(reader);
         while (reader.Read())
         {
@@ -67,17 +67,17 @@ internal sealed class PreparedConnection : IDisposable
 
     public void Dispose()
     {
-        Forget();
+        ClearPreparedCommands();
         Connection.Dispose();
     }
 
-    private SqliteCommand Prepare(Statement statement)
+    private SqliteCommand PrepareAndBind(Statement statement)
     {
         if (!commands.TryGetValue(statement.Sql, out var command))
         {
             if (commands.Count >= Enough)
             {
-                Forget();
+                ClearPreparedCommands();
             }
 
             command = Connection.CreateCommand();
@@ -100,7 +100,7 @@ internal sealed class PreparedConnection : IDisposable
         return command;
     }
 
-    private void Forget()
+    private void ClearPreparedCommands()
     {
         foreach (var command in commands.Values)
         {

@@ -40,18 +40,18 @@ internal sealed partial class SqliteDatabase : IDatabase
         ConnectionString = new SqliteConnectionStringBuilder
         {
             DataSource = Path.Combine(Path.GetFullPath(options.DataFolder), DataFiles.Sqlite),
-            Mode = options.ReadOnly ? SqliteOpenMode.ReadOnly : SqliteOpenMode.ReadWriteCreate,
-            DefaultTimeout = (int)options.StatementPatience.TotalSeconds,
+            Mode = options.IsReadOnly ? SqliteOpenMode.ReadOnly : SqliteOpenMode.ReadWriteCreate,
+            DefaultTimeout = (int)options.StatementTimeout.TotalSeconds,
         }.ToString();
-        Pool = new SqliteSource(ConnectionString);
-        checkpoints = new(() => new(Unpooled, SqliteDialect.Settings(options)));
+        OrleansDataSource = new SqliteSource(ConnectionString);
+        checkpoints = new(() => new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(options)));
     }
 
     /// <summary>
     /// The connection string for the connections of this class. The driver's pool keeps the settings of a closed connection, so a writer could get a read-only
     /// one.
     /// </summary>
-    private string Unpooled => new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false }.ToString();
+    private string UnpooledConnectionString => new SqliteConnectionStringBuilder(ConnectionString) { Pooling = false }.ToString();
 
     public string Dialect => "sqlite";
 
@@ -59,26 +59,26 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public string ConnectionString { get; }
 
-    public DbDataSource? Pool { get; }
+    public DbDataSource? OrleansDataSource { get; }
 
-    public int ReadConnections => MostReaders;
+    public int MaxConcurrentReads => MostReaders;
 
-    public IInserts Inserts { get; } = new SqliteInserts();
+    public IBatchInserts InsertStatements { get; } = new SqliteInserts();
 
     public Task Open(CancellationToken cancellation) =>
-        thread.Do<object?>(() =>
+        thread.RunOnThread<object?>(() =>
         {
             try
             {
-                MakePrivate();
-                var found = SqliteDialect.Unsafe(Writer.Connection);
+                RestrictFilesToOwner();
+                var found = SqliteDialect.DescribeUnsafeSettings(WriterConnection.Connection);
                 return found is null
                     ? null
                     : throw new StartRefusedException(
                         $"The SQLite file could lose acknowledged data: {found}, but must be wal and 2 (full)."
                     );
             }
-            catch (SqliteException error) when (SqliteDialect.ToFault(error) == Fault.Full)
+            catch (SqliteException error) when (SqliteDialect.ToFault(error) == DatabaseFault.Full)
             {
                 throw new StartRefusedException(
                     $"The disk with the data folder '{options.DataFolder}' is full: make room, and start again.",
@@ -105,18 +105,18 @@ internal sealed partial class SqliteDatabase : IDatabase
     public Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation) =>
         Task.FromResult<IProcessLock?>(new FolderLock());
 
-    public string Translate(string script) => SqliteDialect.Translate(script);
+    public string TranslateScript(string script) => SqliteDialect.TranslateScript(script);
 
-    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) =>
-        Write(work, Activity.Current);
+    public Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) =>
+        RunInTransaction(work, Activity.Current);
 
     /// <summary>The writer's thread does not inherit the caller's span.</summary>
-    private Task<T> Write<T>(Func<ISession, ValueTask<T>> work, Activity? callerSpan) =>
-        thread.Do(() =>
+    private Task<T> RunInTransaction<T>(Func<ISession, ValueTask<T>> work, Activity? callerSpan) =>
+        thread.RunOnThread(() =>
         {
             try
             {
-                var session = new SqliteSession(Writer, callerSpan);
+                var session = new SqliteSession(WriterConnection, callerSpan);
                 try
                 {
                     session.Begin();
@@ -124,15 +124,15 @@ internal sealed partial class SqliteDatabase : IDatabase
                     var result = running.IsCompleted
                         ? running.GetAwaiter().GetResult()
                         : throw new InvalidOperationException("work on SQLite may await its session only");
-                    checkpoints.Committed(Writer.Connection.Handle!);
+                    checkpoints.OnCommitted(WriterConnection.Connection.Handle!);
                     return result;
                 }
                 finally
                 {
-                    session.End();
+                    session.RollBackIfUncommitted();
                 }
             }
-            catch (Exception error) when (SqliteDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
+            catch (Exception error) when (SqliteDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
             {
                 // The next write opens a new connection.
                 CloseWriter();
@@ -142,11 +142,11 @@ internal sealed partial class SqliteDatabase : IDatabase
         });
 
     public Task<bool> TryPurgeErased() =>
-        thread.Do(() =>
+        thread.RunOnThread(() =>
         {
             try
             {
-                return SqliteDialect.TryTruncateLog(Writer.Connection, options);
+                return SqliteDialect.TryTruncateLog(WriterConnection.Connection, options);
             }
             catch (SqliteException error)
             {
@@ -164,7 +164,7 @@ internal sealed partial class SqliteDatabase : IDatabase
         Read(
             reader =>
             {
-                using var span = SqliteSpans.Start(Activity.Current, [query.Sql]);
+                using var span = SqliteSpans.StartSpan(Activity.Current, [query.Sql]);
                 var answer = ImmutableArray.CreateBuilder<T>();
                 reader.Query(query, view, answer);
                 return new ValueTask<ImmutableArray<T>>(answer.DrainToImmutable());
@@ -174,7 +174,7 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public async ValueTask DisposeAsync()
     {
-        await thread.Do<object?>(() =>
+        await thread.RunOnThread<object?>(() =>
         {
             CloseWriter();
             return null;
@@ -191,7 +191,7 @@ internal sealed partial class SqliteDatabase : IDatabase
         SqliteConnection.ClearPool(closed);
     }
 
-    private PreparedConnection Writer => writer ??= new(Unpooled, SqliteDialect.WriterSettings(options));
+    private PreparedConnection WriterConnection => writer ??= new(UnpooledConnectionString, SqliteDialect.WriterPragmas(options));
 
     private async ValueTask<T> Read<T>(Func<PreparedConnection, ValueTask<T>> work, CancellationToken cancellation)
     {
@@ -201,16 +201,16 @@ internal sealed partial class SqliteDatabase : IDatabase
         {
             reader = readers.TryTake(out var free)
                 ? free
-                : new(Unpooled, SqliteDialect.Settings(options) + "PRAGMA query_only = 1;");
+                : new(UnpooledConnectionString, SqliteDialect.ConnectionPragmas(options) + "PRAGMA query_only = 1;");
             var answer = await work(reader);
             readers.Add(reader);
             reader = null;
             return answer;
         }
-        catch (SqliteException error) when (SqliteDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
+        catch (SqliteException error) when (SqliteDialect.ToFault(error) is DatabaseFault.Unavailable or DatabaseFault.Full)
         {
             Failed(error);
-            throw Fault.Unavailable.ToException();
+            throw DatabaseFault.Unavailable.ToException();
         }
         finally
         {
@@ -220,7 +220,7 @@ internal sealed partial class SqliteDatabase : IDatabase
     }
 
     /// <summary>Restricts the file and its companions to their owner. SQLite gives new companions the permissions of the file.</summary>
-    private void MakePrivate()
+    private void RestrictFilesToOwner()
     {
         var file = Path.Combine(options.DataFolder, DataFiles.Sqlite);
         if (!File.Exists(file))
@@ -230,7 +230,7 @@ internal sealed partial class SqliteDatabase : IDatabase
 
         foreach (var suffix in (string[])["", "-wal", "-shm"])
         {
-            PrivateFile.Close(file + suffix);
+            PrivateFile.RestrictToOwner(file + suffix);
         }
     }
 
@@ -243,7 +243,7 @@ internal sealed partial class SqliteDatabase : IDatabase
     /// <summary>Never breaks: the process holds the lock on the data folder as long as it runs.</summary>
     private sealed class FolderLock : IProcessLock
     {
-        public Task Broken(CancellationToken cancellation) => Task.Delay(Timeout.InfiniteTimeSpan, cancellation);
+        public Task WaitUntilBroken(CancellationToken cancellation) => Task.Delay(Timeout.InfiniteTimeSpan, cancellation);
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

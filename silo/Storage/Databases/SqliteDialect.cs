@@ -18,7 +18,7 @@ internal static class SqliteDialect
         ("{bytes}", "BLOB"),
     ];
 
-    public static string Translate(string script) =>
+    public static string TranslateScript(string script) =>
         words.Aggregate(script, (text, word) => text.Replace(word.Token, word.Word, StringComparison.Ordinal));
 
     /// <summary>Times are text in UTC with a fixed length, so that they sort correctly.</summary>
@@ -35,46 +35,46 @@ internal static class SqliteDialect
     public static DateTimeOffset ToTime(string text) =>
         DateTimeOffset.ParseExact(text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal);
 
-    public static Fault ToFault(Exception error) =>
+    public static DatabaseFault ToFault(Exception error) =>
         error switch
         {
-            SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_FULL } => Fault.Full,
+            SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_FULL } => DatabaseFault.Full,
 
             // SQLite has no space for the index of its write-ahead log. This is the first thing that it needs.
-            SqliteException { SqliteExtendedErrorCode: SQLitePCL.raw.SQLITE_IOERR_SHMSIZE } => Fault.Full,
-            SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CONSTRAINT } => Fault.Constraint,
+            SqliteException { SqliteExtendedErrorCode: SQLitePCL.raw.SQLITE_IOERR_SHMSIZE } => DatabaseFault.Full,
+            SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CONSTRAINT } => DatabaseFault.Constraint,
             SqliteException
             {
                 SqliteErrorCode: SQLitePCL.raw.SQLITE_ERROR
                     or SQLitePCL.raw.SQLITE_MISMATCH
                     or SQLitePCL.raw.SQLITE_RANGE
                     or SQLitePCL.raw.SQLITE_TOOBIG
-            } => Fault.Wrong,
-            SqliteException or IOException => Fault.Unavailable,
-            _ => Fault.Wrong,
+            } => DatabaseFault.Wrong,
+            SqliteException or IOException => DatabaseFault.Unavailable,
+            _ => DatabaseFault.Wrong,
         };
 
     /// <summary>The settings of every connection. The journal mode is stored in the file, the others apply to one connection.</summary>
-    public static string Settings(StorageOptions options) =>
-        options.ReadOnly
-            ? BusyTimeout(options)
+    public static string ConnectionPragmas(StorageOptions options) =>
+        options.IsReadOnly
+            ? BusyTimeoutPragma(options)
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; {BusyTimeout(options)} PRAGMA journal_size_limit = 67108864;"
+                $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; {BusyTimeoutPragma(options)} PRAGMA journal_size_limit = 67108864;"
             );
 
     /// <summary>
     /// The settings of the writing connection: also a page cache of 16 MB for the indexes that every append checks, and a checkpoint after 64 MB of
     /// write-ahead log, most of which <see cref="SqliteCheckpoints"/> has copied by then.
     /// </summary>
-    public static string WriterSettings(StorageOptions options) =>
-        $"{Settings(options)} PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 16384;";
+    public static string WriterPragmas(StorageOptions options) =>
+        $"{ConnectionPragmas(options)} PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 16384;";
 
     /// <summary>Settings that could lose acknowledged data; null if there are none.</summary>
-    public static string? Unsafe(SqliteConnection connection)
+    public static string? DescribeUnsafeSettings(SqliteConnection connection)
     {
-        var journal = Setting(connection, "PRAGMA journal_mode");
-        var synchronous = Setting(connection, "PRAGMA synchronous");
+        var journal = ReadPragma(connection, "PRAGMA journal_mode");
+        var synchronous = ReadPragma(connection, "PRAGMA synchronous");
         return (journal, synchronous) == ("wal", "2")
             ? null
             : $"journal_mode is {journal} and synchronous is {synchronous}";
@@ -84,27 +84,27 @@ internal static class SqliteDialect
     public static bool TryTruncateLog(SqliteConnection connection, StorageOptions options)
     {
         // Writes must not wait for readers.
-        Setting(connection, "PRAGMA busy_timeout = 0");
+        ReadPragma(connection, "PRAGMA busy_timeout = 0");
         try
         {
-            return Setting(connection, "PRAGMA wal_checkpoint(TRUNCATE)") == "0";
+            return ReadPragma(connection, "PRAGMA wal_checkpoint(TRUNCATE)") == "0";
         }
         finally
         {
-            Setting(connection, BusyTimeout(options));
+            ReadPragma(connection, BusyTimeoutPragma(options));
         }
     }
 
-    public static bool InTransaction(SqliteConnection connection) =>
+    public static bool IsInTransaction(SqliteConnection connection) =>
         SQLitePCL.raw.sqlite3_get_autocommit(connection.Handle) == 0;
 
-    private static string BusyTimeout(StorageOptions options) =>
+    private static string BusyTimeoutPragma(StorageOptions options) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"PRAGMA busy_timeout = {options.LockTimeout.TotalMilliseconds:F0};"
         );
 
-    private static string Setting(SqliteConnection connection, string pragma)
+    private static string ReadPragma(SqliteConnection connection, string pragma)
     {
         using var command = connection.CreateCommand();
         command.CommandText = pragma;

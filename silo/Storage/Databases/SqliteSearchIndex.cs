@@ -9,7 +9,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 internal sealed class SqliteSearchIndex(ISession session, ImmutableArray<string> triggers)
 {
     /// <summary>Drops the triggers, and empties the index. <c>secure_delete</c> overwrites its pages.</summary>
-    public static async ValueTask<SqliteSearchIndex> Suspend(ISession session)
+    public static async ValueTask<SqliteSearchIndex> DropTriggersAndClear(ISession session)
     {
         var triggers = await session.Query(
             $"SELECT name, sql FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = 'search_document'",
@@ -17,20 +17,20 @@ internal sealed class SqliteSearchIndex(ISession session, ImmutableArray<string>
         );
         foreach (var (name, _) in triggers)
         {
-            await session.Script($"DROP TRIGGER {name}");
+            await session.RunScript($"DROP TRIGGER {name}");
         }
 
-        await session.Script("INSERT INTO search_index (search_index) VALUES ('delete-all')");
+        await session.RunScript("INSERT INTO search_index (search_index) VALUES ('delete-all')");
         return new(session, [.. triggers.Select(it => it.Sql)]);
     }
 
     /// <summary>Indexes all documents in one pass, and creates the triggers again.</summary>
-    public async ValueTask Resume()
+    public async ValueTask RebuildAndRestoreTriggers()
     {
-        await session.Script("INSERT INTO search_index (search_index) VALUES ('rebuild')");
+        await session.RunScript("INSERT INTO search_index (search_index) VALUES ('rebuild')");
         foreach (var trigger in triggers)
         {
-            await session.Script(trigger);
+            await session.RunScript(trigger);
         }
     }
 }

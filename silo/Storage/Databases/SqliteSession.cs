@@ -16,8 +16,8 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
 
     public ValueTask<int[]> Execute(IReadOnlyList<Statement> statements)
     {
-        using var span = SqliteSpans.Start(callerSpan, statements.Select(it => it.Sql));
-        return new([.. statements.Select(Write)]);
+        using var span = SqliteSpans.StartSpan(callerSpan, statements.Select(it => it.Sql));
+        return new([.. statements.Select(ExecuteStatement)]);
     }
 
     public ValueTask<ImmutableArray<T>> Query<T>(IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view)
@@ -31,9 +31,9 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
         return new(answer.DrainToImmutable());
     }
 
-    public ValueTask Script(string text)
+    public ValueTask RunScript(string text)
     {
-        writer.Run(text);
+        writer.RunScript(text);
         return ValueTask.CompletedTask;
     }
 
@@ -41,7 +41,7 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
     public ValueTask LockSchema() => ValueTask.CompletedTask;
 
     /// <summary>None: a data folder belongs to one process.</summary>
-    public ValueTask<ImmutableArray<string>> Others() => new([]);
+    public ValueTask<ImmutableArray<string>> ReadOtherLockHolders() => new([]);
 
     public ValueTask Commit()
     {
@@ -51,10 +51,10 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
 
     public ValueTask<int?> CommitIfExpected(IReadOnlyList<BatchStatement> steps, Action beforeCommit)
     {
-        using var span = SqliteSpans.Start(callerSpan, steps.Select(it => it.Statement.Sql));
+        using var span = SqliteSpans.StartSpan(callerSpan, steps.Select(it => it.Statement.Sql));
         for (var i = 0; i < steps.Count; i++)
         {
-            if (Write(steps[i].Statement, i) < steps[i].Rows && steps[i].Expectation != Expectation.Nothing)
+            if (ExecuteStatement(steps[i].Statement, i) < steps[i].ExpectedRows && steps[i].Expectation != Expectation.Nothing)
             {
                 return new(i);
             }
@@ -66,23 +66,23 @@ internal sealed class SqliteSession(PreparedConnection writer, Activity? callerS
     }
 
     /// <summary>Rolls back unless the transaction was committed. After some errors SQLite has already done so.</summary>
-    public void End()
+    public void RollBackIfUncommitted()
     {
-        if (SqliteDialect.InTransaction(writer.Connection))
+        if (SqliteDialect.IsInTransaction(writer.Connection))
         {
             writer.Execute(rollback);
         }
     }
 
-    private int Write(Statement statement, int index)
+    private int ExecuteStatement(Statement statement, int index)
     {
         try
         {
-            return writer.Write(statement);
+            return writer.ExecuteInTransaction(statement);
         }
-        catch (Exception error) when (SqliteDialect.ToFault(error) is Fault.Constraint or Fault.Wrong)
+        catch (Exception error) when (SqliteDialect.ToFault(error) is DatabaseFault.Constraint or DatabaseFault.Wrong)
         {
-            throw new StatementFailedException(index, SqliteDialect.ToFault(error) == Fault.Constraint, error);
+            throw new StatementFailedException(index, SqliteDialect.ToFault(error) == DatabaseFault.Constraint, error);
         }
     }
 }

@@ -8,9 +8,9 @@ internal sealed class SqliteSource(string connectionString) : DbDataSource
 {
     public override string ConnectionString => connectionString;
 
-    protected override DbConnection CreateDbConnection() => new Overwriting(connectionString);
+    protected override DbConnection CreateDbConnection() => new SecureDeleteConnection(connectionString);
 
-    private sealed class Overwriting(string connectionString) : SqliteConnection(connectionString)
+    private sealed class SecureDeleteConnection(string connectionString) : SqliteConnection(connectionString)
     {
         public override void Open()
         {

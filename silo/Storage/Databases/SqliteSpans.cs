@@ -11,7 +11,7 @@ internal static class SqliteSpans
     private static readonly ActivitySource source = new(Name);
 
     /// <summary>Starts one span for statements that run together; null unless the parent is sampled.</summary>
-    public static Activity? Start(Activity? parent, IEnumerable<string> statements)
+    public static Activity? StartSpan(Activity? parent, IEnumerable<string> statements)
     {
         if (parent is not { Recorded: true })
         {

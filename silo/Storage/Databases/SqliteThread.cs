@@ -10,11 +10,11 @@ internal sealed class SqliteThread : IAsyncDisposable
 
     public SqliteThread()
     {
-        var thread = new Thread(Run) { IsBackground = true, Name = "sqlite-writer" };
+        var thread = new Thread(RunQueuedWork) { IsBackground = true, Name = "sqlite-writer" };
         thread.Start();
     }
 
-    public Task<T> Do<T>(Func<T> action)
+    public Task<T> RunOnThread<T>(Func<T> action)
     {
         var done = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         work.Add(() =>
@@ -38,7 +38,7 @@ internal sealed class SqliteThread : IAsyncDisposable
         work.Dispose();
     }
 
-    private void Run()
+    private void RunQueuedWork()
     {
         foreach (var action in work.GetConsumingEnumerable())
         {

@@ -25,7 +25,7 @@ internal sealed class SqliteWriteStatement : IDisposable
     public SqliteWriteStatement(sqlite3 database, string sql, int values)
     {
         this.database = database;
-        Check(raw.sqlite3_prepare_v3(database, sql, raw.SQLITE_PREPARE_PERSISTENT, out statement));
+        ThrowIfFailed(raw.sqlite3_prepare_v3(database, sql, raw.SQLITE_PREPARE_PERSISTENT, out statement));
         places = [.. Enumerable.Range(0, values).Select(i => raw.sqlite3_bind_parameter_index(statement, $"@p{i}"))];
         if (places.Count(place => place > 0) < raw.sqlite3_bind_parameter_count(statement))
         {
@@ -35,7 +35,7 @@ internal sealed class SqliteWriteStatement : IDisposable
     }
 
     /// <summary>Runs the statement and returns the number of rows that it changed.</summary>
-    public int Run(ImmutableArray<object?> values)
+    public int Execute(ImmutableArray<object?> values)
     {
         try
         {
@@ -43,7 +43,7 @@ internal sealed class SqliteWriteStatement : IDisposable
             {
                 if (places[i] > 0)
                 {
-                    Check(Bind(places[i], SqliteDialect.ToParameter(values[i])));
+                    ThrowIfFailed(Bind(places[i], SqliteDialect.ToParameter(values[i])));
                 }
             }
 
@@ -51,7 +51,7 @@ internal sealed class SqliteWriteStatement : IDisposable
             do
             {
                 result = raw.sqlite3_step(statement);
-                Check(result);
+                ThrowIfFailed(result);
             } while (result == raw.SQLITE_ROW);
 
             return raw.sqlite3_changes(database);
@@ -87,5 +87,5 @@ internal sealed class SqliteWriteStatement : IDisposable
         return raw.sqlite3_bind_text(statement, place, text.AsSpan(0, Encoding.UTF8.GetBytes(value, text)));
     }
 
-    private void Check(int result) => SqliteException.ThrowExceptionForRC(result, database);
+    private void ThrowIfFailed(int result) => SqliteException.ThrowExceptionForRC(result, database);
 }

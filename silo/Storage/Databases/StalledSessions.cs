@@ -8,7 +8,7 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// </summary>
 internal static class StalledSessions
 {
-    /// <summary>A script that keeps <see cref="End"/> from ending the current transaction. No query: after one, a backup could not set its isolation.</summary>
+    /// <summary>A script that keeps <see cref="TerminateStatement"/> from ending the current transaction. No query: after one, a backup could not set its isolation.</summary>
     public const string Exempt = "SET LOCAL application_name = 'network-backend maintenance'";
 
     /// <summary>
@@ -16,7 +16,7 @@ internal static class StalledSessions
     /// not among them.
     /// </summary>
     /// <param name="timeout">How long ago their last statement began, at least.</param>
-    public static Statement End(TimeSpan timeout) =>
+    public static Statement TerminateStatement(TimeSpan timeout) =>
         Statement.Of(
             $"""
             SELECT coalesce(host(client_addr), 'the machine of the database') AS place, pg_terminate_backend(pid) AS ended FROM pg_stat_activity

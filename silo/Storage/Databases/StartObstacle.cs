@@ -36,11 +36,11 @@ internal static class StartObstacle
     }.ToImmutableDictionary();
 
     /// <summary>The names of these tables.</summary>
-    public static IEnumerable<string> Names => sentences.Keys;
+    public static IEnumerable<string> TableNames => sentences.Keys;
 
     /// <summary>Why no server may start on the database, as a sentence; null if one may.</summary>
-    public static async Task<string?> Find(IDatabase database, CancellationToken cancellation, bool isTrial = false) =>
-        (await Tables.Of(database, cancellation))
+    public static async Task<string?> FindRefusalReason(IDatabase database, CancellationToken cancellation, bool isTrial = false) =>
+        (await Tables.ListNames(database, cancellation))
             .Where(it => !isTrial || it != Trial)
             .Select(it => sentences.GetValueOrDefault(it))
             .FirstOrDefault(it => it is not null);

@@ -21,13 +21,13 @@ internal sealed partial class StatementText
     {
         if (!sql.Contains("SELECT", StringComparison.Ordinal) && !sql.Contains(" OR ", StringComparison.Ordinal))
         {
-            Inserted = Insert().Match(sql) is { Success: true } insert ? InsertedRow.Of(insert) : null;
-            Changed = Change().Match(sql) is { Success: true } change ? ChangedRows.Of(change) : null;
+            Inserted = InsertPattern().Match(sql) is { Success: true } insert ? InsertedRow.Of(insert) : null;
+            Changed = UpdateOrDeletePattern().Match(sql) is { Success: true } change ? ChangedRows.Of(change) : null;
         }
 
         if (Inserted is null && Changed is null)
         {
-            words = Word().Matches(sql).Select(it => it.Value).ToFrozenSet(StringComparer.Ordinal);
+            words = WordPattern().Matches(sql).Select(it => it.Value).ToFrozenSet(StringComparer.Ordinal);
         }
     }
 
@@ -48,7 +48,7 @@ internal sealed partial class StatementText
         });
 
     /// <summary>True if it may read or write this table.</summary>
-    public bool Concerns(string table)
+    public bool MayTouchTable(string table)
     {
         var writtenTable = Inserted?.Table ?? Changed?.Table;
         return writtenTable is not null ? writtenTable == table : words.Contains(table);
@@ -58,21 +58,21 @@ internal sealed partial class StatementText
         @"^\s*INSERT INTO (?<table>\w+) \((?<columns>[\w\s,]+)\)\s+VALUES \((?<values>[^()]+)\)\s*(?<rest>(?:ON CONFLICT \((?<key>[\w\s,]+)\) DO (?:NOTHING|(?<update>UPDATE SET) [^@]+))?)\s*$",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Insert();
+    private static partial Regex InsertPattern();
 
     [GeneratedRegex(
         @"^\s*(?:DELETE FROM (?<table>\w+)|UPDATE (?<table>\w+) SET (?<set>.+?))\s+WHERE (?<column>\w+) = (?<value>@p\d+)(?: AND .+)?\s*$",
         RegexOptions.CultureInvariant | RegexOptions.Singleline
     )]
-    private static partial Regex Change();
+    private static partial Regex UpdateOrDeletePattern();
 
     [GeneratedRegex(@"\w+", RegexOptions.CultureInvariant)]
-    private static partial Regex Word();
+    private static partial Regex WordPattern();
 }
 
 /// <summary>The rows of an update or delete, selected by the value of a column.</summary>
-/// <param name="Value">The index of the value in the statement.</param>
-internal sealed record ChangedRows(string Table, string Column, int Value)
+/// <param name="ValueIndex">The index of the value in the statement.</param>
+internal sealed record ChangedRows(string Table, string Column, int ValueIndex)
 {
     /// <summary>Null if the statement changes that column.</summary>
     public static ChangedRows? Of(Match change)
@@ -90,28 +90,28 @@ internal sealed record ChangedRows(string Table, string Column, int Value)
 
 /// <summary>The row of an insert or upsert.</summary>
 /// <param name="Values">The value of each column: the index of a value in the statement, or a literal.</param>
-/// <param name="Key">The indexes of the columns in <c>ON CONFLICT</c>; empty without it.</param>
-/// <param name="Replaces">True for an upsert.</param>
-/// <param name="Rest">The <c>ON CONFLICT</c> clause, or empty.</param>
+/// <param name="ConflictColumnIndexes">The indexes of the columns in <c>ON CONFLICT</c>; empty without it.</param>
+/// <param name="IsUpsert">True for an upsert.</param>
+/// <param name="ConflictClause">The <c>ON CONFLICT</c> clause, or empty.</param>
 internal sealed record InsertedRow(
     string Table,
     ImmutableArray<string> Columns,
     ImmutableArray<(int? Place, string Text)> Values,
-    ImmutableArray<int> Key,
-    bool Replaces,
-    string Rest
+    ImmutableArray<int> ConflictColumnIndexes,
+    bool IsUpsert,
+    string ConflictClause
 )
 {
     /// <summary>Null if a value is an expression.</summary>
     public static InsertedRow? Of(Match insert)
     {
-        var columns = Names(insert.Groups["columns"].Value);
+        var columns = SplitList(insert.Groups["columns"].Value);
         ImmutableArray<(int? Place, string Text)> values =
         [
-            .. Names(insert.Groups["values"].Value).Select(it => (Place(it), it)),
+            .. SplitList(insert.Groups["values"].Value).Select(it => (ParseParameterIndex(it), it)),
         ];
         ImmutableArray<int> key = insert.Groups["key"].Success
-            ? [.. Names(insert.Groups["key"].Value).Select(it => columns.IndexOf(it))]
+            ? [.. SplitList(insert.Groups["key"].Value).Select(it => columns.IndexOf(it))]
             : [];
         if (columns.Length != values.Length || values.All(it => it.Place is null))
         {
@@ -134,8 +134,8 @@ internal sealed record InsertedRow(
         );
     }
 
-    private static int? Place(string value) =>
+    private static int? ParseParameterIndex(string value) =>
         value.StartsWith("@p", StringComparison.Ordinal) && int.TryParse(value.AsSpan(2), out var place) ? place : null;
 
-    private static ImmutableArray<string> Names(string list) => [.. list.Split(',', StringSplitOptions.TrimEntries)];
+    private static ImmutableArray<string> SplitList(string list) => [.. list.Split(',', StringSplitOptions.TrimEntries)];
 }

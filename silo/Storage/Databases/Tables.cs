@@ -22,6 +22,6 @@ internal static class Tables
     );
 
     /// <summary>Their names in alphabetical order.</summary>
-    public static async Task<ImmutableArray<string>> Of(IDatabase database, CancellationToken cancellation) =>
+    public static async Task<ImmutableArray<string>> ListNames(IDatabase database, CancellationToken cancellation) =>
         await database.Read(database.Dialect == "sqlite" ? sqlite : postgres, row => row.Text("name"), cancellation);
 }

@@ -17,7 +17,7 @@ namespace NetworkBackend.Silo.Storage.Schema;
 /// <para>Rejected alternative: Orleans' scripts. They allow duplicate rows for one grain, and Orleans has no SQLite
 /// scripts for cluster membership or reminders.</para>
 /// </remarks>
-internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scripts, TimeProvider clock)
+internal sealed class Migrations(IDatabase database, ImmutableArray<MigrationScript> scripts, TimeProvider clock)
 {
     /// <summary>
     /// The schema compatibility level of this server. Raise it with each release after which a migration may remove something that the previous release needs.
@@ -28,20 +28,20 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(100);
 
     /// <summary>How long to wait for processes that are about to end.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(5);
+    public TimeSpan ShutdownTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Applies all missing migrations in one transaction, in one process at a time.</summary>
     /// <param name="tell">Called with each applied migration, before the commit.</param>
     /// <param name="progress">Hears of each migration before it runs, unless the database is empty.</param>
     /// <returns>The schema version, and whether the database was empty.</returns>
     /// <exception cref="StartRefusedException">The database has other migrations than this server, or one needs all other servers to stop.</exception>
-    public Task<(int Version, bool Fresh)> Apply(Action<Script>? tell = null, PreparationProgress? progress = null) =>
-        database.Write(
+    public Task<(int Version, bool Fresh)> ApplyMissing(Action<MigrationScript>? tell = null, PreparationProgress? progress = null) =>
+        database.RunInTransaction(
             async session =>
             {
                 await session.LockSchema();
-                await session.Script(
-                    database.Translate(
+                await session.RunScript(
+                    database.TranslateScript(
                         "CREATE TABLE IF NOT EXISTS schema_script (number {int} NOT NULL PRIMARY KEY, name {text} NOT NULL, checksum {text} NOT NULL, form {int} NOT NULL, applied_at {time} NOT NULL)"
                     )
                 );
@@ -49,14 +49,14 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
                     $"SELECT number, name, checksum, form FROM schema_script ORDER BY number",
                     row =>
                         (
-                            Script: new Script((int)row.Long("number"), row.Text("name"), string.Empty),
+                            Script: new MigrationScript((int)row.Long("number"), row.Text("name"), string.Empty),
                             Checksum: row.Text("checksum"),
                             Form: row.Long("form")
                         )
                 );
                 foreach (var (script, checksum, form) in applied)
                 {
-                    Compare(script, checksum, form);
+                    VerifyAppliedMigration(script, checksum, form);
                 }
 
                 var last = applied.IsEmpty ? 0 : applied[^1].Script.Number;
@@ -64,11 +64,11 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
                     .Where(script => !applied.Any(one => one.Script.Number == script.Number))
                     .ToImmutableArray();
                 var needsDowntime = missing.FirstOrDefault(script =>
-                    !applied.IsEmpty && (script.Rebuilds || script.Form > applied.Max(one => one.Form))
+                    !applied.IsEmpty && (script.NeedsRebuild || script.CompatibilityLevel > applied.Max(one => one.Form))
                 );
                 if (needsDowntime is not null)
                 {
-                    await DemandStopped(session, needsDowntime);
+                    await WaitForOtherServersToStop(session, needsDowntime);
                 }
 
                 foreach (var script in missing)
@@ -82,22 +82,22 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
 
                     if (!applied.IsEmpty)
                     {
-                        progress?.Step($"Applying the schema migration {script.Number:D4}-{script.Name}.");
+                        progress?.OnStep($"Applying the schema migration {script.Number:D4}-{script.Name}.");
                     }
 
-                    await session.Script(database.Translate(script.Text));
+                    await session.RunScript(database.TranslateScript(script.Sql));
                     if (script.Number == PictureEncryption.Migration)
                     {
-                        await PictureEncryption.Run(database, session);
+                        await PictureEncryption.EncryptAll(database, session);
                     }
 
                     await session.Execute(
-                        $"INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES ({script.Number}, {script.Name}, {script.Checksum}, {script.Form}, {clock.GetUtcNow()})"
+                        $"INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES ({script.Number}, {script.Name}, {script.Checksum}, {script.CompatibilityLevel}, {clock.GetUtcNow()})"
                     );
                     tell?.Invoke(script);
                 }
 
-                if (!applied.IsEmpty && missing.Any(script => script.Rebuilds))
+                if (!applied.IsEmpty && missing.Any(script => script.NeedsRebuild))
                 {
                     await session.Execute(
                         $"INSERT INTO installation (name, value) VALUES ({ReadModelRebuild.Due}, {"1"}) ON CONFLICT (name) DO NOTHING"
@@ -111,12 +111,12 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
         );
 
     /// <summary>Waits until no other server runs: a running one would continue to write rows in the old form.</summary>
-    private async ValueTask DemandStopped(ISession session, Script script)
+    private async ValueTask WaitForOtherServersToStop(ISession session, MigrationScript script)
     {
         var began = clock.GetTimestamp();
-        while (await session.Others() is { IsEmpty: false } others)
+        while (await session.ReadOtherLockHolders() is { IsEmpty: false } others)
         {
-            if (clock.GetElapsedTime(began) > Patience)
+            if (clock.GetElapsedTime(began) > ShutdownTimeout)
             {
                 throw new StartRefusedException(
                     $"The schema migration {script.Number:D4}-{script.Name} cannot be applied while older servers run: stop every server on this PostgreSQL database first. Other servers: {others.Length}, on {string.Join(", ", others.Distinct())}."
@@ -129,7 +129,7 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
     }
 
     /// <summary>Accepts newer migrations unless their compatibility level is higher, so that servers can be upgraded one at a time.</summary>
-    private void Compare(Script applied, string checksum, long form)
+    private void VerifyAppliedMigration(MigrationScript applied, string checksum, long form)
     {
         var last = scripts.IsEmpty ? 0 : scripts[^1].Number;
         var sentence = scripts.FirstOrDefault(script => script.Number == applied.Number) switch
@@ -142,6 +142,6 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
                 $"The schema migration {known.Number:D4}-{known.Name} was changed after it was applied.",
             _ => null,
         };
-        StartRefusedException.ThrowIf(sentence);
+        StartRefusedException.ThrowIfReasonGiven(sentence);
     }
 }

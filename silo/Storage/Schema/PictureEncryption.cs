@@ -14,13 +14,13 @@ internal static class PictureEncryption
     /// <summary>The number of the migration that it completes.</summary>
     public const int Migration = 220;
 
-    public static async ValueTask Run(IDatabase database, ISession session)
+    public static async ValueTask EncryptAll(IDatabase database, ISession session)
     {
         foreach (var id in await session.Query($"SELECT id FROM picture ORDER BY id", row => row.Text("id")))
         {
             var files = await session.Query(
                 $"SELECT width, height, content FROM picture_file WHERE picture = {id} ORDER BY width",
-                FileOf
+                ReadPictureFile
             );
             if (files.IsEmpty)
             {
@@ -38,6 +38,6 @@ internal static class PictureEncryption
         }
     }
 
-    private static PictureFile FileOf(DatabaseRow row) =>
+    private static PictureFile ReadPictureFile(DatabaseRow row) =>
         new((int)row.Long("width"), (int)row.Long("height"), ImmutableArray.Create(row.Bytes("content")));
 }

@@ -54,7 +54,7 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
 
     [Fact, Trait("Size", "long")]
     public Task shows_every_key_what_its_permission_says() =>
-        ComparePermissions(ApiConcepts.Operations.PermissionsOf(Role.Leader));
+        ComparePermissions(ApiConcepts.Operations.GrantablePermissionsFor(Role.Leader));
 
     private async Task Compare(IEnumerable<AccessRow> rows)
     {

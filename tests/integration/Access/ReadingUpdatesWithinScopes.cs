@@ -25,7 +25,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [Fact, Trait("Size", "long")]
     public async Task decides_for_every_permission()
     {
-        foreach (var permission in ApiConcepts.Operations.PermissionsOf(Role.Leader))
+        foreach (var permission in ApiConcepts.Operations.GrantablePermissionsFor(Role.Leader))
         {
             await Sees(permission, reading.Contains(permission));
         }

@@ -64,7 +64,7 @@ public class JudgingByOneClock
         );
         SiloSettings settings = new() { DataFolder = database.Folder, Cluster = new(IPAddress.Loopback, 11111, 30000) };
 
-        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).Wait(CancellationToken.None);
+        await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).WaitUntilSilosAreKnown(CancellationToken.None);
 
         Assert.Equal(
             new long[] { 5, later },

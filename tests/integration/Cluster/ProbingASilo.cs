@@ -25,8 +25,8 @@ public sealed class ProbingASilo : IDisposable
     {
         var serving = Serve(new("a@1", ["b@1", "c@1"]));
 
-        Assert.Equal(["a@1", "b@1", "c@1"], Names(await _probe.Ask(none)));
-        Assert.Equal(["a@1", "b@1", "c@1"], Names(await _probe.Ask(none)));
+        Assert.Equal(["a@1", "b@1", "c@1"], Names(await _probe.Probe(none)));
+        Assert.Equal(["a@1", "b@1", "c@1"], Names(await _probe.Probe(none)));
         _probe.Dispose();
         Assert.Null(await serving);
     }
@@ -35,7 +35,7 @@ public sealed class ProbingASilo : IDisposable
     public async Task times_out_while_it_hangs_and_ignores_its_late_response()
     {
         using CancellationTokenSource timeout = new();
-        var asking = _probe.Ask(timeout.Token);
+        var asking = _probe.Probe(timeout.Token);
         using var hanging = await _port.AcceptSocketAsync();
         await hanging.ReceiveAsync(new byte[4]);
         await timeout.CancelAsync();
@@ -43,13 +43,13 @@ public sealed class ProbingASilo : IDisposable
 
         await hanging.SendAsync("late@1\n\n"u8.ToArray());
         _ = Serve(new("a@1", []));
-        Assert.Equal(["a@1"], Names(await _probe.Ask(none)));
+        Assert.Equal(["a@1"], Names(await _probe.Probe(none)));
     }
 
     [Fact]
     public async Task reports_a_broken_connection_once_and_then_finds_the_new_process()
     {
-        var asking = _probe.Ask(none);
+        var asking = _probe.Probe(none);
         using (var first = await _port.AcceptSocketAsync())
         {
             await first.SendAsync("a@1\n\n"u8.ToArray());
@@ -57,14 +57,14 @@ public sealed class ProbingASilo : IDisposable
         }
 
         _ = Serve(new("a@2", ["a@1"]));
-        Assert.IsType<ProbeResult.Refused>(await _probe.Ask(none));
-        Assert.Equal(["a@2", "a@1"], Names(await _probe.Ask(none)));
+        Assert.IsType<ProbeResult.Refused>(await _probe.Probe(none));
+        Assert.Equal(["a@2", "a@1"], Names(await _probe.Probe(none)));
     }
 
     [Theory, InlineData(""), InlineData("\n"), InlineData("a@1\nb@")]
     public async Task is_refused_by_a_response_that_is_not_whole(string response)
     {
-        var asking = _probe.Ask(none);
+        var asking = _probe.Probe(none);
         using var silo = await _port.AcceptSocketAsync();
         await silo.SendAsync(Encoding.ASCII.GetBytes(response));
         silo.Shutdown(SocketShutdown.Send);
@@ -77,7 +77,7 @@ public sealed class ProbingASilo : IDisposable
     {
         _port.Stop();
 
-        Assert.IsType<ProbeResult.Refused>(await _probe.Ask(none));
+        Assert.IsType<ProbeResult.Refused>(await _probe.Probe(none));
     }
 
     [Theory, InlineData("\u0040\0\0\0preamble", "\u0040\0\0\0preamble"), InlineData("wh", null), InlineData("", null)]
@@ -99,7 +99,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     private static string[] Names(ProbeResult result) =>
-        result is ProbeResult.Responded responded ? [responded.Silo, .. responded.Dead] : [];
+        result is ProbeResult.Responded responded ? [responded.SiloIdentity, .. responded.DeadSilos] : [];
 
     /// <summary>Serves one connection, and returns what Orleans would have read of it.</summary>
     private async Task<string?> Serve(ProbeResult.Responded report)
@@ -107,7 +107,7 @@ public sealed class ProbingASilo : IDisposable
         using var client = await _port.AcceptTcpClientAsync();
         await using DefaultConnectionContext connection = new() { Transport = new Pipes(client.GetStream()) };
         string? passedOn = null;
-        await ProbeResponder.Serve(connection, Next, () => report);
+        await ProbeResponder.ServeOrPassOn(connection, Next, () => report);
         return passedOn;
 
         async Task Next(ConnectionContext other)

@@ -17,11 +17,11 @@ public sealed class MakingTheDemoLink
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database, SiloHost.WholeDemoFile);
-        var person = silo.Grains.Person(DemoLeader.Person);
+        var person = silo.Grains.Person(DemoLeader.LeaderId);
         Assert.True((await person.Register(ByOperator("register"), new("Eksempelleder", null), none)).Succeeded);
         Assert.True((await person.Grant(ByOperator("grant"), new("eksempel-mjosa"), Role.Leader, none)).Succeeded);
 
-        Assert.Null(await silo.Get<DemoLeader>().Link(none));
+        Assert.Null(await silo.Get<DemoLeader>().IssueSignInLink(none));
     }
 
     [Theory, OnDatabases]
@@ -34,11 +34,11 @@ public sealed class MakingTheDemoLink
         await silo.Get<DemoNetwork>().Load(SiloHost.WholeDemoFile, none); // as after an interrupted start
         Assert.Equal(events, await Events(silo));
 
-        var person = silo.Grains.Person(DemoLeader.Person);
+        var person = silo.Grains.Person(DemoLeader.LeaderId);
         Assert.True((await person.Grant(ByOperator("real"), new("sagatun"), Role.Leader, none)).Succeeded);
         Assert.True((await person.Grant(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none)).Succeeded);
         Assert.True((await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none)).Succeeded);
-        var codes = SignInChain.From((await silo.Get<DemoLeader>().Link(none))!).Take(4);
+        var codes = SignInChain.From((await silo.Get<DemoLeader>().IssueSignInLink(none))!).Take(4);
         var targets = await Task.WhenAll(
             codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none))
         );
@@ -47,7 +47,7 @@ public sealed class MakingTheDemoLink
         Assert.False(targets[3].Succeeded);
 
         Assert.True((await person.Erase(ByOperator("erase"), none)).Succeeded);
-        Assert.Null(await silo.Get<DemoLeader>().Link(none));
+        Assert.Null(await silo.Get<DemoLeader>().IssueSignInLink(none));
     }
 
     private static Command ByOperator(string id) => new(Caller.System, id, "");

@@ -114,7 +114,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
 
     private async Task SignsInOnce(Visitor newcomer)
     {
-        var codes = (await gateway.Services.GetRequiredService<DemoLeader>().Link(none))!;
+        var codes = (await gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(none))!;
         using Visitor second = new(gateway.Public.Http.BaseAddress!);
         await second.Open(DemoSignInPages.LinkFor(codes, "nb"));
         await newcomer.Open(DemoSignInPages.LinkFor(codes, "nn"));
@@ -209,7 +209,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
             Assert.StartsWith("/logg-inn", newcomer.Address, StringComparison.Ordinal);
         }
 
-        await newcomer.Open($"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(none)}");
+        await newcomer.Open($"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(none)}");
         await newcomer.Press("Logg inn");
         newcomer.Shows("Demonettverket er lastet inn");
     }

@@ -24,8 +24,8 @@ public class DeprecatingAnOperation
         await using var app = builder.Build();
         app.UseRouting();
         app.UseMiddleware<DeprecationMiddleware>();
-        app.MapMethods("/old", Endpoints.Read, () => Results.StatusCode(404)).Is(old);
-        app.MapMethods("/new", Endpoints.Read, () => Results.Ok()).Is(TopicOperations.ListTopics);
+        app.MapMethods("/old", Endpoints.ReadMethods, () => Results.StatusCode(404)).WithOperation(old);
+        app.MapMethods("/new", Endpoints.ReadMethods, () => Results.Ok()).WithOperation(TopicOperations.ListTopics);
         await app.StartAsync();
         using HttpClient client = new(new SocketsHttpHandler { UseProxy = false })
         {
@@ -37,6 +37,6 @@ public class DeprecatingAnOperation
 
         Assert.Equal(["@1788220800"], answer.Headers.GetValues("Deprecation"));
         Assert.Equal(["Mon, 01 Mar 2027 00:00:00 GMT"], answer.Headers.GetValues("Sunset"));
-        Assert.DoesNotContain(other.Headers, it => Deprecation.Fields.Contains(it.Key));
+        Assert.DoesNotContain(other.Headers, it => Deprecation.HeaderNames.Contains(it.Key));
     }
 }

@@ -107,7 +107,7 @@ public class GivingExamples(RunningGateway gateway)
         Api.Http.Documents.Examples examples = new([]);
         Says(
             from operation in gateway.Description.Operations
-            let call = examples.CallOf(operation.Name)
+            let call = examples.RecordedCallFor(operation.Name)
             where call?.Response is not null
             let described = gateway
                 .Description.Responses(operation)

@@ -52,11 +52,11 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
         {
             using (var socket = await Begun(address, type))
             {
-                await Waiting.Until(() => memory.Spenders > 0 || socket.Available > 0);
+                await Waiting.Until(() => memory.ClientCount > 0 || socket.Available > 0);
                 socket.Close(timeout: 0);
             }
 
-            await Waiting.Until(() => memory.Spenders == 0);
+            await Waiting.Until(() => memory.ClientCount == 0);
         }
 
         Assert.Empty(gateway.Errors.Lines);

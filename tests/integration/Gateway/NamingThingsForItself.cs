@@ -30,11 +30,11 @@ public class NamingThingsForItself(RunningGateway gateway)
 
     [Fact]
     public void has_a_word_for_every_kind_of_member() =>
-        Assert.Equal(Member.Kinds.Order(), EnumNames.All(typeof(Api.Members.MemberKind)).Order());
+        Assert.Equal(Member.Kinds.Order(), EnumNames.AllOf(typeof(Api.Members.MemberKind)).Order());
 
     [Fact]
     public void has_a_word_for_every_role_in_a_network() =>
-        Assert.Equal(Membership.Roles.Order(), EnumNames.All(typeof(Api.Networks.MembershipRole)).Order());
+        Assert.Equal(Membership.Roles.Order(), EnumNames.AllOf(typeof(Api.Networks.MembershipRole)).Order());
 
     private static IEnumerable<Type> Described(object metadata) =>
         metadata switch

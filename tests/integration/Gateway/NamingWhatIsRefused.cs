@@ -148,7 +148,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     )
     {
         Reachable reachable = new();
-        var chapters = Api.ReferenceGroups.All.Single(it => it.Name == area).Tags;
+        var chapters = Api.ApiReferenceChapterGroups.All.Single(it => it.Name == area).Tags;
         var unrelated = endpoints
             .ExceptBy(related.Split(' '), NameOf)
             .Where(it => !it.Metadata.GetRequiredMetadata<ITagsMetadata>().Tags.Any(chapters.Contains));
@@ -186,7 +186,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     private IEnumerable<string> Codes(Reachable reachable, string operation)
     {
         var of = endpoints.Where(it => NameOf(it) == operation).ToArray();
-        var common = of.SelectMany(it => OperationErrors.Common(it.Metadata.GetMetadata<Operation>()!, MethodOf(it)));
+        var common = of.SelectMany(it => OperationErrors.SharedCodesOf(it.Metadata.GetMetadata<Operation>()!, MethodOf(it)));
         return reachable
             .From(of.SelectMany(Begins))
             .Concat(ListedIn(byTheDatabase))
@@ -210,7 +210,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
             from parameter in handler.GetParameters()
             let type = parameter.ParameterType
             where
-                type.IsAssignableTo(typeof(IBound))
+                type.IsAssignableTo(typeof(IBoundParameter))
                 && !(type.IsGenericType && type.GetGenericTypeDefinition() == typeof(Write<>))
             from method in type.GetMethods()
             where method.Name is "BindAsync" or "get_Problem"
@@ -219,7 +219,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     }
 
     private static IEnumerable<string> Answered(RouteEndpoint endpoint) =>
-        OperationErrors.Of(
+        OperationErrors.AllCodesOf(
             endpoint.Metadata.GetRequiredMetadata<Operation>(),
             MethodOf(endpoint),
             endpoint.RoutePattern.Parameters.Count > 0

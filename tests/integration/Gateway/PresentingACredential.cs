@@ -15,7 +15,7 @@ public class PresentingACredential(RunningGateway gateway)
     [InlineData("rbs_aaaaaaaaaaaa_bbbbbbbbbbbb")]
     public async Task is_refused_also_where_anybody_may_read(string field) =>
         Assert.Equal(
-            Challenges.Rejected,
+            AuthenticationChallenges.Rejected,
             (await gateway.Public.Get("/v1/centres", ("Authorization", field)))
                 .IsProblem(401, "auth.invalid")
                 .Header("WWW-Authenticate")
@@ -61,7 +61,7 @@ public class PresentingACredential(RunningGateway gateway)
     [Fact]
     public async Task is_asked_for_by_name_where_nothing_was_presented() =>
         Assert.Equal(
-            Challenges.Plain,
+            AuthenticationChallenges.Plain,
             (await gateway.Public.Post("/v1/updates", null)).IsProblem(401, "auth.required").Header("WWW-Authenticate")
         );
 

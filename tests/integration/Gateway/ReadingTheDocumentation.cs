@@ -160,7 +160,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         var pages = await Pages();
         var links = pages["/docs/manual"].QuerySelectorAll("nav a");
 
-        Assert.Empty(Manual.Pages.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href"))));
+        Assert.Empty(Manual.PagesByFileName.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href"))));
     }
 
     [Fact]
@@ -176,7 +176,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
             Assert.All(target.Skip(1), heading => Assert.NotNull(pages[target[0]].GetElementById(heading)));
         }
 
-        Assert.Equal("/docs/manual/design/storage#positions", MovedPages.Find("/docs/manual/adr/0005-positions"));
+        Assert.Equal("/docs/manual/design/storage#positions", MovedPages.FindNewAddress("/docs/manual/adr/0005-positions"));
         (await gateway.Public.Get("/docs/manual/adr/0099-nothing")).IsProblem(404, "route.not_found");
     }
 

@@ -78,7 +78,7 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
             (await Task.WhenAll(statuses)).Distinct().Order(StringComparer.Ordinal)
         );
         await Task.WhenAll(slow.Select(All));
-        Assert.Equal(0, gateway.Services.GetRequiredService<BodyMemoryLimiter>().Spenders);
+        Assert.Equal(0, gateway.Services.GetRequiredService<BodyMemoryLimiter>().ClientCount);
         slow.ToList().ForEach(it => it.Dispose());
     }
 

@@ -168,7 +168,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
     [Fact]
     public void takes_no_parameter_that_is_added_to_shared_links() =>
         Assert.All(gateway.Endpoints.SelectMany(it => it.Metadata.OfType<QueryParameter>()), it =>
-            Assert.False(TrackingParameters.Is(it.Name), it.Name)
+            Assert.False(TrackingParameters.IsTrackingParameter(it.Name), it.Name)
         );
 
     [Fact]

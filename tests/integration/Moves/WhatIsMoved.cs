@@ -14,14 +14,14 @@ public class WhatIsMoved
         await using var source = await Both(DatabaseKind.Sqlite);
         await using var target = await Both(DatabaseKind.Postgres);
 
-        var moved = (await MovedTables.Of(source.Database, target.Database, CancellationToken.None))
+        var moved = (await MovedTables.Discover(source.Database, target.Database, CancellationToken.None))
             .Select(it => it.Name)
             .ToList();
 
         Assert.Contains("journal", moved);
         Assert.Equal(
             ["orleansquery", "schema_script"],
-            (await Tables.Of(target.Database, CancellationToken.None)).Except(moved).Order(StringComparer.Ordinal)
+            (await Tables.ListNames(target.Database, CancellationToken.None)).Except(moved).Order(StringComparer.Ordinal)
         );
         await source.Run("CREATE TABLE later (id TEXT PRIMARY KEY, what TEXT)");
         await Refuses(source, target, "The table later exists in only one of the two databases");
@@ -30,7 +30,7 @@ public class WhatIsMoved
         await target.Run("ALTER TABLE later ADD COLUMN what text");
         Assert.Contains(
             "later",
-            (await MovedTables.Of(source.Database, target.Database, CancellationToken.None)).Select(it => it.Name)
+            (await MovedTables.Discover(source.Database, target.Database, CancellationToken.None)).Select(it => it.Name)
         );
     }
 
@@ -49,7 +49,7 @@ public class WhatIsMoved
     private static async Task Refuses(OpenStorage source, OpenStorage target, string sentence)
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            MovedTables.Of(source.Database, target.Database, CancellationToken.None)
+            MovedTables.Discover(source.Database, target.Database, CancellationToken.None)
         );
         Assert.Contains(sentence, refused.Message, StringComparison.Ordinal);
     }

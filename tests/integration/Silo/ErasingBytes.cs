@@ -145,7 +145,7 @@ public sealed class ErasingBytes
         await using (var silo = await SiloHost.Start(database))
         {
             await silo.Grains.Update(id).Redact(new(editor, "redact", ""), new(1, [], "navn"), default);
-            await silo.Get<ErasureLog>().Write(default);
+            await silo.Get<ErasureLog>().WriteMissingEntries(default);
         }
 
         await restore();

@@ -123,7 +123,7 @@ public sealed class ErasingTextsOfEvents
             StringComparison.Ordinal
         );
 
-        await silo.Get<ReadModelRebuild>().Run(none);
+        await silo.Get<ReadModelRebuild>().Rebuild(none);
         await OnlyInUpdates(silo);
         var listed = await silo.Grains.ActivityQueries.List(
             TestCaller.Editor(kbt),
@@ -247,14 +247,14 @@ public sealed class ErasingTextsOfEvents
 
         async Task<(string?, bool?)> Broken(string end) =>
             (await verifier.Verify(none)).Break is { } fault
-                ? (fault.Stream, fault.What.EndsWith(end, StringComparison.Ordinal))
+                ? (fault.Stream, fault.Problem.EndsWith(end, StringComparison.Ordinal))
                 : (null, null);
 
         Task Run(string sql) =>
             silo.Get<IDatabase>()
-                .Write(async session =>
+                .RunInTransaction(async session =>
                 {
-                    await session.Script(sql);
+                    await session.RunScript(sql);
                     await session.Commit();
                     return true;
                 });

@@ -55,7 +55,7 @@ internal static class ListRows
     {
         foreach (var some in rows.Chunk(1000))
         {
-            await database.Write(async session =>
+            await database.RunInTransaction(async session =>
             {
                 await session.Execute(some);
                 await session.Commit();
@@ -63,7 +63,7 @@ internal static class ListRows
             });
         }
 
-        await database.Write(async session =>
+        await database.RunInTransaction(async session =>
         {
             await session.Execute($"UPDATE journal_head SET position = {Filled + Many}");
             await session.Commit();

@@ -13,7 +13,7 @@ internal static class PostgresPlan
     /// <summary>Steps that read more rows than a page has, where the planner would rather take any index than none.</summary>
     public static async Task<IEnumerable<string>> TooMuch(IDatabase database, Statement query, int enough = Enough)
     {
-        var plan = await database.Write(session => session.Query([Explained(query)], row => row.Text("QUERY PLAN")));
+        var plan = await database.RunInTransaction(session => session.Query([Explained(query)], row => row.Text("QUERY PLAN")));
         return Beyond(enough, plan[0]);
     }
 

@@ -186,7 +186,7 @@ public sealed class RedactingTexts
         Assert.Null((await verifier.Verify(CancellationToken.None)).Break);
 
         await silo.Get<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute(
                     $"UPDATE content SET redacted = {true}, title = '', body = '' WHERE stream = {$"update/u:{id}"} AND title = {nynorsk.Title}"
@@ -205,7 +205,7 @@ public sealed class RedactingTexts
         await using var silo = await SiloHost.Start(database);
         await Written(silo.Grains.Update(id), named, nynorsk);
         await silo.Get<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute(
                     $"DELETE FROM content WHERE stream = {$"update/u:{id}"} AND title = {nynorsk.Title}"
@@ -217,7 +217,7 @@ public sealed class RedactingTexts
         var broken = (await silo.Get<JournalVerifier>().Verify(CancellationToken.None)).Break;
         Assert.Equal(
             ($"update/u:{id}", true),
-            (broken?.Stream, broken?.What.EndsWith("is missing.", StringComparison.Ordinal))
+            (broken?.Stream, broken?.Problem.EndsWith("is missing.", StringComparison.Ordinal))
         );
     }
 

@@ -58,9 +58,9 @@ public sealed class WhatIsDerived
                 snapshots[0] > 0,
                 "a centre that was renamed so often has a snapshot, or this test shows nothing"
             );
-            await storage.Database.Write(async session =>
+            await storage.Database.RunInTransaction(async session =>
             {
-                await session.Script("DELETE FROM grain_state");
+                await session.RunScript("DELETE FROM grain_state");
                 await session.Commit();
                 return true;
             });
@@ -104,7 +104,7 @@ public sealed class WhatIsDerived
         Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
         var before = await Rows(silo);
 
-        var events = await silo.Get<ReadModelRebuild>().Run(CancellationToken.None);
+        var events = await silo.Get<ReadModelRebuild>().Rebuild(CancellationToken.None);
 
         Assert.True(events > steps / 2);
         Assert.All(before, it => Assert.NotEqual("", it.Value));

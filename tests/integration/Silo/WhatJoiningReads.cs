@@ -95,7 +95,7 @@ public sealed class WhatJoiningReads
             """{"state":"active","role":"member","since":"2020-01-01","periods":[{"since":"2020-01-01"}],"tookPartAs":"member"}""";
         foreach (var some in Enumerable.Range(1, Many).Chunk(500))
         {
-            await database.Write(async session =>
+            await database.RunInTransaction(async session =>
             {
                 await session.Execute([
                     .. some.SelectMany(i =>

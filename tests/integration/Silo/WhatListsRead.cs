@@ -221,7 +221,7 @@ public sealed class WhatListsRead
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        await storage.Database.Run(
+        await storage.Database.RunScript(
             """
             INSERT INTO search_document (number, kind, id, texts, labels, terms)
             SELECT i, 'update', 'upd-' || i, '[]', '{}', 'kaffe' FROM generate_series(1, 2000) i
@@ -229,7 +229,7 @@ public sealed class WhatListsRead
         );
         string[] ids = [.. Enumerable.Range(1, 100).Select(it => $"upd-{it}")];
 
-        var query = new SearchIndex(storage.Database).AmongQuery(new Clause.Term("kaffe"), ThingKind.Update, ids);
+        var query = new SearchIndex(storage.Database).MatchAmongIdsQuery(new Clause.Term("kaffe"), ThingKind.Update, ids);
 
         Assert.Empty(await PostgresPlan.TooMuchForReaders(storage.Database, query, ids.Length));
     }

@@ -36,7 +36,7 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     internal override GatewayOptions Options =>
         base.Options with
         {
-            Outages = new()
+            OutageFallbackLimits = new()
             {
                 BeforeProbe = TimeSpan.FromMilliseconds(10),
                 ForProbe = forProbe,
@@ -84,11 +84,11 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     /// <summary>What the gateway does every few seconds. The first time can join a probe from before the last <see cref="Set"/>.</summary>
     public async Task Refresh()
     {
-        await Services.GetRequiredService<OutageProbe>().Ask();
+        await Services.GetRequiredService<OutageProbe>().Probe();
         await Services.GetRequiredService<DoorCopyKeeper>().Refresh(CancellationToken.None);
     }
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
+    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
 
     protected override void Add(IServiceCollection services)
     {

@@ -33,13 +33,13 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         }
 
         var first = await Import();
-        Assert.Equal((Posts, 0, 0), (first.Posts, first.Known, first.Left.Length));
+        Assert.Equal((Posts, 0, 0), (first.ImportedPostCount, first.AlreadyImported, first.Skipped.Length));
         var grains = (IGrainFactory)gateway.Services.GetService(typeof(IGrainFactory))!;
         Assert.Equal(Posts, (await grains.Feed(FeedId.OfCentre(new(centre))).Window(CancellationToken.None)).Count);
 
         site.Add("Ny siden sist", "Tekst.", $"{words}-ny", category: centre);
         var second = await Import();
-        Assert.Equal((1, Posts), (second.Posts, second.Known));
+        Assert.Equal((1, Posts), (second.ImportedPostCount, second.AlreadyImported));
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         );
         Assert.Equal(2, site.AddPicture("2023/05/bal.jpg", "Et bål"));
 
-        Assert.Equal((1, 1), await Import() is var report ? (report.Posts, report.Pictures) : default);
+        Assert.Equal((1, 1), await Import() is var report ? (report.ImportedPostCount, report.ImportedPictureCount) : default);
 
         var update = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single();
         var whole = await gateway.Public.Get($"/v1/updates/{update.GetProperty("id").GetString()}");
@@ -85,7 +85,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         site.AddPicture("2023/05/privat.jpg", "Privat");
         site.Add("Urørt", "Tekst. [gallery ids=1]", gateway.Name("urort"), category: centre);
         site.Add("Redigert", "Tekst. [gallery ids=1]", gateway.Name("redigert"), category: centre);
-        Assert.Equal(0, (await Import()).WrongPictures);
+        Assert.Equal(0, (await Import()).WrongPictureCount);
         var listed = await gateway.Public.Get($"/v1/updates?centre={centre}");
         var paths = listed.Items.Select(it => $"/v1/updates/{it.GetProperty("id")}").ToArray();
         var edited = await gateway.Operator.Patch(paths[0], new { byline = "Styret" }, IfMatch.Any);
@@ -97,25 +97,25 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         await File.WriteAllTextAsync(file, export.Replace("[gallery", "[ngg", StringComparison.Ordinal));
         foreach (var report in new[] { await Again(), await Again() })
         {
-            Assert.Equal(2, report.WrongPictures);
+            Assert.Equal(2, report.WrongPictureCount);
             Assert.EndsWith(
                 $"no longer shows it; erase it with DELETE {picture}",
-                report.Left[0],
+                report.Skipped[0],
                 StringComparison.Ordinal
             );
             Assert.EndsWith(
                 $"still shows it; erase it with DELETE {picture}",
-                report.Left[1],
+                report.Skipped[1],
                 StringComparison.Ordinal
             );
         }
 
         Assert.False((await gateway.Public.Get(paths[1])).Json.TryGetProperty("picture", out _));
         (await gateway.Operator.Delete(picture)).IsStatus(204);
-        Assert.Equal(0, (await Again()).WrongPictures);
+        Assert.Equal(0, (await Again()).WrongPictureCount);
 
         Task<WordPressReport> Again() =>
-            NetworkSilo.ImportWordPress(gateway.Services, new(file, folder, Owner: null), (_, _) => { }, default);
+            NetworkSilo.ImportWordPress(gateway.Services, new(file, folder, OwningCentreId: null), (_, _) => { }, default);
     }
 
     [Fact]
@@ -175,7 +175,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
 
         var report = await Import();
 
-        Assert.Equal(0, report.Posts);
+        Assert.Equal(0, report.ImportedPostCount);
         Assert.Equal(
             """
             post 1 'Kladd': it was not public (draft)
@@ -184,7 +184,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
             post 4 'Til styret': not everybody may have seen what is in [private]
             post 5 'Til medlemmer': not everybody may have seen it (_members_access_role)
             """,
-            string.Join('\n', report.Left)
+            string.Join('\n', report.Skipped)
         );
     }
 

@@ -76,7 +76,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             (await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default)).Succeeded
         );
 
-        Assert.Equal((1, 1), await Import(site, centre) is var report ? (report.Pages, report.Known) : default);
+        Assert.Equal((1, 1), await Import(site, centre) is var report ? (report.ImportedPageCount, report.AlreadyImported) : default);
 
         Assert.Equal($"/sider/{slug}", await LocationOf($"/{slug}/", host));
         Assert.Equal($"/sider/{centre}-hytta-{slug}", await LocationOf($"/hytta/{slug}/", host));
@@ -87,7 +87,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     public async Task again_brings_along_what_changed_there_and_keeps_what_changed_here()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
-        Assert.Equal(2, (await Import(Site("Åpent hus."), centre)).Posts);
+        Assert.Equal(2, (await Import(Site("Åpent hus."), centre)).ImportedPostCount);
         var updates = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
             .Items.Select(it => it.GetProperty("id").GetString()!)
             .ToArray();
@@ -100,7 +100,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         Assert.Equal(
             (0, 2),
-            await Import(Site("Åpent hus hver dag."), centre) is var report ? (report.Posts, report.Known) : default
+            await Import(Site("Åpent hus hver dag."), centre) is var report ? (report.ImportedPostCount, report.AlreadyImported) : default
         );
 
         Assert.Equal(
@@ -133,8 +133,8 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             var centre = await gateway.Centre();
             WordPressFile site = new(host, folder);
             site.Add($"Fest i {folder}", "Velkommen.", "fest");
-            Assert.Equal((1, 0), await Import(site, centre) is var report ? (report.Posts, report.Known) : default);
-            Assert.Equal((0, 1), await Import(site, centre) is var again ? (again.Posts, again.Known) : default);
+            Assert.Equal((1, 0), await Import(site, centre) is var report ? (report.ImportedPostCount, report.AlreadyImported) : default);
+            Assert.Equal((0, 1), await Import(site, centre) is var again ? (again.ImportedPostCount, again.AlreadyImported) : default);
 
             var there = await LocationOf($"{folder}/2023/05/fest/", host);
             Assert.Contains($"Fest i {folder}", await Page(there!), StringComparison.Ordinal);
@@ -146,13 +146,13 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     public async Task says_what_is_still_public_here_and_no_longer_there()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
-        Assert.Equal(2, (await Import(Site("publish", "publish"), centre)).Posts);
+        Assert.Equal(2, (await Import(Site("publish", "publish"), centre)).ImportedPostCount);
 
         var report = await Import(Site("private", null), centre);
 
-        Assert.Equal(2, report.StillPublic);
+        Assert.Equal(2, report.StillPublicCount);
         Assert.Collection(
-            report.Left,
+            report.Skipped,
             message =>
                 Assert.StartsWith(
                     "post 1 'Kari fortalte': it was not public (private), but an earlier import published it at /nyheter/upd-",
@@ -200,7 +200,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             post 1 'Kurs': its custom fields are not taken: ingress
             post 1 'Kurs': what WordPress and plugins showed in it is not taken: contact-form-7
             """,
-            string.Join('\n', report.Left)
+            string.Join('\n', report.Skipped)
         );
         var id = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
             .Items.Single()
@@ -232,14 +232,14 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
 
         var report = await Import(site, centre);
 
-        Assert.Equal((1, 1), (report.Posts, report.Pictures));
+        Assert.Equal((1, 1), (report.ImportedPostCount, report.ImportedPictureCount));
         Assert.Equal(
             $"""
             file {there}/skjema.pdf: the file is missing in the uploads folder; used by post 1 'Tur'
             file {there}/glemt.docx: no imported text uses it
             picture {there}/to.jpg: the file is missing in the uploads folder, is no picture, or is too small; used by post 1 'Tur'
             """,
-            string.Join('\n', report.Left)
+            string.Join('\n', report.Skipped)
         );
         Assert.Matches(
             "^/pictures/pic-[a-z0-9]+-300.jpg$",
@@ -323,7 +323,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(
             (1, 1, 2, 0),
             await Import(site, centre) is var report
-                ? (report.Posts, report.Pages, report.Documents, report.Left.Length)
+                ? (report.ImportedPostCount, report.ImportedPageCount, report.ImportedDocumentCount, report.Skipped.Length)
                 : default
         );
 
@@ -339,7 +339,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(2, news.Length);
         Assert.Equal(
             (0, 2, 0),
-            await Import(site, centre) is var again ? (again.Posts, again.Known, again.Documents) : default
+            await Import(site, centre) is var again ? (again.ImportedPostCount, again.AlreadyImported, again.ImportedDocumentCount) : default
         );
         Assert.Contains(
             "rapport.pdf",
@@ -394,7 +394,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         site.Add("Kontakt", "Ring kurslederen.", "kontakt", type: "page", path: "/kurs/kontakt/");
         site.Add("Om oss her", "Vi holder til i sentrum.", "om-oss-her", type: "page", path: "/om-oss-her/");
         site.Add("Personvern", "Vi bruker en piksel.", "personvern", type: "page", path: "/personvern/");
-        Assert.Equal(4, (await Import(site, centre)).Pages);
+        Assert.Equal(4, (await Import(site, centre)).ImportedPageCount);
         return (centre, host, text);
     }
 

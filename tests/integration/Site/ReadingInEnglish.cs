@@ -43,7 +43,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     public async Task finds_no_norwegian_interface_as_the_operator()
     {
         await reader.Open(
-            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
+            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None)}"
         );
         await reader.Follow("English");
         await reader.Press("Sign in");
@@ -119,7 +119,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
 
     private async Task SignInToDemo()
     {
-        var codes = await gateway.Services.GetRequiredService<DemoLeader>().Link(CancellationToken.None);
+        var codes = await gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(CancellationToken.None);
         await reader.Open(DemoSignInPages.LinkFor(codes!, "en"));
         await reader.Press("Sign in");
     }

@@ -168,17 +168,17 @@ public class ShowingDoorsDuringAnOutage
             (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(503);
 
             var keeper = gateway.Services.GetRequiredService<DoorCopyKeeper>();
-            using var service = ActivatorUtilities.CreateInstance<DoorCopyService>(gateway.Services);
+            using var service = ActivatorUtilities.CreateInstance<OpeningHoursCopyService>(gateway.Services);
             await service.StartAsync(CancellationToken.None);
             gateway.Set(Fault.None);
-            await Waiting.Until(() => keeper.Copy is not null);
-            var forecast = keeper.Copy!.Forecast;
+            await Waiting.Until(() => keeper.CurrentCopy is not null);
+            var forecast = keeper.CurrentCopy!.Forecast;
             gateway.Step(TimeSpan.FromMinutes(30));
-            await Waiting.Until(() => keeper.Copy.Confirmed > TestClock.OrdinaryDay.AddMinutes(30));
-            Assert.Same(forecast, keeper.Copy.Forecast);
+            await Waiting.Until(() => keeper.CurrentCopy.Confirmed > TestClock.OrdinaryDay.AddMinutes(30));
+            Assert.Same(forecast, keeper.CurrentCopy.Forecast);
 
             (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, IfMatch.Any)).IsStatus(200);
-            await Waiting.Until(() => keeper.Copy.Centre(new("hamar"))?.Closing is not null);
+            await Waiting.Until(() => keeper.CurrentCopy.Centre(new("hamar"))?.Closing is not null);
             await service.StopAsync(CancellationToken.None);
             gateway.Set(Fault.Refuses);
             Lacks(await Copied(gateway, "/sentre"), "Sagatun");

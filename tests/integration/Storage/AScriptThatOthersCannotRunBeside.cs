@@ -10,13 +10,13 @@ namespace NetworkBackend.Tests.Storage;
 /// <summary>Several silos are on the database, and one of them is of a newer release.</summary>
 public class AScriptThatOthersCannotRunBeside
 {
-    private static readonly Script plain = new(901, "plain", "CREATE TABLE plain (id {text} PRIMARY KEY);");
-    private static readonly Script rebuilding = new(
+    private static readonly MigrationScript plain = new(901, "plain", "CREATE TABLE plain (id {text} PRIMARY KEY);");
+    private static readonly MigrationScript rebuilding = new(
         902,
         "rebuilding",
         "-- rebuild\nCREATE TABLE rebuilding (id {text} PRIMARY KEY);"
     );
-    private static readonly Script higher = new(
+    private static readonly MigrationScript higher = new(
         903,
         "higher",
         $"-- form {Migrations.Form + 1}\nCREATE TABLE higher (id {{text}} PRIMARY KEY);"
@@ -96,13 +96,13 @@ public class AScriptThatOthersCannotRunBeside
             return new(database, (await database.TryLock(alone: false, CancellationToken.None))!);
         }
 
-        public Task<(int Version, bool Fresh)> Apply(Script script, int patience = 0)
+        public Task<(int Version, bool Fresh)> Apply(MigrationScript script, int patience = 0)
         {
-            ImmutableArray<Script> scripts = [.. Script.Embedded(database.Dialect), script];
+            ImmutableArray<MigrationScript> scripts = [.. MigrationScript.LoadEmbedded(database.Dialect), script];
             return new Migrations(database, scripts, TestClock.Provider)
             {
-                Patience = TimeSpan.FromSeconds(patience),
-            }.Apply();
+                ShutdownTimeout = TimeSpan.FromSeconds(patience),
+            }.ApplyMissing();
         }
 
         public async ValueTask DisposeAsync()

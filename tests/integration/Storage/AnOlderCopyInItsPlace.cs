@@ -24,7 +24,7 @@ public class AnOlderCopyInItsPlace
 
         Assert.Contains(
             "the event log ends at position 1, but had events up to 2. If an older copy was restored, start once with --restored",
-            one.Get<DatabaseClaim>().WhyLost,
+            one.Get<DatabaseClaim>().LossReason,
             StringComparison.Ordinal
         );
         Assert.Empty(await one.Read("update/u:2"));
@@ -46,7 +46,7 @@ public class AnOlderCopyInItsPlace
 
         Assert.Contains(
             "the event at position 2 is not the one that was written",
-            one.Get<DatabaseClaim>().WhyLost,
+            one.Get<DatabaseClaim>().LossReason,
             StringComparison.Ordinal
         );
     }
@@ -64,7 +64,7 @@ public class AnOlderCopyInItsPlace
         await GoBack(one, 1);
 
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:2", 0, "c")));
-        Assert.NotNull(one.Get<DatabaseClaim>().WhyLost);
+        Assert.NotNull(one.Get<DatabaseClaim>().LossReason);
     }
 
     [PostgresFact]
@@ -100,7 +100,7 @@ public class AnOlderCopyInItsPlace
         }
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(database));
-        await (await Open(database.Options with { Restored = true })).DisposeAsync();
+        await (await Open(database.Options with { WasRestored = true })).DisposeAsync();
 
         Assert.Contains(
             "anchors.newest': the event log ends at position 1, but had events up to 2. If",
@@ -148,9 +148,9 @@ public class AnOlderCopyInItsPlace
     private static async Task<string?> Lost(OpenStorage storage)
     {
         TaskCompletionSource lost = new();
-        await using var told = storage.Get<DatabaseClaim>().Lost.Register(lost.SetResult);
+        await using var told = storage.Get<DatabaseClaim>().LostToken.Register(lost.SetResult);
         await storage.BreakLocks();
         await lost.Task.WaitAsync(patience);
-        return storage.Get<DatabaseClaim>().WhyLost;
+        return storage.Get<DatabaseClaim>().LossReason;
     }
 }

@@ -11,16 +11,16 @@ public class Anchoring
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         var anchors = storage.Get<Anchors>();
-        await anchors.Write(CancellationToken.None);
+        await anchors.AddAnchor(CancellationToken.None);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
-        await anchors.Write(CancellationToken.None);
-        await anchors.Write(CancellationToken.None);
+        await anchors.AddAnchor(CancellationToken.None);
+        await anchors.AddAnchor(CancellationToken.None);
         await storage.Append(Request("update/u:1", 2, "c"));
-        await anchors.Write(CancellationToken.None);
+        await anchors.AddAnchor(CancellationToken.None);
 
         var lines = await File.ReadAllLinesAsync(Path.Combine(database.Folder, "anchors.log"));
         Assert.Equal(["2", "3"], lines.Select(line => line.Split(' ')[0]));
-        Assert.Equal(3, anchors.Last());
+        Assert.Equal(3, anchors.LastPosition());
         Assert.Null((await storage.Verify()).Break);
     }
 
@@ -31,11 +31,11 @@ public class Anchoring
         await using var storage = await Open(database);
         var anchors = storage.Get<Anchors>();
         await storage.Append(Request("update/u:1", 0, "a", "b"));
-        await anchors.Write(CancellationToken.None);
+        await anchors.AddAnchor(CancellationToken.None);
         await File.AppendAllTextAsync(Path.Combine(database.Folder, "anchors.log"), "3 ab");
         await storage.Append(Request("update/u:1", 2, "c"));
 
-        await anchors.Write(CancellationToken.None);
+        await anchors.AddAnchor(CancellationToken.None);
 
         Assert.Equal(2, (await File.ReadAllLinesAsync(Path.Combine(database.Folder, "anchors.log"))).Length);
         Assert.Null((await storage.Verify()).Break);
@@ -47,14 +47,14 @@ public class Anchoring
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         var file = Path.Combine(database.Folder, "anchors.log");
         await File.WriteAllTextAsync(
             file,
             (await File.ReadAllTextAsync(file)).Replace("2 ", "1 ", StringComparison.Ordinal)
         );
 
-        Assert.Contains("do not match their anchor", (await storage.Verify()).Break?.What, StringComparison.Ordinal);
+        Assert.Contains("do not match their anchor", (await storage.Verify()).Break?.Problem, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public class Anchoring
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         var before = GC.GetAllocatedBytesForCurrentThread();
 
-        Assert.Equal(1, storage.Get<Anchors>().Last());
+        Assert.Equal(1, storage.Get<Anchors>().LastPosition());
 
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 100_000);
     }
@@ -82,7 +82,7 @@ public class Anchoring
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         await File.AppendAllTextAsync(Path.Combine(database.Folder, "anchors.log"), "nonsense\n");
 
         Assert.Equal(
@@ -97,10 +97,10 @@ public class Anchoring
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         await storage.Run("DELETE FROM journal WHERE version = 2; UPDATE journal_head SET position = 1");
 
-        await Assert.ThrowsAsync<InvalidDataException>(() => storage.Get<Anchors>().Write(CancellationToken.None));
+        await Assert.ThrowsAsync<InvalidDataException>(() => storage.Get<Anchors>().AddAnchor(CancellationToken.None));
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -117,7 +117,7 @@ public class Anchoring
 
         await service.StopAsync(CancellationToken.None);
 
-        Assert.Equal(2, storage.Get<Anchors>().Last());
+        Assert.Equal(2, storage.Get<Anchors>().LastPosition());
     }
 
     /// <summary>Requests that lasted, or Orleans waiting for its database, have used up the host's time.</summary>
@@ -135,7 +135,7 @@ public class Anchoring
 
         await service.StopAsync(new CancellationToken(canceled: true));
 
-        Assert.Equal(2, storage.Get<Anchors>().Last());
+        Assert.Equal(2, storage.Get<Anchors>().LastPosition());
     }
 
     /// <summary>The process may be killed before the database is back, and an older copy be in its place then.</summary>

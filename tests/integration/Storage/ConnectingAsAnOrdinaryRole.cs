@@ -9,9 +9,9 @@ public class ConnectingAsAnOrdinaryRole
     public async Task keeps_reads_and_writes_within_the_limit_of_the_database()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var name = new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
+        var name = new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
         await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {name} CONNECTION LIMIT 12");
-        await using var storage = await OpenStorage.Open(database.Options with { Alone = true });
+        await using var storage = await OpenStorage.Open(database.Options with { IsSingleProcess = true });
         Assert.Equal(
             [0],
             await storage.Numbers(
@@ -30,7 +30,7 @@ public class ConnectingAsAnOrdinaryRole
         );
 
         Assert.Equal([24], await storage.Numbers("SELECT count(*) AS number FROM journal"));
-        Assert.Equal(3, new NpgsqlConnectionStringBuilder(storage.Database.Pool!.ConnectionString).MaxPoolSize);
+        Assert.Equal(3, new NpgsqlConnectionStringBuilder(storage.Database.OrleansDataSource!.ConnectionString).MaxPoolSize);
     }
 
     [PostgresFact]
@@ -48,7 +48,7 @@ public class ConnectingAsAnOrdinaryRole
         )
         {
             await using var pool = made;
-            await using var command = pool.Source.CreateCommand(
+            await using var command = pool.DataSource.CreateCommand(
                 "SELECT setting || ' ' || source FROM pg_settings WHERE name = 'lock_timeout'"
             );
 

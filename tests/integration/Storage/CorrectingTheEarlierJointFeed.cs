@@ -20,10 +20,10 @@ public class CorrectingTheEarlierJointFeed
         await Left(storage, "upd-aaaaaaaaaaaa", ConsentState.Invited);
         await Left(storage, "upd-bbbbbbbbbbbb", ConsentState.Accepted);
         await Left(storage, "upd-cccccccccccc", ConsentState.Declined);
-        var joint = storage.Get<EarlierJointFeed>();
+        var joint = storage.Get<LegacyJointFeedRepair>();
 
-        Assert.Equal(2, await joint.Correct(none));
-        Assert.Equal(0, await joint.Correct(none));
+        Assert.Equal(2, await joint.RemoveUnsharedUpdates(none));
+        Assert.Equal(0, await joint.RemoveUnsharedUpdates(none));
 
         var left = await storage.Rows.Query(
             $"SELECT update_id FROM feed_entry WHERE feed = 'joint' AND NOT gone",

@@ -19,10 +19,10 @@ public class DeliveringWhatAnEarlierProgramLeft
         await using var storage = await Open(database);
         await Left(storage, 2, """{"revision":1,"in":["all","centres/kbt","topics/hope"],"out":[]}""");
         await Left(storage, 3, """{"revision":2,"in":["all","centres/kbt","topics/meaning"],"out":["topics/hope"]}""");
-        var news = storage.Get<UndeliveredFeedNews>();
+        var news = storage.Get<LegacyFeedOutbox>();
 
-        Assert.Equal(2, await news.Deliver(none));
-        Assert.Equal(0, await news.Deliver(none));
+        Assert.Equal(2, await news.DeliverAll(none));
+        Assert.Equal(0, await news.DeliverAll(none));
 
         var entries = await storage.Rows.Query(
             $"SELECT feed, revision, source, gone FROM feed_entry ORDER BY feed",
@@ -50,11 +50,11 @@ public class DeliveringWhatAnEarlierProgramLeft
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var news = storage.Get<UndeliveredFeedNews>();
-        Assert.IsType<AppendResult.Appended>(await news.Take($"update/u:{update}", 2, new(1, [FeedId.All], []), none));
+        var news = storage.Get<LegacyFeedOutbox>();
+        Assert.IsType<AppendResult.Appended>(await news.ApplyToFeeds($"update/u:{update}", 2, new(1, [FeedId.All], []), none));
         await Left(storage, 2, """{"revision":1,"in":["all","joint"],"out":[]}""");
 
-        Assert.Equal(1, await news.Deliver(none));
+        Assert.Equal(1, await news.DeliverAll(none));
 
         Assert.Single(await storage.Read("feed/f:all"));
         Assert.Single(await storage.Read("feed/f:joint"));

@@ -16,8 +16,8 @@ public class HoldingTheLock
     public async Task takes_one_round_trip_to_read_and_one_to_commit_whoever_wrote_before()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using CountingRelay relay = new(database.Options.Database!);
-        await using var one = await Open(database.Options with { Database = relay.Connection });
+        await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
+        await using var one = await Open(database.Options with { PostgresConnectionString = relay.Connection });
         await using var other = await Open(database);
         await other.Append(Published(2));
         await one.Append(Published(1));
@@ -34,8 +34,8 @@ public class HoldingTheLock
     public async Task takes_along_what_arrives_during_the_wait_and_sends_the_next_batch_without_reading()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using CountingRelay relay = new(database.Options.Database!);
-        await using var one = await Open(database.Options with { Database = relay.Connection });
+        await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
+        await using var one = await Open(database.Options with { PostgresConnectionString = relay.Connection });
         await using var other = await Open(database);
         await other.Append(Published(-1));
         await one.Append(Published(0));
@@ -81,8 +81,8 @@ public class HoldingTheLock
     public async Task writes_a_batch_that_was_sent_without_reading_once_if_its_connection_breaks(bool isCommitted)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using CountingRelay relay = new(database.Options.Database!);
-        await using var one = await Open(database.Options with { Database = relay.Connection });
+        await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
+        await using var one = await Open(database.Options with { PostgresConnectionString = relay.Connection });
         relay.CutAt("the last one"u8.ToArray(), afterCommit: isCommitted);
 
         // Without a command and an expected version, only the basis keeps it from being written twice.
@@ -139,7 +139,7 @@ public class HoldingTheLock
     )
     {
         await using NpgsqlConnection holder = new(
-            new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()
+            new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { Pooling = false }.ToString()
         );
         await holder.OpenAsync();
         await using NpgsqlCommand hold = new("BEGIN; SELECT * FROM journal_head FOR UPDATE", holder);

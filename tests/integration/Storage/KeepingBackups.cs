@@ -89,7 +89,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         Directory.CreateDirectory(Path.Combine(folder, "2026-03-04T02-15-00Z.part-0a1b2c3d"));
         List<string> said = [];
 
-        var chosen = await RegularBackups.Choose(folder, clock.GetUtcNow().AddDays(2), said.Add, default);
+        var chosen = await RegularBackups.ChooseBackupToRestore(folder, clock.GetUtcNow().AddDays(2), said.Add, default);
 
         Assert.Equal("2026-03-02T02-15-00Z", Path.GetFileName(chosen));
         Assert.Matches("Skipped.*2026-03-03", said[0]);
@@ -221,7 +221,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         await NextNight(kept: 2);
         clock.Step(TimeSpan.FromDays(365));
 
-        var chosen = await RegularBackups.Choose(folder, clock.GetUtcNow(), output.Add, default);
+        var chosen = await RegularBackups.ChooseBackupToRestore(folder, clock.GetUtcNow(), output.Add, default);
         await NextNight(kept: 2);
 
         Assert.Equal("2025-03-02T02-15-00Z", Path.GetFileName(chosen));
@@ -275,24 +275,24 @@ public sealed class KeepingBackups : IAsyncLifetime
         await storage.Run("CREATE TABLE growth AS SELECT sha512(n::text::bytea) FROM generate_series(1, 30000) n");
         PostgresCopy copy = new(postgres.Options);
 
-        await copy.Take(folder, default);
-        await copy.Note(it => BackupShortfall.Write(it, 5_000_000_000));
+        await copy.TakeSnapshot(folder, default);
+        await copy.WriteToOriginal(it => BackupShortfall.WriteAfterRegularBackup(it, 5_000_000_000));
 
-        Assert.InRange(await copy.EstimateSize(default), Used, 3 * Used);
-        Assert.Equal(5_000_000_000, await BackupShortfall.Read(storage.Database, default));
+        Assert.InRange(await copy.EstimateBytes(default), Used, 3 * Used);
+        Assert.Equal(5_000_000_000, await BackupShortfall.ReadMissingBytes(storage.Database, default));
     }
 
     private async Task<long> Shortfall()
     {
         await using var reached = OpenStorage.Reach(database!.Options);
-        return await BackupShortfall.Read(reached, default);
+        return await BackupShortfall.ReadMissingBytes(reached, default);
     }
 
     private Task ForecastSingle(long free)
     {
         Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
-        BackupRoom room = new(new SqliteCopy(database.Options, secrets), _ => new(free, free), output.Add);
-        return room.ForecastSingle(new(folder), default);
+        BackupDiskSpace room = new(new SqliteCopy(database.Options, secrets), _ => new(free, free), output.Add);
+        return room.ForecastAfterSingleBackup(new(folder), default);
     }
 
     private Task NextNight(int kept)
@@ -306,7 +306,7 @@ public sealed class KeepingBackups : IAsyncLifetime
         Secrets secrets = new(database!.Folder, database.Options.JournalKey, null);
         SqliteCopy copy = new(database.Options, secrets);
         Backup backup = new(database.Options, copy, secrets, clock);
-        BackupRoom room = new(copy, _ => diskSize is { } size ? new(size - Used, size) : null, output.Add);
+        BackupDiskSpace room = new(copy, _ => diskSize is { } size ? new(size - Used, size) : null, output.Add);
         return new RegularBackups(backup, room, clock).Add(folder, kept, withSecrets: false, output.Add, default);
     }
 }

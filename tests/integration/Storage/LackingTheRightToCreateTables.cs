@@ -9,17 +9,17 @@ public class LackingTheRightToCreateTables
     public async Task is_refused_with_the_statement_that_helps()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var administrator = await Databases.AsSuperuser(database.Options.Database!);
+        var administrator = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         await Databases.Administer(
             administrator,
             "DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT USAGE ON SCHEMA public TO PUBLIC"
         );
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            PostgresInspection.Run(database.Options, default)
+            PostgresInspection.InspectAndReadLimits(database.Options, default)
         );
 
         await Databases.Administer(administrator, refused.Message.Split("run ")[1].Split(" in that")[0]);
-        await PostgresInspection.Run(database.Options, default);
+        await PostgresInspection.InspectAndReadLimits(database.Options, default);
     }
 }

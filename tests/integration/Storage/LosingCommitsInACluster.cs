@@ -60,9 +60,9 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
         await Refusal(Writer);
 
         Assert.Equal(CommitLoss.Sentence, await Refusal(Other));
-        Assert.Equal(CommitLoss.Sentence, await Refusal(Other with { Alone = true }));
+        Assert.Equal(CommitLoss.Sentence, await Refusal(Other with { IsSingleProcess = true }));
 
-        await using var restored = await Open(Other with { Restored = true });
+        await using var restored = await Open(Other with { WasRestored = true });
         Assert.IsType<AppendResult.Appended>(await restored.Append(later));
     }
 
@@ -70,7 +70,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     public async Task does_not_stop_the_recovered_cluster_for_old_anchors()
     {
         await LoseAnchoredEvent();
-        await using var restored = await Open(Other with { Restored = true });
+        await using var restored = await Open(Other with { WasRestored = true });
 
         Assert.Contains("move anchors.log and anchors.newest", await Refusal(Writer), StringComparison.Ordinal);
 
@@ -94,13 +94,13 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     {
         await StartAndStop(Writer);
         await File.WriteAllLinesAsync(Path.Combine(Writer.DataFolder, DataFiles.Erased), [line]);
-        await StartAndStop(Other with { Restored = true });
+        await StartAndStop(Other with { WasRestored = true });
 
         Assert.StartsWith("The restore has missed", await Refusal(Writer), StringComparison.Ordinal);
         Assert.StartsWith("The restore has missed", await Refusal(Writer), StringComparison.Ordinal);
 
         await File.WriteAllLinesAsync(Path.Combine(Other.DataFolder, DataFiles.Erased), [line]);
-        await StartAndStop(Other with { Restored = true });
+        await StartAndStop(Other with { WasRestored = true });
         await StartAndStop(Writer);
     }
 
@@ -112,15 +112,15 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     private static async Task AssertStops(OpenStorage silo)
     {
         var claim = silo.Get<DatabaseClaim>();
-        await Waiting.Until(() => claim.Lost.IsCancellationRequested);
-        Assert.Equal(CommitLoss.Sentence, claim.WhyLost);
+        await Waiting.Until(() => claim.LostToken.IsCancellationRequested);
+        Assert.Equal(CommitLoss.Sentence, claim.LossReason);
     }
 
     private async Task LoseAnchoredEvent()
     {
         await using var writer = await Open(Writer);
         await writer.Append(lost);
-        await writer.Get<Anchors>().Write(default);
+        await writer.Get<Anchors>().AddAnchor(default);
         await writer.Run(LoseEvents);
     }
 }

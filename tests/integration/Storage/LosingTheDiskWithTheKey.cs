@@ -14,11 +14,11 @@ public class LosingTheDiskWithTheKey
         await using (var before = await OpenStorage.Open(lost))
         {
             await before.Append(OpenStorage.Request("update/u:1", 0, "a", "b"));
-            await before.Get<Anchors>().Write(CancellationToken.None);
+            await before.Get<Anchors>().AddAnchor(CancellationToken.None);
         }
 
         var backup = Path.Combine(Databases.Folder(), "backup");
-        await NetworkCopies.Backup(
+        await BackupCommands.CreateBackup(
             Settings(lost) with
             {
                 JournalKey = lost.Options.JournalKey,
@@ -31,11 +31,11 @@ public class LosingTheDiskWithTheKey
         var settings = Settings(found);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { })
+            BackupCommands.Restore(settings, backup, isKeyLost: false, _ => { })
         );
         Assert.Contains("add --replace-journal-key", refused.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(found.Folder));
-        await NetworkCopies.Restore(settings, backup, isKeyLost: true, _ => { });
+        await BackupCommands.Restore(settings, backup, isKeyLost: true, _ => { });
         Assert.True(await NetworkSilo.ReplaceLostJournalKey(settings, _ => { }, (_, _) => { }));
 
         await using var after = await OpenStorage.Open(settings.Storage);
@@ -52,7 +52,7 @@ public class LosingTheDiskWithTheKey
         foreach (
             var command in new Func<Task>[]
             {
-                () => JournalKeyReset.Run(empty, _ => { }, (_, _) => { }, CancellationToken.None),
+                () => JournalKeyReset.ReplaceKeyAndVerify(empty, _ => { }, (_, _) => { }, CancellationToken.None),
                 () => JournalVerification.Run(empty, _ => { }, CancellationToken.None),
             }
         )
@@ -74,23 +74,23 @@ public class LosingTheDiskWithTheKey
         }
 
         var (backup, key) = (Path.Combine(Databases.Folder(), "backup"), lost.Options.JournalKey!);
-        await NetworkCopies.Backup(Settings(lost) with { JournalKey = key }, backup, withSecrets: false, _ => { });
+        await BackupCommands.CreateBackup(Settings(lost) with { JournalKey = key }, backup, withSecrets: false, _ => { });
         SiloSettings settings = new() { DataFolder = Databases.Folder() };
         await File.WriteAllTextAsync(Path.Combine(settings.DataFolder, DataFiles.JournalKey), "half");
         await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(settings.Storage));
         Assert.True(File.Exists(Path.Combine(settings.DataFolder, DataFiles.Sqlite)));
 
         await File.WriteAllTextAsync(Path.Combine(settings.DataFolder, DataFiles.JournalKey), key);
-        await NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { });
+        await BackupCommands.Restore(settings, backup, isKeyLost: false, _ => { });
 
         await using var after = await OpenStorage.Open(settings.Storage);
         Assert.Single(await after.Read("update/u:1"));
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { })
+            BackupCommands.Restore(settings, backup, isKeyLost: false, _ => { })
         );
         Assert.Contains("contains 'network.db", refused.Message, StringComparison.Ordinal);
     }
 
     private static SiloSettings Settings(FreshDatabase of) =>
-        new() { DataFolder = of.Folder, Database = of.Options.Database };
+        new() { DataFolder = of.Folder, PostgresConnectionString = of.Options.PostgresConnectionString };
 }

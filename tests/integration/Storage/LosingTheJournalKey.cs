@@ -21,14 +21,14 @@ public class LosingTheJournalKey
         );
         await using var storage = await Open(options);
         var (key, secret) = (storage.Get<JournalKey>(), await File.ReadAllTextAsync(file));
-        Assert.Equal(KeptSecret.There, key.Keep());
+        Assert.Equal(SecretFileState.There, key.EnsureKeyFile());
 
         File.Delete(file);
-        Assert.Equal(KeptSecret.WrittenAgain, key.Keep());
+        Assert.Equal(SecretFileState.WrittenAgain, key.EnsureKeyFile());
         Assert.Equal(secret.Trim(), (await File.ReadAllTextAsync(file)).Trim());
 
         await File.WriteAllTextAsync(file, new string('a', 64));
-        Assert.Equal(KeptSecret.Another, key.Keep());
+        Assert.Equal(SecretFileState.Another, key.EnsureKeyFile());
         Assert.Equal(new string('a', 64), await File.ReadAllTextAsync(file));
     }
 
@@ -48,7 +48,7 @@ public class LosingTheJournalKey
             await before.Append(Request("update/u:1", 0, "a", "b"));
             await before.Append(Request("update/u:2", 0, "c"));
             await before.Append(Request("update/u:1", 2, "d"));
-            await before.Get<Anchors>().Write(CancellationToken.None);
+            await before.Get<Anchors>().AddAnchor(CancellationToken.None);
         }
 
         var lost = await File.ReadAllTextAsync(file);
@@ -74,7 +74,7 @@ public class LosingTheJournalKey
     public async Task is_not_made_good_beneath_a_process_that_runs()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var options = database.Options with { JournalKey = null, ClaimPatience = TimeSpan.Zero };
+        var options = database.Options with { JournalKey = null, ProcessLockTimeout = TimeSpan.Zero };
         await using var running = await Open(options);
         File.Delete(Path.Combine(database.Folder, "journal.key"));
 
@@ -84,5 +84,5 @@ public class LosingTheJournalKey
     }
 
     private static Task<bool> Replace(StorageOptions options) =>
-        JournalKeyReset.Run(options, _ => { }, (_, _) => { }, CancellationToken.None);
+        JournalKeyReset.ReplaceKeyAndVerify(options, _ => { }, (_, _) => { }, CancellationToken.None);
 }

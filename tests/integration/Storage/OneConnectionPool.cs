@@ -21,12 +21,12 @@ public class OneConnectionPool
             new SiloSettings
             {
                 DataFolder = Path.GetTempPath(),
-                Database = isPostgres ? "Host=localhost;Database=network" : null,
+                PostgresConnectionString = isPostgres ? "Host=localhost;Database=network" : null,
                 Cluster = isPostgres ? new(System.Net.IPAddress.Loopback, 1, 2) : null,
             }
         );
         await using var services = builder.Services.BuildServiceProvider();
-        var pool = services.GetRequiredService<IDatabase>().Pool;
+        var pool = services.GetRequiredService<IDatabase>().OrleansDataSource;
         var (storage, reminders, members) = (
             services.GetRequiredService<IOptionsMonitor<AdoNetGrainStorageOptions>>().Get("Default"),
             services.GetRequiredService<IOptions<AdoNetReminderTableOptions>>().Value,

@@ -16,16 +16,16 @@ public class OneProcessOrSharingOnes
     public async Task is_refused_beside_one_that_it_cannot_share_with(bool first, bool second, string sentence)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var impatient = database.Options with { ClaimPatience = TimeSpan.FromMilliseconds(300) };
-        await using (await Open(impatient with { Alone = first }))
+        var impatient = database.Options with { ProcessLockTimeout = TimeSpan.FromMilliseconds(300) };
+        await using (await Open(impatient with { IsSingleProcess = first }))
         {
             var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-                Open(impatient with { Alone = second })
+                Open(impatient with { IsSingleProcess = second })
             );
             Assert.Contains(sentence, refused.Message, StringComparison.Ordinal);
         }
 
-        await using var after = await Open(impatient with { Alone = second });
+        await using var after = await Open(impatient with { IsSingleProcess = second });
         Assert.IsType<AppendResult.Appended>(await after.Append(Request("update/u:1", 0, "a")));
     }
 
@@ -33,13 +33,13 @@ public class OneProcessOrSharingOnes
     public async Task records_nothing_once_another_has_the_database(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
-        await using var one = await Open(database.Options with { Alone = true });
+        await using var one = await Open(database.Options with { IsSingleProcess = true });
         await one.Append(Request("update/u:1", 0, "a"));
         await one.Run("UPDATE journal_head SET holder = 'another'");
 
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:1", 1, "b")));
 
-        Assert.True(one.Get<DatabaseClaim>().Lost.IsCancellationRequested);
+        Assert.True(one.Get<DatabaseClaim>().LostToken.IsCancellationRequested);
         Assert.Single(await one.Read("update/u:1"));
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:1", 1, "b")));
     }
@@ -48,15 +48,15 @@ public class OneProcessOrSharingOnes
     public async Task takes_a_lock_again_whose_connection_broke()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using var one = await Open(database.Options with { Alone = true });
+        await using var one = await Open(database.Options with { IsSingleProcess = true });
 
         await one.BreakLocks();
 
         await one.Locked();
-        Assert.False(one.Get<DatabaseClaim>().Lost.IsCancellationRequested);
+        Assert.False(one.Get<DatabaseClaim>().LostToken.IsCancellationRequested);
         Assert.IsType<AppendResult.Appended>(await one.Append(Request("update/u:1", 0, "a")));
         await Assert.ThrowsAsync<StartRefusedException>(() =>
-            Open(database.Options with { Alone = true, ClaimPatience = TimeSpan.Zero })
+            Open(database.Options with { IsSingleProcess = true, ProcessLockTimeout = TimeSpan.Zero })
         );
     }
 
@@ -64,10 +64,10 @@ public class OneProcessOrSharingOnes
     public async Task gives_up_when_another_was_there_while_the_connection_was_broken()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using var one = await Open(database.Options with { Alone = true });
+        await using var one = await Open(database.Options with { IsSingleProcess = true });
         await one.Run("UPDATE journal_head SET holder = 'another'");
         var lost = new TaskCompletionSource();
-        await using var told = one.Get<DatabaseClaim>().Lost.Register(lost.SetResult);
+        await using var told = one.Get<DatabaseClaim>().LostToken.Register(lost.SetResult);
 
         await one.BreakLocks();
 

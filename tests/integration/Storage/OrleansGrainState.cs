@@ -184,9 +184,9 @@ public class OrleansGrainState
     public void is_asked_for_without_opening_a_transaction(string dialect) =>
         Assert.All(
             NetworkBackend
-                .Silo.Storage.Schema.Script.Embedded(dialect)
+                .Silo.Storage.Schema.MigrationScript.LoadEmbedded(dialect)
                 .Where(script => script.Name.StartsWith("orleans-queries", StringComparison.Ordinal)),
-            script => Assert.DoesNotMatch(@"(?m)'\s*BEGIN|^\s*BEGIN(;| TRANSACTION)|COMMIT", script.Text)
+            script => Assert.DoesNotMatch(@"(?m)'\s*BEGIN|^\s*BEGIN(;| TRANSACTION)|COMMIT", script.Sql)
         );
 
     private sealed class Key(

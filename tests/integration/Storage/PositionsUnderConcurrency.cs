@@ -70,7 +70,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
             "CREATE TABLE numbered (position bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, writer int NOT NULL)"
         );
         await using var source = NpgsqlDataSource.Create(
-            new NpgsqlConnectionStringBuilder(database.Options.Database) { MaxPoolSize = Writers }
+            new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { MaxPoolSize = Writers }
         );
         await Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => Insert(source, -1, 50)));
 

@@ -31,7 +31,7 @@ public class Rebuilding
             "UPDATE letter SET latest = 'wrong'; DELETE FROM tally; INSERT INTO letter SELECT 'l:extra', latest, changes, position, at FROM letter WHERE id = 'letter/l:1'"
         );
 
-        var replayed = await new ReadModelRebuild(storage.Database, [new Letters()]).Run(CancellationToken.None);
+        var replayed = await new ReadModelRebuild(storage.Database, [new Letters()]).Rebuild(CancellationToken.None);
 
         Assert.Equal(801, replayed);
         Assert.Equal(before, await Everything(storage));
@@ -46,7 +46,7 @@ public class Rebuilding
         await storage.Append(Request("letter/l:1", 0, "a"));
 
         await Assert.ThrowsAnyAsync<Exception>(() =>
-            new ReadModelRebuild(storage.Database, [new Letters()]).Run(CancellationToken.None)
+            new ReadModelRebuild(storage.Database, [new Letters()]).Rebuild(CancellationToken.None)
         );
 
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("letter/l:1", 1, "b")));

@@ -21,7 +21,7 @@ public class RebuildingTheSearchIndex
         await Insert(storage, documents);
         Assert.True(await IsInTheFile(storage, database));
 
-        await Rebuild(storage).Run(default);
+        await Rebuild(storage).Rebuild(default);
 
         Assert.False(await IsInTheFile(storage, database));
         Assert.Empty(await Find(storage, Secret));
@@ -34,7 +34,7 @@ public class RebuildingTheSearchIndex
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
         await storage.Append(OpenStorage.Request("word/w:1", 0, Secret, "kaffe"));
-        await Rebuild(storage).Run(default);
+        await Rebuild(storage).Rebuild(default);
 
         await Insert(storage, documents: 1);
         Assert.Equal(2, (await Find(storage, Secret)).Count());
@@ -51,7 +51,7 @@ public class RebuildingTheSearchIndex
         await storage.Append(OpenStorage.Request("word/w:1", 0, "kaffe"));
         await Insert(storage, documents: 1);
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Rebuild(storage).Run(new(canceled: true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Rebuild(storage).Rebuild(new(canceled: true)));
 
         Assert.Single(await Find(storage, Secret));
         await storage.Run("DELETE FROM search_document");

@@ -52,7 +52,7 @@ public class Restoring
         await using var database = await Databases.Fresh(kind);
         await Older(database);
         long begun;
-        await using (var storage = await Open(database.Options with { Restored = true }))
+        await using (var storage = await Open(database.Options with { WasRestored = true }))
         {
             begun = await Epoch(storage);
             Assert.True(begun > 1_700_000_000, "an epoch is the second in which it began");
@@ -62,8 +62,8 @@ public class Restoring
                 StringComparison.Ordinal
             );
             await storage.Append(Request("update/u:2", 0, "d", "e"));
-            await storage.Get<Anchors>().Write(CancellationToken.None);
-            Assert.Equal(5, storage.Get<Anchors>().Last());
+            await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
+            Assert.Equal(5, storage.Get<Anchors>().LastPosition());
             Assert.Null((await storage.Verify()).Break);
         }
 
@@ -72,7 +72,7 @@ public class Restoring
         await again.Run("UPDATE journal SET hash = (SELECT hash FROM journal WHERE position = 1) WHERE position = 4");
         Assert.Contains(
             "was changed after it was written",
-            (await again.Verify()).Break?.What,
+            (await again.Verify()).Break?.Problem,
             StringComparison.Ordinal
         );
     }
@@ -86,7 +86,7 @@ public class Restoring
             await storage.Run("UPDATE installation SET value = '99999999999' WHERE name = 'epoch'");
         }
 
-        await using var restored = await Open(database.Options with { Restored = true });
+        await using var restored = await Open(database.Options with { WasRestored = true });
 
         Assert.Equal(100_000_000_000, await Epoch(restored));
     }
@@ -117,7 +117,7 @@ public class Restoring
         for (var version = 0; version < 6; version += 2)
         {
             await storage.Append(Request("update/u:1", version, "a", "b"));
-            await storage.Get<Anchors>().Write(CancellationToken.None);
+            await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         }
 
         return storage;

@@ -29,7 +29,7 @@ public class RetryingAWrite
 
     [PostgresFact]
     public async Task happens_after_a_pause_between_two_statements() =>
-        await PausesOnce(session => session.Script("SELECT 1"));
+        await PausesOnce(session => session.RunScript("SELECT 1"));
 
     [PostgresFact]
     public async Task happens_after_a_pause_right_before_the_commit() => await PausesOnce(_ => ValueTask.CompletedTask);
@@ -87,7 +87,7 @@ public class RetryingAWrite
             storage.Database.WriteWithRetry(async session =>
             {
                 await Insert(session);
-                await session.Script("SET LOCAL statement_timeout = 10");
+                await session.RunScript("SET LOCAL statement_timeout = 10");
                 return await session.Execute($"SELECT pg_sleep(60)");
             })
         );

@@ -19,7 +19,7 @@ public class SeveralHosts
             places,
             string.Join(
                 ' ',
-                PostgresPlace.All(new NpgsqlConnectionStringBuilder(connection)).Select(it => $"{it.Host}:{it.Port}")
+                PostgresEndpoint.ParseAll(new NpgsqlConnectionStringBuilder(connection)).Select(it => $"{it.Host}:{it.Port}")
             )
         );
 
@@ -30,7 +30,7 @@ public class SeveralHosts
     public void are_asked_for_the_one_that_takes_writes(string connection, string? wanted) =>
         Assert.Equal(
             wanted,
-            PostgresDialect.Connection(new() { Database = connection, DataFolder = "/tmp" }).TargetSessionAttributes
+            PostgresDialect.ReaderConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" }).TargetSessionAttributes
         );
 
     /// <summary>Which it is on the machine itself, and which has no keepalives.</summary>
@@ -40,7 +40,7 @@ public class SeveralHosts
     public void may_be_a_socket_in_the_file_system(string connection, bool keeps) =>
         Assert.Equal(
             keeps,
-            PostgresDialect.WriterConnection(new() { Database = connection, DataFolder = "/tmp" }).TcpKeepAlive
+            PostgresDialect.WriterConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" }).TcpKeepAlive
         );
 
     [Theory]
@@ -49,9 +49,9 @@ public class SeveralHosts
     [InlineData("a,[2001:db8::1]:6000", "2001:db8::1", 6000, "[2001:db8::1]:6000,a:5432")]
     public async Task are_searched_from_the_last_primary(string hosts, string host, int port, string order)
     {
-        await using var locks = PostgresPool.ForLocks(new() { Database = $"Host={hosts}", DataFolder = "/tmp" });
+        await using var locks = PostgresPool.ForLocks(new() { PostgresConnectionString = $"Host={hosts}", DataFolder = "/tmp" });
 
-        locks.Follow(new(host, port));
+        locks.FollowPrimary(new(host, port));
 
         Assert.Equal(order, new NpgsqlConnectionStringBuilder(locks.ConnectionString).Host);
     }
@@ -60,12 +60,12 @@ public class SeveralHosts
     public async Task have_gauges_for_each_pool()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        NpgsqlConnectionStringBuilder there = new(database.Options.Database);
-        var primary = PostgresPlace.All(there)[0];
+        NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
+        var primary = PostgresEndpoint.ParseAll(there)[0];
         there.Host = $"{primary},127.0.0.1:{Ports.Take()}";
-        await using var storage = await OpenStorage.Open(database.Options with { Database = there.ConnectionString });
-        await using var first = await storage.Database.Pool!.OpenConnectionAsync();
-        await using var second = await storage.Database.Pool.OpenConnectionAsync();
+        await using var storage = await OpenStorage.Open(database.Options with { PostgresConnectionString = there.ConnectionString });
+        await using var first = await storage.Database.OrleansDataSource!.OpenConnectionAsync();
+        await using var second = await storage.Database.OrleansDataSource.OpenConnectionAsync();
         List<string> counts = [];
         using MeterListener listener = new();
         listener.InstrumentPublished = (instrument, own) =>
@@ -91,12 +91,12 @@ public class SeveralHosts
     public async Task are_tried_until_one_answers()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        NpgsqlConnectionStringBuilder there = new(database.Options.Database);
+        NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
         there.Host = $"127.0.0.1:{Ports.Take()},{there.Host}:{there.Port}";
-        await using var storage = await OpenStorage.Open(database.Options with { Database = there.ConnectionString });
-        var reached = PostgresPlace.All(new(storage.Database.Pool!.ConnectionString));
-        Assert.Equal(PostgresPlace.All(there)[1], Assert.Single(reached));
-        var programs = await PostgresPrograms.Find(there.ConnectionString, 15);
+        await using var storage = await OpenStorage.Open(database.Options with { PostgresConnectionString = there.ConnectionString });
+        var reached = PostgresEndpoint.ParseAll(new(storage.Database.OrleansDataSource!.ConnectionString));
+        Assert.Equal(PostgresEndpoint.ParseAll(there)[1], Assert.Single(reached));
+        var programs = await PostgresPrograms.FindForServerVersion(there.ConnectionString, 15);
         Assert.Contains(
             "CREATE TABLE public.schema_script",
             await programs.Run("pg_dump", ["--schema-only"]),

@@ -13,7 +13,7 @@ public class Starting
     public async Task is_refused_when_a_session_may_lose_commits()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var name = new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
+        var name = new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
         foreach (var setting in (string[])["off", "local", "remote_write"])
         {
             await Databases.Administer(
@@ -43,7 +43,7 @@ public class Starting
         }.ToString();
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            OpenStorage.Open(new StorageOptions { Database = connection, DataFolder = folder })
+            OpenStorage.Open(new StorageOptions { PostgresConnectionString = connection, DataFolder = folder })
         );
 
         Assert.Contains("has the encoding LATIN1", refused.Message, StringComparison.Ordinal);
@@ -61,7 +61,7 @@ public class Starting
             var server = await PostgresServer.Start(Databases.Folder(), $"-c {setting}=off");
             var folder = Databases.Folder();
             var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-                OpenStorage.Open(new StorageOptions { Database = server, DataFolder = folder })
+                OpenStorage.Open(new StorageOptions { PostgresConnectionString = server, DataFolder = folder })
             );
             Assert.Contains($"{setting} is off", refused.Message, StringComparison.Ordinal);
             Directory.Delete(folder, recursive: true);
@@ -79,7 +79,7 @@ public class Starting
             command.CommandText = $"PRAGMA journal_mode = {journal}; PRAGMA synchronous = {synchronous}";
             command.ExecuteNonQuery();
 
-            Assert.NotNull(SqliteDialect.Unsafe(connection));
+            Assert.NotNull(SqliteDialect.DescribeUnsafeSettings(connection));
         }
 
         Directory.Delete(folder, recursive: true);
@@ -100,7 +100,7 @@ public class Starting
                 database.Options with
                 {
                     LockTimeout = TimeSpan.FromMilliseconds(100),
-                    StatementPatience = TimeSpan.FromSeconds(1),
+                    StatementTimeout = TimeSpan.FromSeconds(1),
                 }
             )
         );
@@ -114,7 +114,7 @@ public class Starting
             OpenStorage.Open(
                 new StorageOptions
                 {
-                    Database = $"Host=127.0.0.1;Port={Ports.Take()};Username=nobody",
+                    PostgresConnectionString = $"Host=127.0.0.1;Port={Ports.Take()};Username=nobody",
                     DataFolder = folder,
                 }
             )
@@ -220,10 +220,10 @@ public class Starting
     [Fact]
     public void keeps_what_a_connection_string_says()
     {
-        var given = PostgresDialect.Connection(
-            new() { Database = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a", DataFolder = "x" }
+        var given = PostgresDialect.ReaderConnection(
+            new() { PostgresConnectionString = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a", DataFolder = "x" }
         );
-        var plain = PostgresDialect.Connection(new() { Database = "Host=h", DataFolder = "x" });
+        var plain = PostgresDialect.ReaderConnection(new() { PostgresConnectionString = "Host=h", DataFolder = "x" });
 
         Assert.Equal((7, 9), (given.MaxPoolSize, given.Timeout));
         Assert.Equal(("-c search_path=a", null), (given.Options, plain.Options));

@@ -11,7 +11,7 @@ public class TheChain
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
 
-        Assert.Equal(new Verification(12, 4, 0, null), await storage.Verify());
+        Assert.Equal(new JournalVerificationResult(12, 4, 0, null), await storage.Verify());
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -23,7 +23,7 @@ public class TheChain
         await storage.Append(Request("update/u:1", 3, "d", "e"));
         await storage.Append(Request("update/u:2", 3, "d"));
 
-        Assert.Equal(new Verification(15, 4, 0, null), await storage.Verify());
+        Assert.Equal(new JournalVerificationResult(15, 4, 0, null), await storage.Verify());
     }
 
     [Theory, MemberData(nameof(Tamperings))]
@@ -37,13 +37,13 @@ public class TheChain
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
 
         await storage.Run(sql);
 
         var found = (await storage.Verify()).Break;
         Assert.Equal((stream, version), (found?.Stream, found?.Version));
-        Assert.Contains(what, found?.What ?? "nothing was found", StringComparison.Ordinal);
+        Assert.Contains(what, found?.Problem ?? "nothing was found", StringComparison.Ordinal);
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]

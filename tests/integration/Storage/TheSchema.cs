@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Storage;
 
 public class TheSchema
 {
-    private static readonly ImmutableArray<Script> two =
+    private static readonly ImmutableArray<MigrationScript> two =
     [
         new(
             1,
@@ -51,7 +51,7 @@ public class TheSchema
         await Apply(database, two);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            Apply(database, [two[0], two[1] with { Text = "CREATE TABLE two (id {text});" }])
+            Apply(database, [two[0], two[1] with { Sql = "CREATE TABLE two (id {text});" }])
         );
 
         Assert.Equal("The schema migration 0002-second was changed after it was applied.", refused.Message);
@@ -74,7 +74,7 @@ public class TheSchema
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
-        await Apply(database, [two[0], two[1] with { Text = $"-- form {Migrations.Form + 1}\n{two[1].Text}" }]);
+        await Apply(database, [two[0], two[1] with { Sql = $"-- form {Migrations.Form + 1}\n{two[1].Sql}" }]);
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Apply(database, [two[0]]));
 
@@ -90,7 +90,7 @@ public class TheSchema
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
-        await Apply(database, [two[0], two[1] with { Text = $"-- form {Migrations.Form}\n{two[1].Text}" }]);
+        await Apply(database, [two[0], two[1] with { Sql = $"-- form {Migrations.Form}\n{two[1].Sql}" }]);
 
         Assert.Equal((1, false), await Apply(database, [two[0]]));
     }
@@ -100,8 +100,8 @@ public class TheSchema
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
-        var first = Script.Embedded(database.Dialect).Where(it => it.Number == 1).ToImmutableArray();
-        Script third = new(3, "third", "-- form 1\n-- rebuild\nCREATE TABLE third (id {text} PRIMARY KEY);");
+        var first = MigrationScript.LoadEmbedded(database.Dialect).Where(it => it.Number == 1).ToImmutableArray();
+        MigrationScript third = new(3, "third", "-- form 1\n-- rebuild\nCREATE TABLE third (id {text} PRIMARY KEY);");
         await Apply(database, first);
         await Apply(database, [.. first, two[1]]);
         var before = await Due(database);
@@ -132,7 +132,7 @@ public class TheSchema
         await Apply(
             database,
             [
-                .. Script.Embedded(database.Dialect).Where(it => it.Number == 1),
+                .. MigrationScript.LoadEmbedded(database.Dialect).Where(it => it.Number == 1),
                 new(3, "third", "-- rebuild\nCREATE TABLE third (id {text} PRIMARY KEY);"),
             ]
         );
@@ -172,20 +172,20 @@ public class TheSchema
 
         var again = await second.Get<StorageStart>().Prepare(CancellationToken.None);
 
-        Assert.False(again.Fresh);
-        Assert.Equal(Script.Embedded(first.Database.Dialect)[^1].Number, again.SchemaVersion);
+        Assert.False(again.WasEmpty);
+        Assert.Equal(MigrationScript.LoadEmbedded(first.Database.Dialect)[^1].Number, again.SchemaVersion);
     }
 
     [Theory, InlineData("sqlite"), InlineData("postgres")]
     public void has_one_script_for_each_number_and_no_unknown_word(string dialect)
     {
-        var scripts = Script.Embedded(dialect);
+        var scripts = MigrationScript.LoadEmbedded(dialect);
 
         Assert.Equal(scripts.Length, scripts.Select(script => script.Number).Distinct().Count());
         Assert.All(scripts, script =>
             Assert.DoesNotMatch(
                 @"\{\w+\}",
-                dialect == "sqlite" ? SqliteDialect.Translate(script.Text) : PostgresDialect.Translate(script.Text)
+                dialect == "sqlite" ? SqliteDialect.TranslateScript(script.Sql) : PostgresDialect.TranslateScript(script.Sql)
             )
         );
     }
@@ -203,6 +203,6 @@ public class TheSchema
 
     private static IDatabase Reach(FreshDatabase fresh) => OpenStorage.Reach(fresh.Options);
 
-    private static Task<(int Version, bool Fresh)> Apply(IDatabase database, ImmutableArray<Script> scripts) =>
-        new Migrations(database, scripts, TestClock.Provider).Apply();
+    private static Task<(int Version, bool Fresh)> Apply(IDatabase database, ImmutableArray<MigrationScript> scripts) =>
+        new Migrations(database, scripts, TestClock.Provider).ApplyMissing();
 }

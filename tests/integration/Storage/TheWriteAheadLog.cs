@@ -31,7 +31,7 @@ public class TheWriteAheadLog
         );
 
         Task Write(Statement statement) =>
-            database.Write(async session =>
+            database.RunInTransaction(async session =>
             {
                 await session.Execute([statement]);
                 await session.Commit();

@@ -43,12 +43,12 @@ public sealed class TryingARestore : IAsyncLifetime
 
         await Refuses("keys.secret", () => Try(settings with { KeysSecret = new('b', 64) }, NameOf(scratch)));
         Assert.Equal(before, await Contents());
-        Assert.Null(await BackupNote.Tried.Read(storage.Database, default));
+        Assert.Null(await BackupTimestamp.LastTrialRestore.ReadTime(storage.Database, default));
 
         await Try();
         Assert.Contains("can be restored: 1 events", said[^1], StringComparison.Ordinal);
         Assert.Equal(before, await Contents());
-        Assert.NotNull(await BackupNote.Tried.Read(storage.Database, default));
+        Assert.NotNull(await BackupTimestamp.LastTrialRestore.ReadTime(storage.Database, default));
 
         await File.AppendAllTextAsync(
             Directory.GetFiles(Path.Combine(backups, "2020-01-02T00-00-00Z"), "*.d*")[0],
@@ -71,7 +71,7 @@ public sealed class TryingARestore : IAsyncLifetime
         }
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            NetworkCopies.TryRestore(settings, backups, scratchDatabase: null, said.Add, new(canceled: true))
+            BackupCommands.RunTrialRestore(settings, backups, scratchDatabase: null, said.Add, new(canceled: true))
         );
         Assert.False(Directory.Exists(folder));
     }
@@ -86,7 +86,7 @@ public sealed class TryingARestore : IAsyncLifetime
 
         await Refuses("--scratch-database", () => Try(settings, scratchDatabase: null));
         await Refuses("has tables", () => Try(settings, NameOf(database)));
-        await Refuses("not intact", () => Try(settings, scratch.Options.Database));
+        await Refuses("not intact", () => Try(settings, scratch.Options.PostgresConnectionString));
 
         Assert.Single(await storage.Read("update/u:1"));
         Assert.Equal(before, await Contents());
@@ -97,14 +97,14 @@ public sealed class TryingARestore : IAsyncLifetime
     {
         await Begin(DatabaseKind.Postgres);
         await Databases.Administer(
-            await Databases.AsSuperuser(settings.Database!),
+            await Databases.AsSuperuser(settings.PostgresConnectionString!),
             """
             CREATE EXTENSION pg_stat_statements; CREATE VIEW slow AS SELECT query FROM pg_stat_statements;
             CREATE EXTENSION pg_trgm; CREATE INDEX ON person USING gin (name gin_trgm_ops);
             CREATE SCHEMA provider; CREATE TABLE provider.heartbeat (id serial); CREATE TABLE "Their Report" (one integer)
             """
         );
-        await Databases.Administer(scratch.Options.Database!, "CREATE FUNCTION mine() RETURNS integer RETURN 1");
+        await Databases.Administer(scratch.Options.PostgresConnectionString!, "CREATE FUNCTION mine() RETURNS integer RETURN 1");
         var before = await Contents();
 
         await BackUp();
@@ -115,7 +115,7 @@ public sealed class TryingARestore : IAsyncLifetime
     }
 
     private static string? NameOf(FreshDatabase named) =>
-        new NpgsqlConnectionStringBuilder(named.Options.Database).Database;
+        new NpgsqlConnectionStringBuilder(named.Options.PostgresConnectionString).Database;
 
     private static async Task Refuses(string sentence, Func<Task> trial) =>
         Assert.Contains(
@@ -130,21 +130,21 @@ public sealed class TryingARestore : IAsyncLifetime
         settings = new()
         {
             DataFolder = database.Folder,
-            Database = database.Options.Database,
+            PostgresConnectionString = database.Options.PostgresConnectionString,
             JournalKey = database.Options.JournalKey,
         };
         storage = await OpenStorage.Open(database);
-        await new KeySecrets(settings, storage.Database).Prepare();
+        await new KeySecrets(settings, storage.Database).LoadOrCreate();
         await storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
     }
 
     private Task BackUp(string name = "2020-01-01T00-00-00Z") =>
-        NetworkCopies.Backup(settings, Path.Combine(backups, name), withSecrets: false, said.Add);
+        BackupCommands.CreateBackup(settings, Path.Combine(backups, name), withSecrets: false, said.Add);
 
     private Task Try() => Try(settings, NameOf(scratch));
 
     private Task Try(SiloSettings installation, string? scratchDatabase) =>
-        NetworkCopies.TryRestore(installation, backups, scratchDatabase, said.Add, default);
+        BackupCommands.RunTrialRestore(installation, backups, scratchDatabase, said.Add, default);
 
     private async Task<(int Folders, long Objects)> Contents()
     {

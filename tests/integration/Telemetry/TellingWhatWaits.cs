@@ -48,7 +48,7 @@ public class TellingWhatWaits
                 At = TestClock.Now.AddSeconds(-Hour),
             }
         );
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         await storage.Run("DELETE FROM untold");
 
         var told = await Told(storage);

@@ -13,7 +13,7 @@ internal sealed class ClusterDatabase(string connection, string folder, IAsyncDi
     public static async Task<ClusterDatabase> OfItsOwn()
     {
         var fresh = await Databases.Empty(DatabaseKind.Postgres);
-        return new(fresh.Options.Database!, fresh.Folder, fresh);
+        return new(fresh.Options.PostgresConnectionString!, fresh.Folder, fresh);
     }
 
     public async ValueTask DisposeAsync()

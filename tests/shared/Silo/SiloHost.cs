@@ -33,7 +33,7 @@ internal sealed class SiloHost : IAsyncDisposable
     )
     {
         var host = Build(database, demo, with);
-        await host.StartOrDispose(() => NetworkSilo.Begin(host.Services, CancellationToken.None));
+        await host.StartOrDispose(() => NetworkSilo.RunStartSteps(host.Services, CancellationToken.None));
         return new(host);
     }
 
@@ -62,7 +62,7 @@ internal sealed class SiloHost : IAsyncDisposable
             new SiloSettings
             {
                 DataFolder = database.Folder,
-                Database = database.Options.Database,
+                PostgresConnectionString = database.Options.PostgresConnectionString,
                 JournalKey = database.Options.JournalKey,
                 DemoFile = demo,
             }

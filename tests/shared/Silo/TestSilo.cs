@@ -40,7 +40,7 @@ internal static class TestSilo
     {
         try
         {
-            await NetworkSilo.Prepare(host.Services, CancellationToken.None);
+            await NetworkSilo.PrepareStorage(host.Services, CancellationToken.None);
             await host.StartAsync();
             await begin();
         }

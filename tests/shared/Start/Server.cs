@@ -207,7 +207,7 @@ internal sealed class Server : IServed, IAsyncDisposable
             database.Folder,
             "--journal-key",
             database.Options.JournalKey!,
-            .. database.Options.Database is { } connection ? ["--database", connection] : Array.Empty<string>(),
+            .. database.Options.PostgresConnectionString is { } connection ? ["--database", connection] : Array.Empty<string>(),
         ];
 
     /// <summary>A client with a key, or as the public.</summary>

@@ -82,7 +82,7 @@ public static class Databases
     internal static async Task<FreshDatabase> CopyOf(FreshDatabase original)
     {
         var copy = await Make(original.Kind, () =>
-            Task.FromResult(new NpgsqlConnectionStringBuilder(original.Options.Database).Database!)
+            Task.FromResult(new NpgsqlConnectionStringBuilder(original.Options.PostgresConnectionString).Database!)
         );
         foreach (var file in Directory.GetFiles(original.Folder))
         {
@@ -105,9 +105,9 @@ public static class Databases
     internal static StorageOptions WithLongLimits(StorageOptions options) =>
         options with
         {
-            TransactionPatience = TimeSpan.FromSeconds(60),
+            IdleTransactionTimeout = TimeSpan.FromSeconds(60),
             LockTimeout = TimeSpan.FromSeconds(90),
-            StatementPatience = TimeSpan.FromSeconds(120),
+            StatementTimeout = TimeSpan.FromSeconds(120),
         };
 
     /// <summary>An empty one on another server, with its files in a tablespace.</summary>
@@ -215,7 +215,7 @@ public static class Databases
         var folder = Folder();
         await using (var database = OpenStorage.Reach(new StorageOptions { DataFolder = folder }))
         {
-            await new Migrations(database, Script.Embedded(database.Dialect), TestClock.Provider).Apply();
+            await new Migrations(database, MigrationScript.LoadEmbedded(database.Dialect), TestClock.Provider).ApplyMissing();
         }
 
         var made = Path.Combine(folder, DataFiles.Sqlite);
@@ -234,7 +234,7 @@ public static class Databases
         );
         var options = new StorageOptions
         {
-            Database = new NpgsqlConnectionStringBuilder(await owner.Value)
+            PostgresConnectionString = new NpgsqlConnectionStringBuilder(await owner.Value)
             {
                 Database = name,
                 Pooling = false,
@@ -242,7 +242,7 @@ public static class Databases
             DataFolder = Path.GetTempPath(),
         };
         await using var database = OpenStorage.Reach(options);
-        await new Migrations(database, Script.Embedded("postgres"), TestClock.Provider).Apply();
+        await new Migrations(database, MigrationScript.LoadEmbedded("postgres"), TestClock.Provider).ApplyMissing();
         if (Given is not null)
         {
             cleanups.Push(() => Administer(Given, $"DROP DATABASE IF EXISTS {name}"));
@@ -265,7 +265,7 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
         Databases.WithLongLimits(
             new()
             {
-                Database = connection,
+                PostgresConnectionString = connection,
                 DataFolder = folder,
                 JournalKey = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff",
             }

@@ -66,7 +66,7 @@ internal sealed class OpenStorage : IAsyncDisposable
 
     /// <summary>A database alone, neither prepared nor looked at.</summary>
     public static IDatabase Reach(StorageOptions options) =>
-        options.Database is null
+        options.PostgresConnectionString is null
             ? new SqliteDatabase(options, NullLogger<SqliteDatabase>.Instance)
             : new PostgresDatabase(options, NullLogger<PostgresDatabase>.Instance);
 
@@ -75,7 +75,7 @@ internal sealed class OpenStorage : IAsyncDisposable
     public Task<ImmutableArray<RecordedEvent>> Read(string stream, long after = 0, int limit = 1000) =>
         Events.Read(stream, after, limit, CancellationToken.None);
 
-    public Task<Verification> Verify() => Get<JournalVerifier>().Verify(CancellationToken.None);
+    public Task<JournalVerificationResult> Verify() => Get<JournalVerifier>().Verify(CancellationToken.None);
 
     /// <summary>The column <c>number</c> of a query.</summary>
     public async Task<IEnumerable<long>> Numbers(string sql) =>
@@ -83,9 +83,9 @@ internal sealed class OpenStorage : IAsyncDisposable
 
     /// <summary>Runs SQL behind the storage's back.</summary>
     public Task Run(string sql) =>
-        Database.Write<int>(async session =>
+        Database.RunInTransaction<int>(async session =>
         {
-            await session.Script(Database.Translate(sql));
+            await session.RunScript(Database.TranslateScript(sql));
             await session.Commit();
             return 0;
         });

@@ -21,7 +21,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     {
         string[] folders = [Install("newer", 17), Install("older", 14), Install("mixed", 16, 17), Install("same", 16)];
 
-        var found = await PostgresPrograms.Find(Connection, 16, folders);
+        var found = await PostgresPrograms.FindForServerVersion(Connection, 16, folders);
 
         Assert.Contains("same", await found.Run("pg_dump", ["where"]), StringComparison.Ordinal);
     }
@@ -31,7 +31,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     public async Task refuses_newer_ones_and_says_which_to_install()
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            PostgresPrograms.Find(Connection, 15, [Install("one", 17), Install("other", 14)])
+            PostgresPrograms.FindForServerVersion(Connection, 15, [Install("one", 17), Install("other", 14)])
         );
 
         Assert.Contains(
@@ -46,7 +46,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     public async Task says_when_there_are_none()
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            PostgresPrograms.Find(Connection, 15, [folder])
+            PostgresPrograms.FindForServerVersion(Connection, 15, [folder])
         );
 
         Assert.Contains("pg_dump and pg_restore are missing", refused.Message, StringComparison.Ordinal);
@@ -58,7 +58,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     [InlineData("SSL Mode=Require", "trusts nobody")]
     public async Task gives_them_the_authorities_that_the_server_trusts(string settings, string trusted)
     {
-        var found = await PostgresPrograms.Find($"{Connection};{settings}", 16, [Install("same", 16)]);
+        var found = await PostgresPrograms.FindForServerVersion($"{Connection};{settings}", 16, [Install("same", 16)]);
 
         Assert.Matches(trusted, await found.Run("pg_dump", []));
     }

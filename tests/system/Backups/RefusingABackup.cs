@@ -66,11 +66,11 @@ public class RefusingABackup
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         }
 
-        await using (var reached = OpenStorage.Reach(new() { DataFolder = home.Folder, Database = home.Connection }))
+        await using (var reached = OpenStorage.Reach(new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection }))
         {
-            await reached.Write(async session =>
+            await reached.RunInTransaction(async session =>
             {
-                await session.Script("UPDATE journal SET payload = '{}' WHERE stream = 'centre/o:kbt'");
+                await session.RunScript("UPDATE journal SET payload = '{}' WHERE stream = 'centre/o:kbt'");
                 await session.Commit();
                 return true;
             });

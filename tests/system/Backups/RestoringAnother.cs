@@ -53,9 +53,9 @@ public class RestoringAnother
         Directory.CreateDirectory(there.Folder);
         StorageOptions options = new()
         {
-            Database = there.Connection,
+            PostgresConnectionString = there.Connection,
             DataFolder = there.Folder,
-            StatementPatience = TimeSpan.FromMilliseconds(1),
+            StatementTimeout = TimeSpan.FromMilliseconds(1),
         };
 
         await new Restoration(options, new PostgresCopy(options), new(there.Folder, null, null)).Run(

@@ -77,7 +77,7 @@ public class UpgradingOneByOne
     }
 
     /// <summary>The first script that the previous release does not have and that does not come while it runs.</summary>
-    private static Script? NeedingAStop(string folder)
+    private static MigrationScript? NeedingAStop(string folder)
     {
         using PEReader program = new(File.OpenRead(Path.Combine(folder, "NetworkBackend.Silo.dll")));
         var metadata = program.GetMetadataReader();

@@ -51,8 +51,8 @@ public sealed class BackingUpTheComposeCluster : IDisposable
         }
 
         var ended = File.GetLastWriteTimeUtc($"{folder}/reports.sql");
-        Assert.Equal(BackupState.Recent, await BackupNote.State(storage.Database, ended, default));
-        Assert.InRange(await BackupShortfall.Read(storage.Database, default), 28 * DumpBytes, 30 * DumpBytes);
+        Assert.Equal(BackupState.Recent, await BackupTimestamp.ReadBackupState(storage.Database, ended, default));
+        Assert.InRange(await BackupShortfall.ReadMissingBytes(storage.Database, default), 28 * DumpBytes, 30 * DumpBytes);
     }
 
     [Fact]

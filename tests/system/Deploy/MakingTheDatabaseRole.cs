@@ -71,7 +71,7 @@ public class MakingTheDatabaseRole
             Pooling = false,
         };
         await using var storage = await OpenStorage.Open(
-            new StorageOptions { Database = program.ConnectionString, DataFolder = Databases.Folder() }
+            new StorageOptions { PostgresConnectionString = program.ConnectionString, DataFolder = Databases.Folder() }
         );
     }
 

@@ -159,7 +159,7 @@ public class WatchingOver
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await Databases.Administer(
-            database.Options.Database!,
+            database.Options.PostgresConnectionString!,
             "INSERT INTO installation (name, value) VALUES ('backup', '2026-03-01T12:00:00.0000000+00:00')"
         );
         await using var collector = await Collector.Start();

@@ -71,7 +71,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     {
         using Visitor admin = new(site.Public.Http.BaseAddress!);
         await admin.Open(
-            $"/logg-inn?kode={await site.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
+            $"/logg-inn?kode={await site.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None)}"
         );
         await admin.Press("Logg inn");
         await admin.Open("/drift/organisasjoner/liste");

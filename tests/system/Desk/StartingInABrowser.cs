@@ -26,7 +26,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
             }
         );
         var page = await context.NewPageAsync();
-        var codes = await site.Services.GetRequiredService<DemoLeader>().Link(CancellationToken.None);
+        var codes = await site.Services.GetRequiredService<DemoLeader>().IssueSignInLink(CancellationToken.None);
         await page.GotoAsync(site.Address + DemoSignInPages.LinkFor(codes!, "nb"));
         await Examine(page);
         await SignIn(page);
@@ -52,7 +52,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
 
     private async Task SignInAsOperator(IPage page, RunningGateway gateway)
     {
-        var code = await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None);
+        var code = await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None);
         await page.GotoAsync($"{gateway.Public.Http.BaseAddress}logg-inn?kode={code}");
         await SignIn(page);
     }

@@ -96,7 +96,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         // The operator does the same at /drift, which belongs to no centre.
         await context.ClearCookiesAsync();
         await device.SendAsync("WebAuthn.clearCredentials", new() { ["authenticatorId"] = authenticator });
-        var code = await site.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None);
+        var code = await site.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None);
         await page.GotoAsync($"{address}/logg-inn?kode={code}");
         await SiteInABrowser.Follow(SiteInABrowser.SignInButton(page));
         await PressAndWaitFor(page, "Lag passnøkkel", "Passnøkkelen er lagret");

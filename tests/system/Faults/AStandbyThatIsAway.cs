@@ -34,7 +34,7 @@ public class AStandbyThatIsAway
         Assert.Equal(2, Assert.IsType<AppendResult.DuplicateCommand>(await storage.Append(request)).OriginalCommand.Version);
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", 2, "c")));
         Assert.Equal(["a", "b", "c"], (await storage.Read("update/u:1")).Select(it => it.Type));
-        Assert.Null(storage.Get<DatabaseClaim>().WhyLost);
+        Assert.Null(storage.Get<DatabaseClaim>().LossReason);
     }
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
@@ -120,7 +120,7 @@ public class AStandbyThatIsAway
     private static StorageOptions Options(PostgresOfItsOwn postgres, int seconds) =>
         new()
         {
-            Database = new NpgsqlConnectionStringBuilder(postgres.Connection) { CommandTimeout = seconds }.ToString(),
+            PostgresConnectionString = new NpgsqlConnectionStringBuilder(postgres.Connection) { CommandTimeout = seconds }.ToString(),
             DataFolder = postgres.Data,
             LockTimeout = TimeSpan.FromSeconds(1),
         };

@@ -97,8 +97,8 @@ public class CrowdingIn
             other = new(null, 2, 2);
         var taken = await Enter(crowd, one, 4, reads: false);
         Assert.DoesNotContain(null, taken);
-        Assert.Null(await crowd.Enter(one, reads: false, CancellationToken.None));
-        var waiting = crowd.Enter(other, reads: false, CancellationToken.None);
+        Assert.Null(await crowd.AcquireCapacity(one, reads: false, CancellationToken.None));
+        var waiting = crowd.AcquireCapacity(other, reads: false, CancellationToken.None);
         taken[0]!.Dispose();
         using (var stay = await waiting)
         {
@@ -106,7 +106,7 @@ public class CrowdingIn
         }
 
         taken.Skip(1).ToList().ForEach(it => it!.Dispose());
-        Assert.Equal(0, crowd.Addresses);
+        Assert.Equal(0, crowd.ClientCount);
     }
 
     [Fact]
@@ -115,20 +115,20 @@ public class CrowdingIn
         using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1);
         var taken = await Enter(crowd, one, 3, reads: true);
-        Assert.Null(await crowd.Enter(one, reads: true, CancellationToken.None));
+        Assert.Null(await crowd.AcquireCapacity(one, reads: true, CancellationToken.None));
         var waiting = Enumerable
             .Range(2, 3)
-            .Select(it => crowd.Enter(new(null, (ulong)it, 0), reads: true, CancellationToken.None).AsTask())
+            .Select(it => crowd.AcquireCapacity(new(null, (ulong)it, 0), reads: true, CancellationToken.None).AsTask())
             .ToArray();
-        Assert.Null(await crowd.Enter(new(null, 9, 0), reads: true, CancellationToken.None));
+        Assert.Null(await crowd.AcquireCapacity(new(null, 9, 0), reads: true, CancellationToken.None));
 
-        var writing = crowd.Enter(one, reads: false, CancellationToken.None);
+        var writing = crowd.AcquireCapacity(one, reads: false, CancellationToken.None);
         Assert.True(writing.IsCompleted);
         Assert.All(waiting, it => Assert.False(it.IsCompleted));
         (await writing)!.Dispose();
         taken.ForEach(it => it!.Dispose());
         (await Task.WhenAll(waiting)).ToList().ForEach(it => it!.Dispose());
-        Assert.Equal(0, crowd.Addresses);
+        Assert.Equal(0, crowd.ClientCount);
     }
 
     /// <summary>Random coming and going of many leaves nothing behind, and never lets in more than there is room for.</summary>
@@ -150,7 +150,7 @@ public class CrowdingIn
                         {
                             using CancellationTokenSource gone = new();
                             var reads = random.Next(2);
-                            var entering = crowd.Enter(who, reads == 1, gone.Token);
+                            var entering = crowd.AcquireCapacity(who, reads == 1, gone.Token);
                             if (random.Next(4) == 0)
                             {
                                 await gone.CancelAsync();
@@ -174,20 +174,20 @@ public class CrowdingIn
 
         Assert.InRange(most[0], 1, 8);
         Assert.InRange(most[1], 1, 6);
-        Assert.Equal(0, crowd.Addresses);
+        Assert.Equal(0, crowd.ClientCount);
     }
 
-    private static async Task<List<RequestLimiter.RequestUsage?>> Enter(
+    private static async Task<List<RequestLimiter.CapacityLease?>> Enter(
         RequestLimiter crowd,
         ClientKey who,
         int times,
         bool reads
     )
     {
-        List<RequestLimiter.RequestUsage?> taken = [];
+        List<RequestLimiter.CapacityLease?> taken = [];
         for (var i = 0; i < times; i++)
         {
-            taken.Add(await crowd.Enter(who, reads, CancellationToken.None));
+            taken.Add(await crowd.AcquireCapacity(who, reads, CancellationToken.None));
         }
 
         return taken;

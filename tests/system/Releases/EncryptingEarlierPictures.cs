@@ -73,7 +73,7 @@ public class EncryptingEarlierPictures
 
     private static async Task<ImmutableArray<PlainFile>> PlainFiles(Installation home)
     {
-        await using var database = OpenStorage.Reach(new() { DataFolder = home.Folder, Database = home.Connection });
+        await using var database = OpenStorage.Reach(new() { DataFolder = home.Folder, PostgresConnectionString = home.Connection });
         return await database.Read(
             Statement.Of($"SELECT picture, width, content FROM picture_file ORDER BY picture, width"),
             row => new PlainFile(row.Text("picture"), row.Long("width"), row.Bytes("content")),

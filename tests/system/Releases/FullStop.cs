@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Releases;
 internal static class FullStop
 {
     /// <summary>The first migration after a release for which all its processes have to stop; null if there is none.</summary>
-    public static async Task<Script?> After(Release release)
+    public static async Task<MigrationScript?> After(Release release)
     {
         await using var data = GoldenData.Of(release);
         return After(
@@ -18,10 +18,10 @@ internal static class FullStop
     }
 
     /// <summary>The same after the migrations with these numbers.</summary>
-    public static Script? After(IReadOnlySet<int> known)
+    public static MigrationScript? After(IReadOnlySet<int> known)
     {
-        var scripts = Script.Embedded("postgres");
-        var form = scripts.Where(it => known.Contains(it.Number)).Max(it => it.Form);
-        return scripts.FirstOrDefault(it => !known.Contains(it.Number) && (it.Rebuilds || it.Form > form));
+        var scripts = MigrationScript.LoadEmbedded("postgres");
+        var form = scripts.Where(it => known.Contains(it.Number)).Max(it => it.CompatibilityLevel);
+        return scripts.FirstOrDefault(it => !known.Contains(it.Number) && (it.NeedsRebuild || it.CompatibilityLevel > form));
     }
 }

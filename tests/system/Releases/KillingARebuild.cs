@@ -25,11 +25,11 @@ public class KillingARebuild
             Assert.Equal(0, await upgraded.Stop());
         }
 
-        StorageOptions options = new() { DataFolder = data.Home.Folder, Database = data.Home.Connection };
+        StorageOptions options = new() { DataFolder = data.Home.Folder, PostgresConnectionString = data.Home.Connection };
         await using (var database = OpenStorage.Reach(options))
         {
-            await database.Run("DELETE FROM search_document WHERE kind = 'centre'");
-            await database.Run($"INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
+            await database.RunScript("DELETE FROM search_document WHERE kind = 'centre'");
+            await database.RunScript($"INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
         }
 
         Assert.Equal(137, (await data.Home.Dies("rebuild-replayed", "--port", "0")).Code);

@@ -36,7 +36,7 @@ public class RaisingTheLevel
 
     [Theory, InlineData("sqlite"), InlineData("postgres")]
     public void a_migration_stores_the_level_of_the_server(string dialect) =>
-        Assert.Equal(Migrations.Form, Script.Embedded(dialect).Max(it => it.Form));
+        Assert.Equal(Migrations.Form, MigrationScript.LoadEmbedded(dialect).Max(it => it.CompatibilityLevel));
 
     [Fact]
     public async Task a_patch_release_needs_no_full_stop()

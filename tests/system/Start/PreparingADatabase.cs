@@ -119,7 +119,7 @@ public class PreparingADatabase
     private static async Task<string> Epoch(FreshDatabase database)
     {
         await using var reached = OpenStorage.Reach(database.Options);
-        return await reached.Write(async session =>
+        return await reached.RunInTransaction(async session =>
             (
                 await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"))
             ).Single()
@@ -129,6 +129,6 @@ public class PreparingADatabase
     private static async Task Change(FreshDatabase database, string sql)
     {
         await using var reached = OpenStorage.Reach(database.Options);
-        await reached.Run(sql);
+        await reached.RunScript(sql);
     }
 }

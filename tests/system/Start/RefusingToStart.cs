@@ -119,7 +119,7 @@ public class RefusingToStart
 
         await Refuses(
             $"Another server uses the data folder '{database.Folder}'",
-            ["--data", database.Folder, "--database", other.Options.Database!, "--port", "0"]
+            ["--data", database.Folder, "--database", other.Options.PostgresConnectionString!, "--port", "0"]
         );
         await first.Kill();
         await using var next = await Server.On(database);

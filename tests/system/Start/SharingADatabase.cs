@@ -31,7 +31,7 @@ public class SharingADatabase
         await using var database = await Databases.Empty(kind);
         await using var server = await Server.On(database);
         await using var other = NpgsqlDataSource.Create(
-            new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }
+            new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { Pooling = false }
         );
         await using var waiting = await other.OpenConnectionAsync();
         await using var takes = new NpgsqlCommand($"SELECT pg_advisory_lock({PostgresDialect.ProcessLock})", waiting)
@@ -66,7 +66,7 @@ public class SharingADatabase
             "--journal-key",
             database.Options.JournalKey!,
             "--database",
-            database.Options.Database!,
+            database.Options.PostgresConnectionString!,
             "--port",
             "0",
             "--empty",

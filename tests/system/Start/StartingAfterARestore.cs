@@ -62,7 +62,7 @@ public class StartingAfterARestore
     {
         private string File => Path.Combine(database.Folder, "network.db");
 
-        private string? Name => new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
+        private string? Name => new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
 
         public static async Task<Copy> Of(FreshDatabase database)
         {
@@ -93,7 +93,7 @@ public class StartingAfterARestore
             await Databases.Administer(await Databases.Server(), $"DROP DATABASE {Name} WITH (FORCE)");
             await Databases.Administer(
                 await Databases.Server(),
-                $"CREATE DATABASE {Name} OWNER {Databases.RoleOf(database.Options.Database!)} TEMPLATE {Name}_copy"
+                $"CREATE DATABASE {Name} OWNER {Databases.RoleOf(database.Options.PostgresConnectionString!)} TEMPLATE {Name}_copy"
             );
         }
 

@@ -50,7 +50,7 @@ public class TakingSecretsFromFiles
         );
         File.WriteAllText(journal, secret + "\n");
         File.WriteAllText(keys, secret + "\r\n");
-        File.WriteAllText(connection, database.Options.Database + "\n");
+        File.WriteAllText(connection, database.Options.PostgresConnectionString + "\n");
         return
         [
             "--port",

@@ -94,9 +94,9 @@ public class VerifyingTheJournal
     private static async Task Tamper(FreshDatabase database, string sql)
     {
         await using var reached = OpenStorage.Reach(database.Options);
-        await reached.Write(async session =>
+        await reached.RunInTransaction(async session =>
         {
-            await session.Script(sql);
+            await session.RunScript(sql);
             await session.Commit();
             return true;
         });

@@ -18,15 +18,15 @@ public class HangingWhileSending
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var other = await Open(database);
-        await using StallingRelay relay = new(database.Options.Database!, "never sent"u8.ToArray());
+        await using StallingRelay relay = new(database.Options.PostgresConnectionString!, "never sent"u8.ToArray());
         await using var hanging = Reach(
             database.Options with
             {
-                Database = relay.Connection,
-                TransactionPatience = TimeSpan.FromSeconds(1),
+                PostgresConnectionString = relay.Connection,
+                IdleTransactionTimeout = TimeSpan.FromSeconds(1),
             }
         );
-        var sending = hanging.Write(session => session.Execute(batch));
+        var sending = hanging.RunInTransaction(session => session.Execute(batch));
         await HasTheLock(other, relay);
 
         await WaitInVain(database);
@@ -40,9 +40,9 @@ public class HangingWhileSending
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var other = await Open(database);
-        await using StallingRelay relay = new(database.Options.Database!, "never sent"u8.ToArray());
-        await using var slow = Reach(database.Options with { Database = relay.Connection });
-        var sending = slow.Write(session => session.Execute(batch), hasNoTimeLimit: true);
+        await using StallingRelay relay = new(database.Options.PostgresConnectionString!, "never sent"u8.ToArray());
+        await using var slow = Reach(database.Options with { PostgresConnectionString = relay.Connection });
+        var sending = slow.RunInTransaction(session => session.Execute(batch), hasNoTimeLimit: true);
         await HasTheLock(other, relay);
 
         await WaitInVain(database);
@@ -57,11 +57,11 @@ public class HangingWhileSending
         await using var waiting = Reach(
             database.Options with
             {
-                TransactionPatience = TimeSpan.FromSeconds(1),
+                IdleTransactionTimeout = TimeSpan.FromSeconds(1),
                 LockTimeout = TimeSpan.FromSeconds(2),
             }
         );
-        await Assert.ThrowsAsync<StorageException>(() => waiting.Write(session => session.Execute([batch[0]])));
+        await Assert.ThrowsAsync<StorageException>(() => waiting.RunInTransaction(session => session.Execute([batch[0]])));
     }
 
     private static async Task HasTheLock(OpenStorage storage, StallingRelay relay)

@@ -95,10 +95,10 @@ public class WhenTheDatabaseFails
     public async Task a_process_that_stopped_in_a_transaction_loses_it()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        var options = database.Options with { TransactionPatience = brief };
+        var options = database.Options with { IdleTransactionTimeout = brief };
         await using var storage = await Open(database.Options);
         await using var paused = PostgresPool.ForWrites(options);
-        await using var connection = await paused.Source.OpenConnectionAsync();
+        await using var connection = await paused.DataSource.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await using var update = new NpgsqlCommand(
             "UPDATE journal_head SET position = position + 1",
@@ -121,7 +121,7 @@ public class WhenTheDatabaseFails
             database.Options with
             {
                 LockTimeout = brief,
-                StatementPatience = TimeSpan.FromSeconds(2),
+                StatementTimeout = TimeSpan.FromSeconds(2),
             }
         );
         await using (await Hold(database))
@@ -211,7 +211,7 @@ public class WhenTheDatabaseFails
     }
 
     private static string? Name(FreshDatabase database) =>
-        new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
+        new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
 
     /// <summary>Somebody else holds what every append needs, until disposed.</summary>
     private static async Task<IAsyncDisposable> Hold(FreshDatabase database)
@@ -220,7 +220,7 @@ public class WhenTheDatabaseFails
             database.Kind == DatabaseKind.Sqlite
                 ? new SqliteConnection($"Data Source={database.Folder}/network.db;Pooling=false")
                 : new NpgsqlConnection(
-                    new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()
+                    new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { Pooling = false }.ToString()
                 );
         await connection.OpenAsync();
         await using var command = connection.CreateCommand();

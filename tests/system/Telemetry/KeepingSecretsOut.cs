@@ -124,7 +124,7 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
             ["NETWORK_JOURNAL_KEY"] = database.Options.JournalKey!,
             ["NETWORK_KEYS_SECRET"] = keysSecret,
         };
-        if (database.Options.Database is { } connection)
+        if (database.Options.PostgresConnectionString is { } connection)
         {
             environment["NETWORK_DATABASE"] = $"{connection};Password={Password}";
         }

@@ -35,8 +35,8 @@ public class WatchingAHealthyServer
                 .Write([Statement.Of($"UPDATE change SET at = {TestClock.Now.AddDays(-1)}")], TestClock.Now, default);
             await storage.Run("DELETE FROM webhook_fanout WHERE name = 'changes'");
             await storage.Run("INSERT INTO webhook_fanout (name, seq) SELECT 'changes', MAX(seq) FROM change");
-            await storage.Get<Anchors>().Write(default);
-            await BackupNote.Made.Write(storage.Database, TestClock.Now.AddHours(-20));
+            await storage.Get<Anchors>().AddAnchor(default);
+            await BackupTimestamp.LastBackup.WriteTime(storage.Database, TestClock.Now.AddHours(-20));
         }
 
         await using var collector = await Collector.Start();

@@ -164,7 +164,7 @@ public class WhatKnowsWhat
 
     private sealed class InABody
     {
-        public static string Name() => new SiloSettings { DataFolder = "" }.DatabaseName;
+        public static string Name() => new SiloSettings { DataFolder = "" }.DatabaseDescription;
     }
 
     private sealed class Nowhere

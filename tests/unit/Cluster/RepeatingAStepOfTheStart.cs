@@ -23,7 +23,7 @@ public class RepeatingAStepOfTheStart
         Assert.Equal(
             7,
             await Retry(inCluster)
-                .Run(
+                .RunWithRetry(
                     _ => failures.TryDequeue(out var failure) ? Task.FromException<int>(failure) : Task.FromResult(7),
                     default
                 )
@@ -34,7 +34,7 @@ public class RepeatingAStepOfTheStart
     public async Task ends_with_advice()
     {
         var refused = await Assert.ThrowsAsync<SiloRefusedException>(() =>
-            Retry(inCluster).Run(_ => Task.FromException(new TimeoutException()), default)
+            Retry(inCluster).RunWithRetry(_ => Task.FromException(new TimeoutException()), default)
         );
 
         Assert.Contains("--advertise", refused.Message, StringComparison.Ordinal);
@@ -43,19 +43,19 @@ public class RepeatingAStepOfTheStart
     [Fact]
     public Task is_not_for_a_single_process() =>
         Assert.ThrowsAsync<TimeoutException>(() =>
-            Retry(alone).Run(_ => Task.FromException(new TimeoutException()), default)
+            Retry(alone).RunWithRetry(_ => Task.FromException(new TimeoutException()), default)
         );
 
     [Fact]
     public Task is_not_for_a_bug() =>
         Assert.ThrowsAsync<FormatException>(() =>
-            Retry(inCluster).Run(_ => Task.FromException(new FormatException()), default)
+            Retry(inCluster).RunWithRetry(_ => Task.FromException(new FormatException()), default)
         );
 
     [Fact]
     public Task ends_when_the_server_is_stopped() =>
         Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            Retry(inCluster).Run(Task.FromCanceled, new CancellationToken(canceled: true))
+            Retry(inCluster).RunWithRetry(Task.FromCanceled, new CancellationToken(canceled: true))
         );
 
     private static StartRetry Retry(SiloSettings settings) =>

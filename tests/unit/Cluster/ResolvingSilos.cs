@@ -21,9 +21,9 @@ public class ResolvingSilos
     [Fact]
     public async Task follows_the_name()
     {
-        Assert.Equal<IPEndPoint>([a], await _silos.Find());
+        Assert.Equal<IPEndPoint>([a], await _silos.ResolveEndpoints());
         _answer = Task.FromResult<IPAddress[]>([b.Address]);
-        Assert.Equal<IPEndPoint>([b], await _silos.Find());
+        Assert.Equal<IPEndPoint>([b], await _silos.ResolveEndpoints());
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public class ResolvingSilos
     {
         TaskCompletionSource<IPAddress[]> late = new();
         _answer = late.Task;
-        var finding = _silos.Find();
+        var finding = _silos.ResolveEndpoints();
         late.SetResult([b.Address]);
         Assert.Equal<IPEndPoint>([b], await finding);
     }
@@ -44,18 +44,18 @@ public class ResolvingSilos
     ]
     public async Task forgets_silos_only_if_the_name_is_gone(SocketError error, int left)
     {
-        await _silos.Find();
+        await _silos.ResolveEndpoints();
         _answer = Task.FromException<IPAddress[]>(new SocketException((int)error));
-        Assert.Equal(left, (await _silos.Find()).Length);
+        Assert.Equal(left, (await _silos.ResolveEndpoints()).Length);
     }
 
     [Fact]
     public async Task goes_on_while_the_name_server_hangs()
     {
-        await _silos.Find();
+        await _silos.ResolveEndpoints();
         _answer = new TaskCompletionSource<IPAddress[]>().Task;
-        Assert.Equal<IPEndPoint>([a], await _silos.Find());
-        Assert.Equal<IPEndPoint>([a], await _silos.Find());
+        Assert.Equal<IPEndPoint>([a], await _silos.ResolveEndpoints());
+        Assert.Equal<IPEndPoint>([a], await _silos.ResolveEndpoints());
         Assert.Equal(2, _lookups);
     }
 }

@@ -16,7 +16,7 @@ public class DatingExamples
     [Fact]
     public void keeps_news_in_this_month_and_in_order() => Assert.All(moments, now =>
         {
-            var (older, newer) = (DemoDates.Recent(now, 6), DemoDates.Recent(now, 0));
+            var (older, newer) = (DemoDates.DaysAgoWithinMonth(now, 6), DemoDates.DaysAgoWithinMonth(now, 0));
             Assert.InRange(newer, older, now);
             Assert.Equal(Oslo.DayOf(now).Month, Oslo.DayOf(older).Month);
         });
@@ -28,7 +28,7 @@ public class DatingExamples
     [InlineData(143, 3, 30)] // Good Friday
     public void plans_for_working_days(int daysAhead, int month, int day)
     {
-        var planned = DemoDates.WorkingDay(TestClock.OrdinaryDay, daysAhead);
+        var planned = DemoDates.WorkingDayAhead(TestClock.OrdinaryDay, daysAhead);
         Assert.Equal((month, day), (planned.Month, planned.Day));
     }
 
@@ -36,7 +36,7 @@ public class DatingExamples
     public void keeps_a_door_open_and_leaves_no_question_about_a_season() => Assert.All(moments, loaded =>
         {
             WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
-            WeeklyTimes week = new([always], DemoDates.SeasonsAsUsual(Oslo.DayOf(loaded)), OnHolidays: true);
+            WeeklyTimes week = new([always], DemoDates.UsualHoursForSeasons(Oslo.DayOf(loaded)), OnHolidays: true);
             CentreHours hours = new(week, Visits.WalkIn, Checked: Oslo.DayOf(loaded));
             Assert.Null(week.Check());
             foreach (var now in new[] { loaded, loaded.AddDays(58) })

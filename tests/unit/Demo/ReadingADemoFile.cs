@@ -27,7 +27,7 @@ public class ReadingADemoFile
             Assert.Equal(it.Example, it.Name.StartsWith("Eksempel", StringComparison.Ordinal))
         );
         Assert.All(demo.Updates.Where(it => inExamples.Contains(it.Owner)), it => Assert.NotNull(it.English));
-        Assert.Equal("Samling", demo.Marked("sagatun", "Samling"));
+        Assert.Equal("Samling", demo.MarkTitleIfExample("sagatun", "Samling"));
     }
 
     [Theory]

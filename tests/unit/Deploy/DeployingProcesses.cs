@@ -59,7 +59,7 @@ public partial class DeployingProcesses
     public void gives_them_options_that_there_are() =>
         Assert.All(Process.All(), process =>
             Assert.All(process.Environment.Keys, it =>
-                Assert.Contains(it, OptionReader.All.Select(option => option.Variable).Concat(others))
+                Assert.Contains(it, OptionReader.AllOptions.Select(option => option.Variable).Concat(others))
             )
         );
 
@@ -67,7 +67,7 @@ public partial class DeployingProcesses
     public void gives_them_values_that_make_sense() =>
         Assert.All(
             from process in Process.All()
-            from option in OptionReader.All
+            from option in OptionReader.AllOptions
             where process.Environment.TryGetValue(option.Variable, out var text) && text.Length > 0
             select (Option: option, Text: process.Environment[option.Variable]),
             it => it.Option.Parse(it.Text, it.Option.Variable)

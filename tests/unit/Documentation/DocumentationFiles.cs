@@ -71,7 +71,7 @@ public partial class DocumentationFiles
             Directory.GetFiles(Path.Combine(Repository.Root, "deploy"), "*.sh").Select(File.ReadAllText)
         );
         var options = OptionReader
-            .All.SelectMany(it => new[] { it.Switch, it.Variable })
+            .AllOptions.SelectMany(it => new[] { it.Switch, it.Variable })
             .ToHashSet(StringComparer.Ordinal);
 
         Assert.Empty(
@@ -107,7 +107,7 @@ public partial class DocumentationFiles
     {
         var text = "# Updates\r\n\r\n[Files](files.md)"u8.ToArray();
 
-        var manual = Manual.Read([@"docs/api\updates.md", @"docs/api\files.md"], _ => new MemoryStream(text));
+        var manual = Manual.RenderPages([@"docs/api\updates.md", @"docs/api\files.md"], _ => new MemoryStream(text));
 
         var page = manual["docs/api/updates.md"];
         Assert.Equal(("/docs/manual/api/updates", "Updates"), (page.Address, page.Title));
@@ -117,7 +117,7 @@ public partial class DocumentationFiles
     /// <summary>A released migration never changes, so its comments name pages by their old paths.</summary>
     private static bool IsMovedSinceMigration(string file, string reference) =>
         Path.GetExtension(file) == ".sql"
-        && MovedPages.Find($"/docs/manual/{reference["docs/".Length..].Split('.')[0]}") is not null;
+        && MovedPages.FindNewAddress($"/docs/manual/{reference["docs/".Length..].Split('.')[0]}") is not null;
 
     /// <param name="folder">The folder that the link is relative to.</param>
     /// <param name="link">A path, a heading, or both.</param>

@@ -12,7 +12,7 @@ public class TheOperatorsCommands
     {
         var command = Lines("docs/privacy/erasure.md").Single(it => it.StartsWith("VACUUM", StringComparison.Ordinal));
 
-        Assert.Equal($"VACUUM (FULL) {string.Join(", ", ErasedTables.All)};", command);
+        Assert.Equal($"VACUUM (FULL) {string.Join(", ", PostgresErasurePurger.ErasableTables)};", command);
     }
 
     [Fact]

@@ -79,7 +79,7 @@ public partial class TheTypesDocument
             .Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
 
         static string WhoClears(string type) =>
-            WaitingApiRules.ClearedByPeople.Contains(type) ? " Only a person can clear it." : "";
+            WaitingApiRules.TypesOnlyPeopleCanClear.Contains(type) ? " Only a person can clear it." : "";
     }
 
     private static IEnumerable<string> Metrics()

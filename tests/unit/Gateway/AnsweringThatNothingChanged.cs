@@ -47,8 +47,8 @@ public class AnsweringThatNothingChanged
         ModificationDate read = new(second.AddSeconds(0.1), second.AddSeconds(readAfter));
         ModificationDate later = new(second.AddSeconds(0.9), second.AddHours(1));
 
-        Assert.Equal(isTrusted, read.Matches(read.Header));
-        Assert.Equal(isTrusted, later.Matches(read.Header));
+        Assert.Equal(isTrusted, read.MatchesIfModifiedSince(read.Header));
+        Assert.Equal(isTrusted, later.MatchesIfModifiedSince(read.Header));
         Assert.Equal(isTrusted ? DateTimeOffset.MaxValue : second.AddSeconds(2), read.Expires);
     }
 

@@ -145,7 +145,7 @@ public class CheckingTheShapeOfABody
     [Fact]
     public void reads_no_id_of_a_row_after_fifty_errors()
     {
-        var (_, id, problem) = RegistrationRequest.Read(Element($$"""{ {{FiftyUnknown}}, "externalId": 1 }"""));
+        var (_, id, problem) = RegistrationRequest.ParseListItem(Element($$"""{ {{FiftyUnknown}}, "externalId": 1 }"""));
 
         Assert.Equal((null, 50), (id, problem!.Errors!.Count));
     }
@@ -163,9 +163,9 @@ public class CheckingTheShapeOfABody
 
     private static Problem? Update(string json) => Of(typeof(UpdateRequest), json);
 
-    private static Problem? Patch(string json) => BodyValidator.Of(Element(json), typeof(UpdatePatch));
+    private static Problem? Patch(string json) => BodyValidator.Validate(Element(json), typeof(UpdatePatch));
 
-    private static Problem? Of(Type type, string json) => BodyValidator.Of(Element(json), type);
+    private static Problem? Of(Type type, string json) => BodyValidator.Validate(Element(json), type);
 
     private static (int Status, string Code) Brief(Problem? problem) => (problem!.Status, problem.Code);
 

@@ -18,7 +18,7 @@ public class ChoosingARepresentation
     [InlineData("", nameof(ContentCoding.Identity))]
     [InlineData("brotli", nameof(ContentCoding.Identity))]
     public void packs_only_what_the_caller_unpacks(string accept, string coding) =>
-        Assert.Equal(Enum.Parse<ContentCoding>(coding), ContentCodings.Choose(accept));
+        Assert.Equal(Enum.Parse<ContentCoding>(coding), ContentCodings.Negotiate(accept));
 
     [Theory]
     [InlineData("application/json", true)]
@@ -32,7 +32,7 @@ public class ChoosingARepresentation
     {
         var request = new DefaultHttpContext().Request;
         request.Headers.Accept = accept;
-        Assert.Equal(takes, ContentNegotiationMiddleware.TakesJson(request));
+        Assert.Equal(takes, ContentNegotiationMiddleware.AcceptsJson(request));
     }
 
     [Theory]
@@ -43,7 +43,7 @@ public class ChoosingARepresentation
     [InlineData("/v1/centres/a%2fb", false)]
     [InlineData("/v1/centres\\kbt", false)]
     public void has_one_address_for_each_thing(string path, bool plain) =>
-        Assert.Equal(plain, CanonicalUrlMiddleware.IsPlain(path));
+        Assert.Equal(plain, CanonicalUrlMiddleware.IsCanonicalPath(path));
 
     [Theory]
     [InlineData("/v1/centres/kbt", true)]
@@ -51,5 +51,5 @@ public class ChoosingARepresentation
     [InlineData("/V1/centres/kbt", false)]
     [InlineData("/v1/Centres/kbt", false)]
     public void takes_words_as_they_are_written_and_leaves_ids_alone(string path, bool isAsWritten) =>
-        Assert.Equal(isAsWritten, PathCaseMiddleware.IsAsWritten(RoutePatternFactory.Parse("/v1/centres/{id}"), path));
+        Assert.Equal(isAsWritten, PathCaseMiddleware.MatchesRouteCase(RoutePatternFactory.Parse("/v1/centres/{id}"), path));
 }

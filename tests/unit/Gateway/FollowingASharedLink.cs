@@ -24,7 +24,7 @@ public class FollowingASharedLink
     [InlineData("?q=utm_source&from=2027-01-01T00:00:00%2B01:00", "?q=utm_source&from=2027-01-01T00:00:00%2B01:00")]
     [InlineData("?", "?")]
     public void leaves_what_the_link_asks_for(string query, string kept) =>
-        Assert.Equal(kept, TrackingParameters.Without(query));
+        Assert.Equal(kept, TrackingParameters.RemoveFromQuery(query));
 
     [Theory]
     [InlineData("GET", "/feeds/all.rss?lang=nn")]
@@ -38,7 +38,7 @@ public class FollowingASharedLink
         http.Request.QueryString = new("?lang=nn&fbclid=1");
         var sent = http.Features.GetRequiredFeature<IHttpRequestFeature>();
         sent.RawTarget = "/feeds/all.rss?lang=nn&fbclid=1";
-        TrackingParameters.Remove(http.Request);
+        TrackingParameters.RemoveFromRequest(http.Request);
         Assert.Equal((seen, seen), (http.Request.Path + http.Request.QueryString, sent.RawTarget));
     }
 }

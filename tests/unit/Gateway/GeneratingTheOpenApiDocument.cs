@@ -12,8 +12,8 @@ public class GeneratingTheOpenApiDocument
     public async Task concurrent_callers_share_one_generation()
     {
         DocumentEndpoint endpoint = new(generator);
-        var first = endpoint.Read(CancellationToken.None);
-        var second = endpoint.Read(CancellationToken.None);
+        var first = endpoint.GetParsedDocument(CancellationToken.None);
+        var second = endpoint.GetParsedDocument(CancellationToken.None);
 
         generator.Pause.SetResult();
         await Task.WhenAll(first, second);
@@ -26,12 +26,12 @@ public class GeneratingTheOpenApiDocument
     {
         DocumentEndpoint endpoint = new(generator);
         using CancellationTokenSource request = new();
-        var abandoned = endpoint.Read(request.Token);
+        var abandoned = endpoint.GetParsedDocument(request.Token);
         await request.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => abandoned);
 
         generator.Pause.SetResult();
-        await endpoint.Read(CancellationToken.None);
+        await endpoint.GetParsedDocument(CancellationToken.None);
 
         Assert.Equal(1, generator.Calls);
     }
@@ -41,11 +41,11 @@ public class GeneratingTheOpenApiDocument
     {
         DocumentEndpoint endpoint = new(generator);
         generator.Pause.SetException(new IOException());
-        await Assert.ThrowsAsync<IOException>(() => endpoint.Read(CancellationToken.None));
+        await Assert.ThrowsAsync<IOException>(() => endpoint.GetParsedDocument(CancellationToken.None));
 
         generator.Pause = new();
         generator.Pause.SetResult();
-        var document = await endpoint.Read(CancellationToken.None);
+        var document = await endpoint.GetParsedDocument(CancellationToken.None);
 
         Assert.Equal("Example", document.GetProperty("info").GetProperty("title").GetString());
     }

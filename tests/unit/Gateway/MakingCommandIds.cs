@@ -29,45 +29,45 @@ public class MakingCommandIds
         var first = mine with { Person = isPersonal ? new PersonId("per-aaaaaaaa") : null };
         var successor = first with { Key = others.Key, FirstKey = first.Key };
 
-        var before = CommandIds.Of(first, "POST", "/", "k", permission);
-        Assert.Equal(isShared, before == CommandIds.Of(successor, "POST", "/", "k", permission));
+        var before = CommandIds.Create(first, "POST", "/", "k", permission);
+        Assert.Equal(isShared, before == CommandIds.Create(successor, "POST", "/", "k", permission));
     }
 
     [Fact]
     public void gives_the_same_for_the_same() =>
-        Assert.Equal(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(mine, "POST", "/v1/updates", "k"));
+        Assert.Equal(CommandIds.Create(mine, "POST", "/v1/updates", "k"), CommandIds.Create(mine, "POST", "/v1/updates", "k"));
 
     [Fact]
     public void keeps_credentials_apart() =>
         Assert.NotEqual(
-            CommandIds.Of(mine, "POST", "/v1/updates", "k"),
-            CommandIds.Of(others, "POST", "/v1/updates", "k")
+            CommandIds.Create(mine, "POST", "/v1/updates", "k"),
+            CommandIds.Create(others, "POST", "/v1/updates", "k")
         );
 
     [Fact]
     public void keeps_methods_apart() =>
         Assert.NotEqual(
-            CommandIds.Of(mine, "POST", "/v1/updates", "k"),
-            CommandIds.Of(mine, "PUT", "/v1/updates", "k")
+            CommandIds.Create(mine, "POST", "/v1/updates", "k"),
+            CommandIds.Create(mine, "PUT", "/v1/updates", "k")
         );
 
     [Fact]
     public void keeps_addresses_apart() =>
-        Assert.NotEqual(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(mine, "POST", "/v1/keys", "k"));
+        Assert.NotEqual(CommandIds.Create(mine, "POST", "/v1/updates", "k"), CommandIds.Create(mine, "POST", "/v1/keys", "k"));
 
     [Fact]
     public void never_repeats_without_a_key() =>
         Assert.NotEqual(
-            CommandIds.Of(mine, "POST", "/v1/updates", null),
-            CommandIds.Of(mine, "POST", "/v1/updates", null)
+            CommandIds.Create(mine, "POST", "/v1/updates", null),
+            CommandIds.Create(mine, "POST", "/v1/updates", null)
         );
 
     [Fact]
     public void makes_ids_of_the_right_shape()
     {
-        Assert.True(UpdateId.TryFrom(CommandIds.Made("upd", "a command"), out _));
-        Assert.True(PersonId.TryFrom(CommandIds.Made("per", "a command"), out _));
-        Assert.True(KeyId.TryFrom(CommandIds.Made("key", "a command"), out _));
+        Assert.True(UpdateId.TryFrom(CommandIds.DeriveResourceId("upd", "a command"), out _));
+        Assert.True(PersonId.TryFrom(CommandIds.DeriveResourceId("per", "a command"), out _));
+        Assert.True(KeyId.TryFrom(CommandIds.DeriveResourceId("key", "a command"), out _));
     }
 
     [Theory]
@@ -84,9 +84,9 @@ public class MakingCommandIds
     public void tells_bodies_apart(string one, string other) => Assert.NotEqual(Fingerprint(one), Fingerprint(other));
 
     private static string Fingerprint(string json) =>
-        CommandIds.Fingerprint(
+        CommandIds.FingerprintRequest(
             "POST",
             "/v1/updates",
-            CanonicalJson.Of(JsonElement.Parse(Encoding.UTF8.GetBytes(json)))
+            CanonicalJson.Serialise(JsonElement.Parse(Encoding.UTF8.GetBytes(json)))
         );
 }

@@ -127,7 +127,7 @@ public class NoticingAWrongProxy
     private Task Handle(HttpContext http, string publicAddress = $"https://{Site}")
     {
         ForwardedHeadersOptions options = new();
-        Api.Gateway.Believe(options, trustedProxies);
+        Api.Gateway.TrustProxies(options, trustedProxies);
         ProxyHeadersMiddleware middleware = new(
             _ => Task.CompletedTask,
             new(publicAddress),

@@ -22,7 +22,7 @@ public class ShowingAProblemToPeople
     [InlineData("GET", "text/html;q=0, */*", false)]
     [InlineData("GET", ";;;", false)]
     public void is_for_browsers_that_open_a_page(string method, string? accept, bool isWanted) =>
-        Assert.Equal(isWanted, ErrorPage.IsWantedBy(Request(method, accept, null, "")));
+        Assert.Equal(isWanted, ErrorPage.IsPreferredBy(Request(method, accept, null, "")));
 
     [Theory]
     [InlineData(null, "", "nb")]

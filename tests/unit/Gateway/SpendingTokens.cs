@@ -35,17 +35,17 @@ public class SpendingTokens
     public void takes_what_a_request_costs_and_says_how_long_the_rest_takes()
     {
         using var buckets = Of(60);
-        Assert.Equal((0, 50), (buckets.Take(_one, 10, out var left), left));
-        Assert.Equal((0, 10), (buckets.Take(_one, 40, out left), left));
-        Assert.Equal((15, 10), (buckets.Take(_one, 25, out left), left));
-        Assert.Equal((0, 0), (buckets.Take(_one, 10, out left), left));
+        Assert.Equal((0, 50), (buckets.TakeTokens(_one, 10, out var left), left));
+        Assert.Equal((0, 10), (buckets.TakeTokens(_one, 40, out left), left));
+        Assert.Equal((15, 10), (buckets.TakeTokens(_one, 25, out left), left));
+        Assert.Equal((0, 0), (buckets.TakeTokens(_one, 10, out left), left));
     }
 
     [Fact]
     public void lets_nobody_ask_in_vain_for_what_costs_more_than_there_can_be()
     {
         using var buckets = Of(60);
-        Assert.Equal((0, 60), (buckets.Take(_one, 1000, out _), buckets.Take(_one, 1000, out _)));
+        Assert.Equal((0, 60), (buckets.TakeTokens(_one, 1000, out _), buckets.TakeTokens(_one, 1000, out _)));
     }
 
     [Fact]
@@ -61,17 +61,17 @@ public class SpendingTokens
         while (buckets.Count > 0)
         {
             await Task.Delay(20);
-            buckets.Tend();
+            buckets.RefillAndPrune();
         }
     }
 
     [Fact]
-    public void has_none_where_there_is_no_limit() => Assert.Null(TokenBuckets.Of("read", 0, TestClock.Provider));
+    public void has_none_where_there_is_no_limit() => Assert.Null(TokenBuckets.CreateIfLimited("read", 0, TestClock.Provider));
 
     /// <summary>Nothing comes back by itself.</summary>
-    private static TokenBuckets Of(int perMinute) => TokenBuckets.Of("read", perMinute, new Idle())!;
+    private static TokenBuckets Of(int perMinute) => TokenBuckets.CreateIfLimited("read", perMinute, new Idle())!;
 
-    private static int Take(TokenBuckets buckets, ClientKey spender) => buckets.Take(new DefaultHttpContext(), spender);
+    private static int Take(TokenBuckets buckets, ClientKey spender) => buckets.TakeTokens(new DefaultHttpContext(), spender);
 
     /// <summary>A clock whose timers never tick.</summary>
     private sealed class Idle : TimeProvider

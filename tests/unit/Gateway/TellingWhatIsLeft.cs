@@ -10,7 +10,7 @@ public class TellingWhatIsLeft
     public void states_the_policy_and_the_rest()
     {
         var headers = new HeaderDictionary();
-        new RateLimitFields("read", 600).Write(headers, 590, 0);
+        new RateLimitHeaders("read", 600).Write(headers, 590, 0);
         Assert.Equal("\"read\";q=600;w=60", headers["RateLimit-Policy"]);
         Assert.Equal("\"read\";r=590;t=1", headers["RateLimit"]);
     }
@@ -18,11 +18,11 @@ public class TellingWhatIsLeft
     [Fact]
     public void says_when_there_is_enough_again()
     {
-        var fields = new RateLimitFields("read", 6);
+        var fields = new RateLimitHeaders("read", 6);
         var headers = new HeaderDictionary();
-        fields.Write(headers, 2, fields.SecondsTo(3));
+        fields.Write(headers, 2, fields.SecondsUntilAvailable(3));
         Assert.Equal("\"read\";r=2;t=30", headers["RateLimit"]);
-        Assert.Equal((10, 1), (fields.SecondsTo(1), new RateLimitFields("read", 60_000).SecondsTo(1)));
+        Assert.Equal((10, 1), (fields.SecondsUntilAvailable(1), new RateLimitHeaders("read", 60_000).SecondsUntilAvailable(1)));
     }
 
     [Theory]
@@ -33,5 +33,5 @@ public class TellingWhatIsLeft
     [InlineData("2001:db8:0:1::1", "2001:db8:0:2::1", false)]
     [InlineData("10.0.0.1", "::1", false)]
     public void counts_by_address_or_its_network(string one, string other, bool same) =>
-        Assert.Equal(same, RateLimits.Of(IPAddress.Parse(one)) == RateLimits.Of(IPAddress.Parse(other)));
+        Assert.Equal(same, RateLimits.ClientKeyOf(IPAddress.Parse(one)) == RateLimits.ClientKeyOf(IPAddress.Parse(other)));
 }

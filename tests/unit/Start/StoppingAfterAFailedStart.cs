@@ -17,7 +17,7 @@ public class StoppingAfterAFailedStart
         using var host = builder.Build();
         var running = host.Services.GetRequiredService<RunningService>();
 
-        var error = await Assert.ThrowsAsync<IOException>(() => NetworkSilo.Serve(host));
+        var error = await Assert.ThrowsAsync<IOException>(() => NetworkSilo.StartAndWaitForShutdown(host));
 
         Assert.Equal("no folder", error.Message);
         Assert.True(running.IsStopped);

@@ -11,18 +11,18 @@ public class TheConfigurationDocument
         var file = Path.Combine(Repository.Root, "docs", "reference", "configuration.md");
         if (Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1")
         {
-            await File.WriteAllTextAsync(file, OptionsDocument.Markdown());
+            await File.WriteAllTextAsync(file, OptionsDocument.ToMarkdown());
         }
 
-        Assert.Equal(OptionsDocument.Markdown(), await File.ReadAllTextAsync(file));
+        Assert.Equal(OptionsDocument.ToMarkdown(), await File.ReadAllTextAsync(file));
     }
 
     [Fact]
     public void has_every_option_with_a_comment_and_a_name_of_its_own()
     {
-        var page = OptionsDocument.Markdown();
-        Assert.All(OptionReader.All, it => Assert.Contains($"| `{it.Name}` |", page, StringComparison.Ordinal));
+        var page = OptionsDocument.ToMarkdown();
+        Assert.All(OptionReader.AllOptions, it => Assert.Contains($"| `{it.Name}` |", page, StringComparison.Ordinal));
         Assert.DoesNotContain("|  |\n", page, StringComparison.Ordinal);
-        Assert.Equal(OptionReader.All.Length, OptionReader.All.Select(it => it.Variable).Distinct().Count());
+        Assert.Equal(OptionReader.AllOptions.Length, OptionReader.AllOptions.Select(it => it.Variable).Distinct().Count());
     }
 }

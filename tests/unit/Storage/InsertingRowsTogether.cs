@@ -21,12 +21,12 @@ public class InsertingRowsTogether
             one.Statement.Sql
         );
         Assert.Equal([new[] { "a", "b" }, new[] { "x", "y" }], one.Statement.Values.Cast<string[]>());
-        Assert.Equal((null, 2), (one.Item, one.Rows));
+        Assert.Equal((null, 2), (one.ItemIndex, one.ExpectedRows));
     }
 
     [Fact]
     public void says_whose_rows_they_are_if_they_are_one_requests() =>
-        Assert.Equal(1, Assert.Single(Together(Label(1, "a", "x"), Label(1, "a", "y"))).Item);
+        Assert.Equal(1, Assert.Single(Together(Label(1, "a", "x"), Label(1, "a", "y"))).ItemIndex);
 
     [Fact]
     public void leaves_a_value_out_that_has_been_empty_so_far()
@@ -50,7 +50,7 @@ public class InsertingRowsTogether
     {
         var together = Together(Count(1, "a"), Count(1, "b"), Count(2, "a"));
 
-        Assert.Equal([2, 1], together.Select(it => it.Rows));
+        Assert.Equal([2, 1], together.Select(it => it.ExpectedRows));
         Assert.Equal(["a", "b"], (string[])together[0].Statement.Values[0]!);
     }
 
@@ -64,7 +64,7 @@ public class InsertingRowsTogether
                 .ReadModelRows(new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon))
                 .Select(row => Of(1, row));
 
-        Assert.Equal([2, 2], Together([.. Joined("all"), .. Joined("centres/kbt")]).Select(it => it.Rows));
+        Assert.Equal([2, 2], Together([.. Joined("all"), .. Joined("centres/kbt")]).Select(it => it.ExpectedRows));
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public class InsertingRowsTogether
             Label(3, "c", "y")
         );
 
-        Assert.Equal([2, 1], together.Select(it => it.Rows));
+        Assert.Equal([2, 1], together.Select(it => it.ExpectedRows));
     }
 
     public static TheoryData<int, string> WhatMayConcernThem { get; } =
@@ -115,7 +115,7 @@ public class InsertingRowsTogether
         Assert.Equal(["tally", "label", "other"], together.Select(it => it.Statement.Sql.Split(' ')[2]));
     }
 
-    private static BatchStatement Of(int work, Statement statement) => BatchStatement.Of(work, statement, 1);
+    private static BatchStatement Of(int work, Statement statement) => BatchStatement.ForEventRow(work, statement, 1);
 
     private static BatchStatement Label(int work, string thing, string value) =>
         Of(work, Statement.Of($"INSERT INTO label (thing, value) VALUES ({thing}, {value})"));
@@ -128,5 +128,5 @@ public class InsertingRowsTogether
             )
         );
 
-    private BatchStatement[] Together(params BatchStatement[] statements) => [.. _inserts.Rows(statements)];
+    private BatchStatement[] Together(params BatchStatement[] statements) => [.. _inserts.StatementsForRows(statements)];
 }

@@ -12,7 +12,7 @@ public class NoticingAFullDisk
     [InlineData(10, 266, false)]
     public void tells_it_from_a_broken_one(int code, int extended, bool isFull) =>
         Assert.Equal(
-            isFull ? Fault.Full : Fault.Unavailable,
+            isFull ? DatabaseFault.Full : DatabaseFault.Unavailable,
             SqliteDialect.ToFault(new SqliteException("disk I/O error", code, extended))
         );
 }

@@ -15,17 +15,17 @@ public class SizingThePools
     public void fits_a_single_server(int available, bool isBehindPooler, int? chosen, int reads, int writes) =>
         Assert.Equal(
             new(reads, writes),
-            PoolSizes.Within(new(available, isBehindPooler, RunningSilos: 0), isAlone: true, chosen)
+            PoolSizes.FitToLimits(new(available, isBehindPooler, RunningSilos: 0), isAlone: true, chosen)
         );
 
     [Fact]
     public void leaves_room_for_three_silos_and_a_backup() => Assert.All(Enumerable.Range(18, 200), available =>
         {
-            var sizes = PoolSizes.Within(
+            var sizes = PoolSizes.FitToLimits(
                 new(available, IsBehindPooler: false, RunningSilos: 0),
                 isAlone: false,
                 chosenReads: null
             );
-            Assert.InRange((3 * (sizes.Reads + sizes.Writes + 1)) + 3, 0, available);
+            Assert.InRange((3 * (sizes.ReadConnections + sizes.WriteConnections + 1)) + 3, 0, available);
         });
 }

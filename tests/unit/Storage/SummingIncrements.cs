@@ -34,9 +34,9 @@ public class SummingIncrements
             from row in new FeedDefinition().ReadModelRows(
                 new(recorded.Feed, recorded.Change, Feed.Empty, Feed.Empty, recorded.Version, joined.At)
             )
-            select BatchStatement.Of(recorded.Version, row, position: 1);
+            select BatchStatement.ForEventRow(recorded.Version, row, position: 1);
         return Increments
-            .Summed([.. statements])
+            .MergeByRow([.. statements])
             .Select(it => it.Statement)
             .Where(it => it.Sql.Contains("feed_row", StringComparison.Ordinal))
             .Select(it => string.Join(' ', it.Values.Take(3)));

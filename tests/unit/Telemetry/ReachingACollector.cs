@@ -18,7 +18,7 @@ public class ReachingACollector
     {
         OtlpExporterOptions exporter = new() { Endpoint = new(endpoint) };
 
-        NetworkTelemetry.To(exporter, new() { Grpc = grpc }, "v1/traces");
+        NetworkTelemetry.ConfigureExporter(exporter, new() { UsesGrpc = grpc }, "v1/traces");
 
         Assert.Equal(protocol, exporter.Protocol);
         Assert.Equal(new Uri(endpoint), exporter.Endpoint);
@@ -29,7 +29,7 @@ public class ReachingACollector
     {
         OtlpExporterOptions exporter = new();
 
-        NetworkTelemetry.To(exporter, new() { Endpoint = new("http://collector:4318") }, "v1/traces");
+        NetworkTelemetry.ConfigureExporter(exporter, new() { CollectorUrl = new("http://collector:4318") }, "v1/traces");
 
         Assert.InRange(exporter.TimeoutMilliseconds, 1, 3_000);
     }

@@ -33,7 +33,7 @@ public class StoppingWithACollector
         ConcurrentQueue<string> accepted = [];
         await using var collector = await Start(accepted);
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.AddNetworkTelemetry(new() { Endpoint = new(collector.Urls.Single()) });
+        builder.AddNetworkTelemetry(new() { CollectorUrl = new(collector.Urls.Single()) });
         using var host = builder.Build();
         await host.StartAsync();
         host.Services.GetRequiredService<ILoggerFactory>()

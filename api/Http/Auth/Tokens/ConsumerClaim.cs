@@ -13,20 +13,20 @@ internal static class ConsumerClaim
     private const string Authority = "iso6523-actorid-upis";
 
     /// <summary>The organisation number, nine digits; null if there is none.</summary>
-    public static string? NumberIn(JsonWebToken token)
+    public static string? OrganisationNumberIn(JsonWebToken token)
     {
         if (!token.TryGetPayloadValue<JsonElement>("consumer", out var consumer))
         {
             return null;
         }
 
-        var identifier = Named(consumer, "identifier") ?? consumer;
-        if (Text(identifier, "authority") != Authority)
+        var identifier = FindSingleProperty(consumer, "identifier") ?? consumer;
+        if (StringPropertyOf(identifier, "authority") != Authority)
         {
             return null;
         }
 
-        if (Text(identifier, "id")?.Split(':') is not ["0192" or "9908", { Length: 9 } number])
+        if (StringPropertyOf(identifier, "id")?.Split(':') is not ["0192" or "9908", { Length: 9 } number])
         {
             return null;
         }
@@ -34,11 +34,11 @@ internal static class ConsumerClaim
         return number.All(char.IsAsciiDigit) ? number : null;
     }
 
-    private static string? Text(JsonElement from, string name) =>
-        Named(from, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
+    private static string? StringPropertyOf(JsonElement from, string name) =>
+        FindSingleProperty(from, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
 
     /// <summary>The field with this name; null if there is none, or more than one.</summary>
-    private static JsonElement? Named(JsonElement from, string name) =>
+    private static JsonElement? FindSingleProperty(JsonElement from, string name) =>
         from.ValueKind == JsonValueKind.Object
         && from.EnumerateObject().Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).ToArray()
             is [var only]

@@ -48,17 +48,17 @@ internal sealed record Issuer
         );
 
     /// <summary>The first error in the configuration; null if it is valid.</summary>
-    internal string? Fault() =>
+    internal string? FindConfigurationError() =>
         this switch
         {
             _ when !Ids.IdShape.IsSlug(Name) => "needs a name of a-z, 0-9 and hyphens",
-            _ when !IsSafe(Address) => "needs an issuer: an https address, as it stands in iss",
-            { Metadata: { } metadata } when !IsSafe(metadata.OriginalString) => "has metadata that is no https address",
+            _ when !IsHttpsOrLoopback(Address) => "needs an issuer: an https address, as it stands in iss",
+            { Metadata: { } metadata } when !IsHttpsOrLoopback(metadata.OriginalString) => "has metadata that is no https address",
             { About: IssuerKind.Persons, Audience: not { Length: > 0 } } =>
                 "needs an audience, so that tokens for others are not taken",
             { About: IssuerKind.Persons, ScopePrefix: not null } => "has a scopePrefix, which is for organisations",
             { Acr: { } levels }
-                when About == IssuerKind.Organisations || levels.IsDefaultOrEmpty || !levels.All(IsLevel) =>
+                when About == IssuerKind.Organisations || levels.IsDefaultOrEmpty || !levels.All(IsValidAssuranceLevel) =>
                 "has an acr that is no list of levels, or is for organisations",
             { About: IssuerKind.Organisations, ScopePrefix: not { Length: > 0 } } =>
                 "needs a scopePrefix, as in prefix:read",
@@ -66,11 +66,11 @@ internal sealed record Issuer
         };
 
     /// <summary>True for a value that is allowed in a challenge.</summary>
-    private static bool IsLevel(string? level) =>
+    private static bool IsValidAssuranceLevel(string? level) =>
         level is { Length: > 0 } && level.All(it => it is > ' ' and <= '~' and not '"' and not '\\');
 
     /// <summary>True for https, and for http on this machine.</summary>
-    internal static bool IsSafe(string address) =>
+    internal static bool IsHttpsOrLoopback(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var uri)
         && (uri.Scheme == "https" || (uri.Scheme == "http" && uri.IsLoopback));
 }

@@ -25,23 +25,23 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
 
     /// <summary>The keys with this id, possibly none; null if the issuer is unreachable and the cached keys are too old.</summary>
     /// <param name="kid">The key id of the token; null if it has none.</param>
-    public async ValueTask<ImmutableArray<SecurityKey>?> Named(string? kid, CancellationToken cancellation)
+    public async ValueTask<ImmutableArray<SecurityKey>?> GetByKeyId(string? kid, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
-        if (now - held.Since > Fresh || Among(held, kid).IsEmpty)
+        if (now - held.Since > Fresh || FilterByKeyId(held, kid).IsEmpty)
         {
-            await AskAgain(now, cancellation);
+            await RefreshIfDue(now, cancellation);
         }
 
-        return now - held.Since > Stalest ? null : Among(held, kid);
+        return now - held.Since > Stalest ? null : FilterByKeyId(held, kid);
     }
 
     public void Dispose() => asking.Dispose();
 
-    private static ImmutableArray<SecurityKey> Among(Held held, string? kid) =>
+    private static ImmutableArray<SecurityKey> FilterByKeyId(Held held, string? kid) =>
         kid is null ? held.Keys : [.. held.Keys.Where(it => it.KeyId == kid)];
 
-    private async Task AskAgain(DateTimeOffset now, CancellationToken cancellation)
+    private async Task RefreshIfDue(DateTimeOffset now, CancellationToken cancellation)
     {
         await asking.WaitAsync(cancellation);
         try
@@ -54,7 +54,7 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
             attempted = now;
             using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             ending.CancelAfter(timeout);
-            held = new(await Download(ending.Token), now);
+            held = new(await DownloadKeys(ending.Token), now);
         }
         catch (Exception e)
             when (e
@@ -75,7 +75,7 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
         }
     }
 
-    private async Task<ImmutableArray<SecurityKey>> Download(CancellationToken cancellation)
+    private async Task<ImmutableArray<SecurityKey>> DownloadKeys(CancellationToken cancellation)
     {
         using var metadata = JsonDocument.Parse(await http.GetByteArrayAsync(issuer.MetadataAddress, cancellation));
         var name = metadata.RootElement.GetProperty("issuer").GetString();
@@ -87,22 +87,22 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
         }
 
         var address = metadata.RootElement.GetProperty("jwks_uri").GetString() ?? "";
-        if (!Issuer.IsSafe(address))
+        if (!Issuer.IsHttpsOrLoopback(address))
         {
             throw new InvalidOperationException($"its keys are at no https address: '{address}'");
         }
 
         var set = JsonWebKeySet.Create(await http.GetStringAsync(new Uri(address), cancellation));
-        return [.. set.Keys.Where(IsForSigning).SelectMany(AsKeys)];
+        return [.. set.Keys.Where(IsAsymmetricSigningKey).SelectMany(ToSecurityKeys)];
     }
 
     /// <summary>Accepts only asymmetric keys. With a symmetric one, an attacker could use a public key as the secret.</summary>
-    private static bool IsForSigning(JsonWebKey key) =>
+    private static bool IsAsymmetricSigningKey(JsonWebKey key) =>
         key.Kty is JsonWebAlgorithmsKeyTypes.RSA or JsonWebAlgorithmsKeyTypes.EllipticCurve
         && key.Use is null or "sig"
         && !key.HasPrivateKey;
 
-    private static IList<SecurityKey> AsKeys(JsonWebKey key)
+    private static IList<SecurityKey> ToSecurityKeys(JsonWebKey key)
     {
         JsonWebKeySet one = new();
         one.Keys.Add(key);

@@ -12,7 +12,7 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
     private const string Reading = "read";
     private const string Writing = "write";
 
-    public static Problem NotLinked { get; } =
+    public static Problem TokenNotLinkedToPerson { get; } =
         new(
             403,
             "auth.not_linked",
@@ -33,22 +33,22 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
             "The token has no scope for this installation. Ask the operator to grant your organisation one at the issuer."
         );
 
-    public static Problem NotActingFor => Explanations.Problem("auth.not_acting_there");
+    public static Problem NotActingForOrganisation => Explanations.ProblemFor("auth.not_acting_there");
 
     /// <summary>Returns the caller, or the problem.</summary>
     /// <param name="presented">The claims of the token.</param>
     /// <param name="actingFor">The organisation in <c>Acting-For</c>, if any.</param>
     /// <param name="cancellation">Cancels the lookup.</param>
-    public Task<(Caller? Caller, Problem? Problem)> Acting(
+    public Task<(Caller? Caller, Problem? Problem)> ResolveCaller(
         TokenClaims presented,
         OrganisationId? actingFor,
         CancellationToken cancellation
     ) =>
         presented.Issuer.About == IssuerKind.Persons
-            ? Person(presented, actingFor, cancellation)
-            : Organisation(presented, actingFor, cancellation);
+            ? ResolvePersonCaller(presented, actingFor, cancellation)
+            : ResolveOrganisationCaller(presented, actingFor, cancellation);
 
-    private async Task<(Caller? Caller, Problem? Problem)> Person(
+    private async Task<(Caller? Caller, Problem? Problem)> ResolvePersonCaller(
         TokenClaims presented,
         OrganisationId? actingFor,
         CancellationToken cancellation
@@ -56,12 +56,12 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
     {
         if (await grains.PersonQueries.Linked(presented.Identity, cancellation) is not { } link)
         {
-            return (null, NotLinked);
+            return (null, TokenNotLinkedToPerson);
         }
 
         if (actingFor is { } chosen && !link.CountsFor(chosen))
         {
-            return (null, NotActingFor);
+            return (null, NotActingForOrganisation);
         }
 
         var outcome = await grains.Person(link.Person).ActingFor(link.Organisation ?? actingFor, cancellation);
@@ -70,13 +70,13 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
             return (null, outcome.Refusal.ToProblem());
         }
 
-        var credential = presented.Credential(outcome.Value.Organisation, link.Credential);
+        var credential = presented.DeriveKeyId(outcome.Value.Organisation, link.Credential);
         Caller caller = new(link.Person, outcome.Value.Organisation, outcome.Value.Role, Scopes: [], credential);
         var access = await grains.Person(link.Person).AccessTo(outcome.Value.Organisation, cancellation);
         return (caller with { Generation = access.Generation }, null);
     }
 
-    private async Task<(Caller? Caller, Problem? Problem)> Organisation(
+    private async Task<(Caller? Caller, Problem? Problem)> ResolveOrganisationCaller(
         TokenClaims presented,
         OrganisationId? actingFor,
         CancellationToken cancellation
@@ -87,7 +87,7 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
             .Where(it => it.Length == 2 && it[0] == presented.Issuer.ScopePrefix)
             .Select(it => it[1])
             .ToArray();
-        ImmutableArray<string> permissions = [.. ours.Where(operations.PermissionsOf(Role.Editor).Contains)];
+        ImmutableArray<string> permissions = [.. ours.Where(operations.GrantablePermissionsFor(Role.Editor).Contains)];
         var mayWrite = ours.Contains(Writing) || !permissions.IsEmpty;
         if (!mayWrite && !ours.Contains(Reading))
         {
@@ -101,12 +101,12 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
 
         if (actingFor is { } chosen && chosen != organisation)
         {
-            return (null, NotActingFor);
+            return (null, NotActingForOrganisation);
         }
 
         var role = mayWrite ? Role.Editor : Role.Reader;
         var scopes = ours.Contains(Writing) ? [] : permissions;
-        Caller caller = new(Person: null, organisation, role, scopes, presented.Credential(organisation));
+        Caller caller = new(Person: null, organisation, role, scopes, presented.DeriveKeyId(organisation));
         return (caller, null);
     }
 }

@@ -23,7 +23,7 @@ internal sealed record TokenClaims(Issuer Issuer, string Subject, IReadOnlyList<
     /// </summary>
     /// <param name="organisation">The organisation that the caller acts for.</param>
     /// <param name="linked">Of a person's identity, so that nothing stored depends on the subject; null for programs of an organisation.</param>
-    public KeyId Credential(OrganisationId organisation, string? linked = null) =>
+    public KeyId DeriveKeyId(OrganisationId organisation, string? linked = null) =>
         new($"key-{HashOf($"{linked ?? Identity}\n{organisation}")[..40]}");
 
     /// <summary>Omits the subject.</summary>

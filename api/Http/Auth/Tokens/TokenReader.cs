@@ -65,7 +65,7 @@ internal sealed class TokenReader(
         StringComparer.Ordinal
     );
 
-    public static Problem Invalid { get; } =
+    public static Problem InvalidToken { get; } =
         new(
             401,
             "auth.invalid_token",
@@ -73,10 +73,10 @@ internal sealed class TokenReader(
                 + "the response says why. Get a new one from its issuer, with this installation as the audience."
         )
         {
-            Challenge = Challenges.Rejected,
+            Challenge = AuthenticationChallenges.Rejected,
         };
 
-    public static Problem Unreachable { get; } =
+    public static Problem IssuerUnreachable { get; } =
         new(
             503,
             "auth.issuer_unreachable",
@@ -87,54 +87,54 @@ internal sealed class TokenReader(
         };
 
     /// <summary>True for the format of signed tokens: three parts, separated by dots.</summary>
-    public static bool IsToken(string text) => text.Count(it => it == '.') == 2;
+    public static bool HasJwtFormat(string text) => text.Count(it => it == '.') == 2;
 
     /// <summary>Returns the claims, or the problem with the token.</summary>
-    public async ValueTask<(TokenClaims? Presented, Problem? Problem)> Read(string text, CancellationToken cancellation)
+    public async ValueTask<(TokenClaims? Presented, Problem? Problem)> Validate(string text, CancellationToken cancellation)
     {
         if (!TryParse(text, out var token) || !known.TryGetValue(token.Issuer, out var from))
         {
-            return (null, Because("it is malformed, or its issuer is not trusted here"));
+            return (null, InvalidTokenWithReason("it is malformed, or its issuer is not trusted here"));
         }
 
         if (!algorithms.Contains(token.Alg, StringComparer.Ordinal))
         {
-            return (null, Because("it is not signed with a key pair"));
+            return (null, InvalidTokenWithReason("it is not signed with a key pair"));
         }
 
-        if (await from.Keys.Named(token.Kid is { Length: > 0 } kid ? kid : null, cancellation) is not { } keys)
+        if (await from.Keys.GetByKeyId(token.Kid is { Length: > 0 } kid ? kid : null, cancellation) is not { } keys)
         {
-            return (null, Unreachable);
+            return (null, IssuerUnreachable);
         }
 
         if (keys.IsEmpty)
         {
-            return (null, Because("its issuer does not have the signing key"));
+            return (null, InvalidTokenWithReason("its issuer does not have the signing key"));
         }
 
-        var result = await handler.ValidateTokenAsync(token, Rules(from.Issuer, keys));
+        var result = await handler.ValidateTokenAsync(token, ValidationParametersFor(from.Issuer, keys));
         if (!result.IsValid)
         {
-            return (null, Because(Reason(result.Exception)));
+            return (null, InvalidTokenWithReason(DescribeFailure(result.Exception)));
         }
 
-        if (from.Issuer.Acr is { } levels && !HasLevel(token, levels))
+        if (from.Issuer.Acr is { } levels && !HasAssuranceLevel(token, levels))
         {
-            var problem = Because($"acr must be {string.Join(" or ", levels)}, so sign in at that level");
-            return (null, problem with { Challenge = Challenges.SignInAt(levels) });
+            var problem = InvalidTokenWithReason($"acr must be {string.Join(" or ", levels)}, so sign in at that level");
+            return (null, problem with { Challenge = AuthenticationChallenges.StepUpChallenge(levels) });
         }
 
         var isPerson = from.Issuer.About == IssuerKind.Persons;
-        var subject = isPerson ? token.Subject : ConsumerClaim.NumberIn(token);
+        var subject = isPerson ? token.Subject : ConsumerClaim.OrganisationNumberIn(token);
         if (subject is not { Length: > 0 and <= 255 })
         {
-            return (null, Because(isPerson ? "sub is missing" : "consumer is not a Norwegian organisation number"));
+            return (null, InvalidTokenWithReason(isPerson ? "sub is missing" : "consumer is not a Norwegian organisation number"));
         }
 
-        return (new(from.Issuer, subject, Scopes(token)), null);
+        return (new(from.Issuer, subject, ScopesOf(token)), null);
     }
 
-    private static bool HasLevel(JsonWebToken token, ImmutableArray<string> levels) =>
+    private static bool HasAssuranceLevel(JsonWebToken token, ImmutableArray<string> levels) =>
         token.TryGetPayloadValue<string>("acr", out var level) && levels.Contains(level, StringComparer.Ordinal);
 
     public void Dispose()
@@ -145,14 +145,14 @@ internal sealed class TokenReader(
         }
     }
 
-    private TokenValidationParameters Rules(Issuer issuer, ImmutableArray<SecurityKey> keys) =>
+    private TokenValidationParameters ValidationParametersFor(Issuer issuer, ImmutableArray<SecurityKey> keys) =>
         new()
         {
             ValidIssuer = issuer.Address,
             IssuerSigningKeys = keys,
             ValidAlgorithms = algorithms,
             TypeValidator = (type, _, _) => IsAccessToken(type) ? type : throw new SecurityTokenInvalidTypeException(),
-            AudienceValidator = (audiences, _, _) => IsForUs(issuer, [.. audiences.Where(it => it != NoAudience)]),
+            AudienceValidator = (audiences, _, _) => HasExpectedAudience(issuer, [.. audiences.Where(it => it != NoAudience)]),
             RequireExpirationTime = true,
             RequireSignedTokens = true,
             LifetimeValidator = (from, until, _, _) =>
@@ -165,7 +165,7 @@ internal sealed class TokenReader(
     private static bool IsAccessToken(string? type) =>
         string.IsNullOrEmpty(type) || types.Contains(type, StringComparer.OrdinalIgnoreCase);
 
-    private static bool IsForUs(Issuer issuer, string[] audiences) =>
+    private static bool HasExpectedAudience(Issuer issuer, string[] audiences) =>
         issuer.Audience is { } ours
             ? audiences.Contains(ours, StringComparer.Ordinal)
                 || (issuer.About == IssuerKind.Organisations && audiences.Length == 0)
@@ -185,12 +185,12 @@ internal sealed class TokenReader(
         }
     }
 
-    private static string[] Scopes(JsonWebToken token) =>
+    private static string[] ScopesOf(JsonWebToken token) =>
         token.TryGetPayloadValue<string>("scope", out var scope)
             ? scope.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             : [];
 
-    private static string Reason(Exception failure) =>
+    private static string DescribeFailure(Exception failure) =>
         failure switch
         {
             SecurityTokenInvalidLifetimeException or SecurityTokenNoExpirationException =>
@@ -201,5 +201,5 @@ internal sealed class TokenReader(
             _ => "its signature is invalid",
         };
 
-    private static Problem Because(string reason) => Invalid with { Detail = $"The token is invalid: {reason}." };
+    private static Problem InvalidTokenWithReason(string reason) => InvalidToken with { Detail = $"The token is invalid: {reason}." };
 }

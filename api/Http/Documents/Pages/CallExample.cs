@@ -8,27 +8,27 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <summary>Shows one call of an operation, and the response to that call.</summary>
 internal sealed class CallExample(FieldTable fields, Examples examples)
 {
-    public string Of(Entry operation)
+    public string Render(Entry operation)
     {
         if (operation.IsWebhook)
         {
-            return $"<h3>Example delivery</h3>\n{Block("delivery", CurlCommand.TextOf(ExampleOf(operation.Bodies)!))}";
+            return $"<h3>Example delivery</h3>\n{RenderCodeBlock("delivery", CurlCommand.FormatBody(ExampleBodyOf(operation.Bodies)!))}";
         }
 
-        var call = examples.CallOf(operation.Name) ?? FromDescription(operation);
-        var content = Entry.ContentOf(operation.Described.GetProperty("responses").GetProperty($"{call.Status}"));
-        var response = (call.Response ?? ExampleOf(content), content) switch
+        var call = examples.RecordedCallFor(operation.Name) ?? BuildCallFromSchema(operation);
+        var content = Entry.MediaTypesOf(operation.Described.GetProperty("responses").GetProperty($"{call.Status}"));
+        var response = (call.Response ?? ExampleBodyOf(content), content) switch
         {
-            ({ } body, _) => Block("response", CurlCommand.TextOf(body)),
+            ({ } body, _) => RenderCodeBlock("response", CurlCommand.FormatBody(body)),
             (_, []) => "<p>The response has no body.</p>\n",
             _ =>
-                $"<p>The response is a file: {Layout.Marked(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
+                $"<p>The response is a file: {DocsLayout.RenderInlineCode(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
         };
-        return $"<h3>Example request</h3>\n{Block("request", CurlCommand.Of(operation, call))}<h3>Response {call.Status}</h3>\n{response}";
+        return $"<h3>Example request</h3>\n{RenderCodeBlock("request", CurlCommand.Build(operation, call))}<h3>Response {call.Status}</h3>\n{response}";
     }
 
     /// <summary>A call for what cannot be recorded, such as a stream, which never ends.</summary>
-    private RecordedCall FromDescription(Entry operation)
+    private RecordedCall BuildCallFromSchema(Entry operation)
     {
         var path = operation.Path;
         QueryString query = new();
@@ -40,12 +40,12 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
                 case "path":
                     path = path.Replace(
                         $"{{{name}}}",
-                        Uri.EscapeDataString(ValueOf(parameter)),
+                        Uri.EscapeDataString(ExampleValueOf(parameter)),
                         StringComparison.Ordinal
                     );
                     break;
                 case "query":
-                    query = query.Add(name, ValueOf(parameter));
+                    query = query.Add(name, ExampleValueOf(parameter));
                     break;
             }
         }
@@ -54,12 +54,12 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
         return new(
             $"{path}{query}",
             int.Parse(status, CultureInfo.InvariantCulture),
-            ExampleOf(operation.Bodies),
+            ExampleBodyOf(operation.Bodies),
             Response: null
         );
     }
 
-    private static string ValueOf(JsonElement parameter)
+    private static string ExampleValueOf(JsonElement parameter)
     {
         if (parameter.TryGetProperty("example", out var example))
         {
@@ -72,7 +72,7 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
             : "centres";
     }
 
-    private JsonNode? ExampleOf(IReadOnlyList<JsonProperty> content)
+    private JsonNode? ExampleBodyOf(IReadOnlyList<JsonProperty> content)
     {
         if (content is not [{ Value: var media }, ..])
         {
@@ -86,12 +86,12 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
 
         return
             media.TryGetProperty("schema", out var schema)
-            && fields.Resolve(schema).TryGetProperty("examples", out var list)
+            && fields.ResolveReference(schema).TryGetProperty("examples", out var list)
             ? list[0].Deserialize<JsonNode>()
             : null;
     }
 
     /// <summary>A long block scrolls, so the keyboard has to reach it.</summary>
-    private static string Block(string kind, string text) =>
+    private static string RenderCodeBlock(string kind, string text) =>
         $"<pre class=\"{kind}\" tabindex=\"0\"><code>{WebUtility.HtmlEncode(text)}</code></pre>\n";
 }

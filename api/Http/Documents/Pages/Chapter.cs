@@ -21,7 +21,7 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
 
     /// <summary>The media types that it accepts, each with its schema; none if it takes no body.</summary>
     public IReadOnlyList<JsonProperty> Bodies =>
-        Described.TryGetProperty("requestBody", out var body) ? ContentOf(body) : [];
+        Described.TryGetProperty("requestBody", out var body) ? MediaTypesOf(body) : [];
 
     /// <summary>The media types of its successful responses, which all have the same; none if they have no body.</summary>
     public IReadOnlyList<JsonProperty> SuccessContent =>
@@ -29,15 +29,15 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
             .GetProperty("responses")
             .EnumerateObject()
             .Where(it => it.Name[0] == '2')
-            .Select(it => ContentOf(it.Value))
+            .Select(it => MediaTypesOf(it.Value))
             .FirstOrDefault(it => it.Count > 0, []);
 
     /// <summary>All media types of a body have the schema of the first; null if that has none.</summary>
-    public static JsonElement? SchemaOf(IReadOnlyList<JsonProperty> content) =>
+    public static JsonElement? SchemaOfFirstMediaType(IReadOnlyList<JsonProperty> content) =>
         content is [var first, ..] && first.Value.TryGetProperty("schema", out var schema) ? schema : null;
 
     /// <summary>The media types of a request body or a response.</summary>
-    public static IReadOnlyList<JsonProperty> ContentOf(JsonElement message) =>
+    public static IReadOnlyList<JsonProperty> MediaTypesOf(JsonElement message) =>
         message.TryGetProperty("content", out var content) ? [.. content.EnumerateObject()] : [];
 }
 
@@ -51,7 +51,7 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
     public string Address => $"/docs/{Name.ToLowerInvariant().Replace(' ', '-')}";
 
     /// <summary>The chapter with only those operations that have all the words, in any letter case.</summary>
-    public Chapter Matching(IReadOnlyList<string> words)
+    public Chapter FilterByWords(IReadOnlyList<string> words)
     {
         var matching =
             from entry in Entries
@@ -61,10 +61,10 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
         return this with { Entries = [.. matching] };
     }
 
-    public static IReadOnlyList<Chapter> All(JsonElement document)
+    public static IReadOnlyList<Chapter> ReadAll(JsonElement document)
     {
-        var entries = In(document.GetProperty("paths"), isWebhook: false)
-            .Concat(In(document.GetProperty("webhooks"), isWebhook: true))
+        var entries = EntriesIn(document.GetProperty("paths"), isWebhook: false)
+            .Concat(EntriesIn(document.GetProperty("webhooks"), isWebhook: true))
             .ToLookup(it => it.Described.GetProperty("tags")[0].GetString()!, StringComparer.Ordinal);
         return
         [
@@ -77,7 +77,7 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
         ];
     }
 
-    private static IEnumerable<Entry> In(JsonElement paths, bool isWebhook) =>
+    private static IEnumerable<Entry> EntriesIn(JsonElement paths, bool isWebhook) =>
         from path in paths.EnumerateObject()
         from operation in path.Value.EnumerateObject()
         select new Entry(operation.Name.ToUpperInvariant(), path.Name, operation.Value, isWebhook);

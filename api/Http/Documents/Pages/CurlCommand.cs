@@ -13,20 +13,20 @@ internal static class CurlCommand
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    public static string Of(Entry operation, RecordedCall call)
+    public static string Build(Entry operation, RecordedCall call)
     {
         var method = operation.Method == "GET" ? "" : $"-X {operation.Method} ";
         var escapedPath = new Uri($"http://localhost{call.Path}").PathAndQuery;
-        string[] parts = [$"curl {method}\"$api{escapedPath}\"", .. Headers(operation, call), .. Body(operation, call)];
+        string[] parts = [$"curl {method}\"$api{escapedPath}\"", .. HeaderArguments(operation, call), .. BodyArguments(operation, call)];
         return string.Join(" \\\n  ", parts);
     }
 
     /// <summary>JSON with line breaks. An example in another format is a string, and stays as it is.</summary>
-    public static string TextOf(JsonNode body) => body is JsonValue ? body.ToString() : body.ToJsonString(indented);
+    public static string FormatBody(JsonNode body) => body is JsonValue ? body.ToString() : body.ToJsonString(indented);
 
-    private static IEnumerable<string> Headers(Entry operation, RecordedCall call)
+    private static IEnumerable<string> HeaderArguments(Entry operation, RecordedCall call)
     {
-        if (NeedsKey(operation) || call.WithKey)
+        if (RequiresCredential(operation) || call.WithKey)
         {
             yield return "-H \"Authorization: Bearer $key\"";
         }
@@ -42,27 +42,27 @@ internal static class CurlCommand
         }
     }
 
-    private static IEnumerable<string> Body(Entry operation, RecordedCall call)
+    private static IEnumerable<string> BodyArguments(Entry operation, RecordedCall call)
     {
         var mediaType = operation.Bodies.Select(it => it.Name).FirstOrDefault();
         return (mediaType, call.Body) switch
         {
             (null, _) or ("application/json", null) => [],
             ("application/x-www-form-urlencoded", JsonObject form) => form.Select(it =>
-                $"--data-urlencode {Quote($"{it.Key}={it.Value}")}"
+                $"--data-urlencode {QuoteForShell($"{it.Key}={it.Value}")}"
             ),
-            (_, JsonObject json) => [$"--json {Quote(TextOf(json).ReplaceLineEndings("\n  "))}"],
+            (_, JsonObject json) => [$"--json {QuoteForShell(FormatBody(json).ReplaceLineEndings("\n  "))}"],
             _ => [$"-H 'Content-Type: {mediaType}'", "--data-binary @file"],
         };
     }
 
     /// <summary>In OpenAPI, an empty requirement means that a caller needs no credential.</summary>
-    private static bool NeedsKey(Entry operation) =>
+    private static bool RequiresCredential(Entry operation) =>
         operation.Described.TryGetProperty("security", out var requirements)
         && requirements.GetArrayLength() > 0
         && requirements.EnumerateArray().All(it => it.GetPropertyCount() > 0);
 
     private static bool IsNamed(JsonElement parameter, string name) => parameter.GetProperty("name").ValueEquals(name);
 
-    private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+    private static string QuoteForShell(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 }

@@ -14,20 +14,20 @@ internal static class DocsEndpoints
     {
         foreach (var address in new[] { "/docs", "/docs/{page}", "/docs/start/{guide}", "/docs/manual/{**page}" })
         {
-            routes.MapMethods(address, ["GET", "HEAD"], Show).ExcludeFromDescription();
+            routes.MapMethods(address, ["GET", "HEAD"], ServePage).ExcludeFromDescription();
         }
     }
 
-    private static async Task Show(HttpContext http, DocumentationPages library)
+    private static async Task ServePage(HttpContext http, DocumentationPages library)
     {
-        if (MovedPages.Find(http.Request.Path.Value!) is { } address)
+        if (MovedPages.FindNewAddress(http.Request.Path.Value!) is { } address)
         {
             http.Response.Redirect(address, permanent: true);
             return;
         }
 
         if (
-            await library.Find(http.Request.Path.Value!, http.Request.Query["q"].ToString(), http.RequestAborted)
+            await library.FindPageByPath(http.Request.Path.Value!, http.Request.Query["q"].ToString(), http.RequestAborted)
             is not { } page
         )
         {
@@ -35,7 +35,7 @@ internal static class DocsEndpoints
             return;
         }
 
-        SecurityHeaders.WriteForPage(http);
+        SecurityHeaders.WriteForDocsPage(http);
         await page.Serve(http, "public, no-cache");
     }
 }

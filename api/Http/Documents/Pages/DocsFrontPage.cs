@@ -22,19 +22,19 @@ internal static class DocsFrontPage
         """;
 
     /// <summary>The page with those operations that have every word of the filter.</summary>
-    public static string Of(IReadOnlyList<Chapter> chapters, IReadOnlyList<MainJob> jobs, string filter)
+    public static string Render(IReadOnlyList<Chapter> chapters, IReadOnlyList<MainJob> jobs, string filter)
     {
         var words = filter
             .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Distinct()
             .ToArray();
-        var found = chapters.Select(it => it.Matching(words)).Where(it => it.Entries.Count > 0).ToArray();
+        var found = chapters.Select(it => it.FilterByWords(words)).Where(it => it.Entries.Count > 0).ToArray();
         var total = chapters.Sum(it => it.Entries.Count);
         var count = words.Length == 0 ? $"All {total}" : $"{found.Sum(it => it.Entries.Count)} of {total}";
         StringBuilder page = new(Introduction);
         if (words.Length == 0)
         {
-            ListJobs(page, jobs, chapters);
+            AppendJobs(page, jobs, chapters);
         }
 
         page.Append(
@@ -58,14 +58,14 @@ internal static class DocsFrontPage
             page.Append(CultureInfo.InvariantCulture, $"<h3 class=\"group\">{WebUtility.HtmlEncode(group.Key)}</h3>\n");
             foreach (var chapter in group)
             {
-                ListOperations(page, chapter);
+                AppendOperations(page, chapter);
             }
         }
 
         return page.ToString();
     }
 
-    private static void ListJobs(StringBuilder page, IReadOnlyList<MainJob> jobs, IReadOnlyList<Chapter> chapters)
+    private static void AppendJobs(StringBuilder page, IReadOnlyList<MainJob> jobs, IReadOnlyList<Chapter> chapters)
     {
         page.Append("<h2 id=\"main-jobs\">The main jobs</h2>\n");
         foreach (var job in jobs)
@@ -75,7 +75,7 @@ internal static class DocsFrontPage
                 from chapter in chapters
                 from entry in chapter.Entries
                 where entry.Name == operation.Name
-                select ListItem(chapter, entry);
+                select RenderListItem(chapter, entry);
             page.Append(
                 CultureInfo.InvariantCulture,
                 $"""
@@ -86,19 +86,19 @@ internal static class DocsFrontPage
         }
     }
 
-    private static string ListItem(Chapter chapter, Entry entry) =>
-        $"<li><a href=\"{chapter.Address}#{entry.Name}\">{ReferencePage.Line(entry)}</a> <span>{Layout.Marked(entry.Summary)}</span></li>\n";
+    private static string RenderListItem(Chapter chapter, Entry entry) =>
+        $"<li><a href=\"{chapter.Address}#{entry.Name}\">{ReferencePage.RenderMethodAndPath(entry)}</a> <span>{DocsLayout.RenderInlineCode(entry.Summary)}</span></li>\n";
 
-    private static void ListOperations(StringBuilder page, Chapter chapter)
+    private static void AppendOperations(StringBuilder page, Chapter chapter)
     {
         page.Append(
             CultureInfo.InvariantCulture,
             $"<h4><a href=\"{chapter.Address}\">{WebUtility.HtmlEncode(chapter.Name)}</a></h4>\n"
         );
-        page.Append(CultureInfo.InvariantCulture, $"<p>{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n");
+        page.Append(CultureInfo.InvariantCulture, $"<p>{DocsLayout.RenderInlineCode(chapter.Says)}</p>\n<ul class=\"operations\">\n");
         foreach (var entry in chapter.Entries)
         {
-            page.Append(ListItem(chapter, entry));
+            page.Append(RenderListItem(chapter, entry));
         }
 
         page.Append("</ul>\n");

@@ -24,66 +24,66 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
         "Contributors",
     ];
 
-    private readonly SharedResult<Rendered> rendering = new();
+    private readonly SharedComputation<Rendered> rendering = new();
 
     /// <summary>The page at a path; null if there is none. The filter applies to the front page's list of operations.</summary>
-    public async ValueTask<Representation?> Find(string address, string filter, CancellationToken cancellation)
+    public async ValueTask<Representation?> FindPageByPath(string address, string filter, CancellationToken cancellation)
     {
-        var rendered = await rendering.Get(Render, cancellation);
+        var rendered = await rendering.GetOrCompute(RenderAllPages, cancellation);
         return address == FrontPage && filter.Length > 0
-            ? Front(rendered.Chapters, filter)
+            ? RenderFrontPage(rendered.Chapters, filter)
             : rendered.Pages.GetValueOrDefault(address);
     }
 
-    private async Task<Rendered> Render()
+    private async Task<Rendered> RenderAllPages()
     {
-        var document = await description.Read(CancellationToken.None);
-        var chapters = Chapter.All(document);
+        var document = await description.GetParsedDocument(CancellationToken.None);
+        var chapters = Chapter.ReadAll(document);
         Dictionary<string, Representation> pages = new(StringComparer.Ordinal)
         {
-            [FrontPage] = Front(chapters, filter: ""),
-            ["/docs/style.css"] = Of(Resource("style.css"), "text/css; charset=utf-8"),
+            [FrontPage] = RenderFrontPage(chapters, filter: ""),
+            ["/docs/style.css"] = ToRepresentation(ReadEmbeddedResource("style.css"), "text/css; charset=utf-8"),
         };
         OperationLinks links = new(chapters);
         MenuGroup[] manualMenu =
         [
-            .. readers.Select(it => (it, Manual.PagesFor(it).Select(page => (page.Address, page.Title)).ToArray())),
+            .. readers.Select(it => (it, Manual.PagesUnderHeading(it).Select(page => (page.Address, page.Title)).ToArray())),
         ];
-        foreach (var (address, title, html) in Manual.Pages.Values)
+        foreach (var (address, title, html) in Manual.PagesByFileName.Values)
         {
-            pages[address] = Page(address, title, $"<div class=\"guide\">{links.AddTo(html)}</div>", manualMenu);
+            pages[address] = RenderPage(address, title, $"<div class=\"guide\">{links.LinkRequestsInHtml(html)}</div>", manualMenu);
         }
 
         ReferenceObjects objects = new(document, chapters);
         FieldTable fields = new(document, objects);
-        CommonPage common = new(chapters, fields);
-        pages[CommonPage.Address] = Page(CommonPage.Address, CommonPage.Title, common.Html(), MenuOf(chapters));
+        SharedHeadersAndErrorsPage common = new(chapters, fields);
+        pages[SharedHeadersAndErrorsPage.Address] = RenderPage(SharedHeadersAndErrorsPage.Address, SharedHeadersAndErrorsPage.Title, common.Render(), MenuOf(chapters));
 
         ReferencePage reference = new(fields, objects, common, examples);
         foreach (var chapter in chapters)
         {
-            pages[chapter.Address] = Page(chapter.Address, chapter.Name, reference.Of(chapter), MenuOf(chapters));
+            pages[chapter.Address] = RenderPage(chapter.Address, chapter.Name, reference.Render(chapter), MenuOf(chapters));
         }
 
         return new(chapters, pages.ToFrozenDictionary(StringComparer.Ordinal));
     }
 
-    private Representation Front(IReadOnlyList<Chapter> chapters, string filter) =>
-        Page(FrontPage, "Recovery network API", DocsFrontPage.Of(chapters, texts.Jobs, filter), MenuOf(chapters));
+    private Representation RenderFrontPage(IReadOnlyList<Chapter> chapters, string filter) =>
+        RenderPage(FrontPage, "Recovery network API", DocsFrontPage.Render(chapters, texts.Jobs, filter), MenuOf(chapters));
 
     private static MenuGroup[] MenuOf(IReadOnlyList<Chapter> chapters) =>
         [.. chapters.GroupBy(it => it.Group, it => (it.Address, it.Name)).Select(it => (it.Key, it.ToArray()))];
 
-    private static Representation Page(string address, string title, string main, MenuGroup[] menu) =>
-        Of(Layout.Page(title, main, address, [Layout.MainLinks, .. menu]), "text/html; charset=utf-8");
+    private static Representation RenderPage(string address, string title, string main, MenuGroup[] menu) =>
+        ToRepresentation(DocsLayout.RenderPage(title, main, address, [DocsLayout.FirstMenuGroup, .. menu]), "text/html; charset=utf-8");
 
-    private static Representation Of(string text, string mediaType)
+    private static Representation ToRepresentation(string text, string mediaType)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
         return new(bytes, mediaType, EntityTag.Of(bytes), CompressionLevel.Optimal);
     }
 
-    private static string Resource(string name)
+    private static string ReadEmbeddedResource(string name)
     {
         using StreamReader reader = new(typeof(DocumentationPages).Assembly.GetManifestResourceStream(name)!);
         return reader.ReadToEnd();

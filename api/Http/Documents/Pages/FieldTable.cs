@@ -18,7 +18,7 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
     ];
 
     /// <summary>Resolves a reference; any other schema is returned unchanged.</summary>
-    public JsonElement Resolve(JsonElement json) =>
+    public JsonElement ResolveReference(JsonElement json) =>
         json.TryGetProperty("$ref", out var reference)
             ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
             : json;
@@ -26,12 +26,12 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
     public static bool IsRequired(JsonElement parameter) =>
         parameter.TryGetProperty("required", out var required) && required.GetBoolean();
 
-    public string OfParameters(IEnumerable<JsonElement> parameters)
+    public string RenderParameters(IEnumerable<JsonElement> parameters)
     {
         StringBuilder rows = new();
         foreach (var json in parameters)
         {
-            Row(
+            AppendRow(
                 rows,
                 json.GetProperty("name").GetString()!,
                 json.GetProperty("in").GetString()!,
@@ -41,13 +41,13 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
             );
         }
 
-        return Table(rows);
+        return RenderTable(rows);
     }
 
     /// <summary>The fields of an object, with links to the objects within it; empty if the schema is not an object.</summary>
-    public string OfSchema(JsonElement schema)
+    public string RenderSchema(JsonElement schema)
     {
-        var plain = Plain(schema);
+        var plain = UnwrapSchema(schema);
         if (!plain.TryGetProperty("properties", out var properties))
         {
             return "";
@@ -59,15 +59,15 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         StringBuilder rows = new();
         foreach (var member in properties.EnumerateObject().OrderByDescending(it => needed.Contains(it.Name)))
         {
-            Row(rows, member.Name, place: null, needed.Contains(member.Name), member.Value, member.Value);
+            AppendRow(rows, member.Name, place: null, needed.Contains(member.Name), member.Value, member.Value);
         }
 
-        return Table(rows);
+        return RenderTable(rows);
     }
 
-    private static string Table(StringBuilder rows) => $"<table class=\"fields\">\n{rows}</table>\n";
+    private static string RenderTable(StringBuilder rows) => $"<table class=\"fields\">\n{rows}</table>\n";
 
-    private void Row(
+    private void AppendRow(
         StringBuilder rows,
         string name,
         string? place,
@@ -76,26 +76,26 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         JsonElement described
     )
     {
-        var text = DescriptionOf(described) ?? DescriptionOf(Plain(schema)) ?? "";
+        var text = DescriptionOf(described) ?? DescriptionOf(UnwrapSchema(schema)) ?? "";
         rows.Append(
             CultureInfo.InvariantCulture,
-            $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{TypeOf(schema)}</td><td>{Layout.Marked(text)}{Limits(schema)}</td></tr>\n"
+            $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{DescribeType(schema)}</td><td>{DocsLayout.RenderInlineCode(text)}{DescribeLimits(schema)}</td></tr>\n"
         );
     }
 
     public static string? DescriptionOf(JsonElement element) =>
         element.TryGetProperty("description", out var description) ? description.GetString() : null;
 
-    private string TypeOf(JsonElement schema)
+    private string DescribeType(JsonElement schema)
     {
-        if (ItemsOf(schema) is { } items)
+        if (ItemSchemaOf(schema) is { } items)
         {
-            return $"list of {TypeOf(items)}";
+            return $"list of {DescribeType(items)}";
         }
 
-        var plain = Plain(schema);
-        var basicType = plain.TryGetProperty("type", out var types) ? TypeNames(types) : "anything";
-        var type = objects.LinkTo(schema) ?? basicType;
+        var plain = UnwrapSchema(schema);
+        var basicType = plain.TryGetProperty("type", out var types) ? JoinTypeNames(types) : "anything";
+        var type = objects.RenderLinkToObject(schema) ?? basicType;
         var format =
             plain.TryGetProperty("format", out var form) && form.GetString() is "date" or "date-time"
                 ? $", {form}"
@@ -103,14 +103,14 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         return $"{type}{(schema.TryGetProperty("oneOf", out _) ? " or null" : "")}{format}";
     }
 
-    private static string TypeNames(JsonElement types) =>
+    private static string JoinTypeNames(JsonElement types) =>
         types.ValueKind == JsonValueKind.Array
             ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).OrderBy(it => it == "null"))
             : types.GetString()!;
 
-    private string Limits(JsonElement schema)
+    private string DescribeLimits(JsonElement schema)
     {
-        var plain = Plain(ItemsOf(schema) ?? schema);
+        var plain = UnwrapSchema(ItemSchemaOf(schema) ?? schema);
         var phrases = limits
             .Where(limit =>
                 plain.TryGetProperty(limit.Rule, out var value) && !(limit.Rule == "minLength" && value.GetInt32() == 0)
@@ -121,7 +121,7 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
                     : string.Format(CultureInfo.InvariantCulture, limit.Says, plain.GetProperty(limit.Rule))
             )
             .ToList();
-        if (Plain(schema).TryGetProperty("maxItems", out var mostItems))
+        if (UnwrapSchema(schema).TryGetProperty("maxItems", out var mostItems))
         {
             phrases.Add($"up to {mostItems} items");
         }
@@ -135,10 +135,10 @@ internal sealed class FieldTable(JsonElement document, ReferenceObjects objects)
         return phrases.Count == 0 ? "" : $"<small>{string.Join(", ", phrases)}</small>";
     }
 
-    private JsonElement? ItemsOf(JsonElement schema) =>
-        Plain(schema).TryGetProperty("items", out var items) ? items : null;
+    private JsonElement? ItemSchemaOf(JsonElement schema) =>
+        UnwrapSchema(schema).TryGetProperty("items", out var items) ? items : null;
 
     /// <summary>The schema without null, and without references.</summary>
-    private JsonElement Plain(JsonElement schema) =>
-        schema.TryGetProperty("oneOf", out var one) ? Resolve(one.EnumerateArray().Last()) : Resolve(schema);
+    private JsonElement UnwrapSchema(JsonElement schema) =>
+        schema.TryGetProperty("oneOf", out var one) ? ResolveReference(one.EnumerateArray().Last()) : ResolveReference(schema);
 }

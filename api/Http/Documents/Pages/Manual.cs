@@ -24,24 +24,24 @@ internal static partial class Manual
         .Build();
 
     private static readonly Lazy<SortedDictionary<string, ManualPage>> embedded = new(() =>
-        Read(typeof(Manual).Assembly.GetManifestResourceNames(), it =>
+        RenderPages(typeof(Manual).Assembly.GetManifestResourceNames(), it =>
             typeof(Manual).Assembly.GetManifestResourceStream(it)!
         )
     );
 
     /// <summary>All pages by the names of their files, such as <c>docs/api/updates.md</c>.</summary>
-    public static IReadOnlyDictionary<string, ManualPage> Pages => embedded.Value;
+    public static IReadOnlyDictionary<string, ManualPage> PagesByFileName => embedded.Value;
 
     /// <summary>The pages under one heading of the manual's contents, in their order.</summary>
-    public static IEnumerable<ManualPage> PagesFor(string readers) =>
-        from part in Pages["docs/README.md"].Html.Split("<h2")
+    public static IEnumerable<ManualPage> PagesUnderHeading(string readers) =>
+        from part in PagesByFileName["docs/README.md"].Html.Split("<h2")
         where part.Contains($">{readers}</h2>", StringComparison.Ordinal)
-        from Match item in ListedLink().Matches(part)
-        join page in Pages.Values on item.Groups["address"].Value equals page.Address
+        from Match item in ListedLinkPattern().Matches(part)
+        join page in PagesByFileName.Values on item.Groups["address"].Value equals page.Address
         select page;
 
     /// <summary>Renders those resources that are pages. A build on Windows has backslashes in their names.</summary>
-    public static SortedDictionary<string, ManualPage> Read(IEnumerable<string> resources, Func<string, Stream> open)
+    public static SortedDictionary<string, ManualPage> RenderPages(IEnumerable<string> resources, Func<string, Stream> open)
     {
         var resourceByFile = resources
             .Where(it => it.StartsWith(Folder, StringComparison.Ordinal))
@@ -54,24 +54,24 @@ internal static partial class Manual
             var text = reader.ReadToEnd().ReplaceLineEndings("\n");
             var document = Markdown.Parse(text, pipeline);
             foreach (
-                var link in document.Descendants<LinkInline>().Where(it => Relative().IsMatch(it.Url ?? "")).ToArray()
+                var link in document.Descendants<LinkInline>().Where(it => RelativeLinkPattern().IsMatch(it.Url ?? "")).ToArray()
             )
             {
-                Lead(link, file, files);
+                RewriteLink(link, file, files);
             }
 
-            pages[file] = new(AddressOf(file), Title().Match(text).Groups["title"].Value, document.ToHtml(pipeline));
+            pages[file] = new(PagePathOf(file), TitlePattern().Match(text).Groups["title"].Value, document.ToHtml(pipeline));
         }
 
         return pages;
     }
 
-    private static void Lead(LinkInline link, string from, HashSet<string> files)
+    private static void RewriteLink(LinkInline link, string from, HashSet<string> files)
     {
         Uri to = new(new Uri($"file:///{from}"), link.Url);
         if (files.Contains(to.AbsolutePath[1..]))
         {
-            link.Url = AddressOf(to.AbsolutePath[1..]) + to.Fragment;
+            link.Url = PagePathOf(to.AbsolutePath[1..]) + to.Fragment;
         }
         else
         {
@@ -80,16 +80,16 @@ internal static partial class Manual
     }
 
     /// <summary>A README has the address of its folder.</summary>
-    private static string AddressOf(string file) =>
+    private static string PagePathOf(string file) =>
         $"/docs/manual/{file[Folder.Length..^".md".Length]}".Replace("/README", "", StringComparison.Ordinal);
 
     [GeneratedRegex("""<li><a href="(?<address>[^"]+)">""")]
-    private static partial Regex ListedLink();
+    private static partial Regex ListedLinkPattern();
 
     /// <summary>Neither a complete URL nor a path of the server, nor a place on the same page.</summary>
     [GeneratedRegex(@"^(?![/#]|[a-z]+:)")]
-    private static partial Regex Relative();
+    private static partial Regex RelativeLinkPattern();
 
     [GeneratedRegex(@"^# (?<title>.+)$", RegexOptions.Multiline)]
-    private static partial Regex Title();
+    private static partial Regex TitlePattern();
 }

@@ -118,9 +118,9 @@ internal static partial class MovedPages
     };
 
     /// <summary>Today's address of a page that has moved; null for any other address.</summary>
-    public static string? Find(string address)
+    public static string? FindNewAddress(string address)
     {
-        var decision = DecisionAddress().Match(address);
+        var decision = DecisionAddressPattern().Match(address);
         if (!decision.Success)
         {
             return moved.GetValueOrDefault(address);
@@ -131,5 +131,5 @@ internal static partial class MovedPages
     }
 
     [GeneratedRegex("^/docs/manual/adr/0{0,3}(?<number>[0-9]{1,4})(-[a-z-]+)?$")]
-    private static partial Regex DecisionAddress();
+    private static partial Regex DecisionAddressPattern();
 }

@@ -9,15 +9,15 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     [
         .. from chapter in chapters
         from entry in chapter.Entries
-        select (entry.Method, Placeholder().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
+        select (entry.Method, PlaceholderPattern().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
     ];
 
-    public string AddTo(string html) => Request().Replace(html, Link);
+    public string LinkRequestsInHtml(string html) => RequestPattern().Replace(html, LinkRequestToOperation);
 
     /// <summary>A shortened path that fits several operations stays text.</summary>
-    private string Link(Match request)
+    private string LinkRequestToOperation(Match request)
     {
-        var path = Placeholder().Replace(request.Groups["path"].Value, "{}");
+        var path = PlaceholderPattern().Replace(request.Groups["path"].Value, "{}");
         var candidates = operations
             .Where(it =>
                 it.Method == request.Groups["method"].Value && it.Path.EndsWith(path, StringComparison.Ordinal)
@@ -27,8 +27,8 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     }
 
     [GeneratedRegex(@"<code>(?<method>GET|PUT|POST|PATCH|DELETE) …?(?<path>/[^?<\s]+)[^<\s]*</code>(?!</a>)")]
-    private static partial Regex Request();
+    private static partial Regex RequestPattern();
 
     [GeneratedRegex(@"\{\w+\}")]
-    private static partial Regex Placeholder();
+    private static partial Regex PlaceholderPattern();
 }

@@ -14,7 +14,7 @@ internal sealed class ReferenceObjects
         var uses =
             from chapter in chapters
             from entry in chapter.Entries
-            from name in UsedBy(entry)
+            from name in ObjectNamesUsedBy(entry)
             group chapter by name;
         homes = uses.ToDictionary(it => it.Key, MostFrequent);
     }
@@ -22,73 +22,73 @@ internal sealed class ReferenceObjects
     public static string AnchorOf(string name) => $"object-{name}";
 
     /// <summary>The objects that a chapter prints, by name.</summary>
-    public IEnumerable<(string Name, JsonElement Schema)> In(Chapter chapter) =>
+    public IEnumerable<(string Name, JsonElement Schema)> ObjectsPrintedIn(Chapter chapter) =>
         homes
             .Keys.Where(name => homes[name] == chapter)
             .Order(StringComparer.Ordinal)
             .Select(name => (name, schemas.GetProperty(name)));
 
     /// <summary>A link to the object that a schema refers to; null for any other schema.</summary>
-    public string? LinkTo(JsonElement schema) =>
-        NameOf(schema) is { } name && homes.TryGetValue(name, out var home)
+    public string? RenderLinkToObject(JsonElement schema) =>
+        ReferencedObjectName(schema) is { } name && homes.TryGetValue(name, out var home)
             ? $"<a href=\"{home.Address}#{AnchorOf(name)}\">{name}</a>"
             : null;
 
     private static Chapter MostFrequent(IEnumerable<Chapter> chapters) =>
         chapters.CountBy(it => it).MaxBy(it => it.Value).Key;
 
-    private static string? NameOf(JsonElement schema)
+    private static string? ReferencedObjectName(JsonElement schema)
     {
         if (schema.TryGetProperty("$ref", out var reference))
         {
             return reference.GetString()!.Split('/')[^1];
         }
 
-        return schema.TryGetProperty("oneOf", out var choices) ? NameOf(choices.EnumerateArray().Last()) : null;
+        return schema.TryGetProperty("oneOf", out var choices) ? ReferencedObjectName(choices.EnumerateArray().Last()) : null;
     }
 
     /// <summary>The request body itself does not count, because its operation prints its fields.</summary>
-    private HashSet<string> UsedBy(Entry entry)
+    private HashSet<string> ObjectNamesUsedBy(Entry entry)
     {
         HashSet<string> names = [];
-        if (Entry.SchemaOf(entry.Bodies) is { } body)
+        if (Entry.SchemaOfFirstMediaType(entry.Bodies) is { } body)
         {
-            CollectWithin(Resolve(body), names);
+            CollectNestedObjectNames(ResolveReference(body), names);
         }
 
-        if (Entry.SchemaOf(entry.SuccessContent) is { } response)
+        if (Entry.SchemaOfFirstMediaType(entry.SuccessContent) is { } response)
         {
-            Collect(response, names);
+            CollectObjectNames(response, names);
         }
 
         return names;
     }
 
-    private void Collect(JsonElement schema, HashSet<string> names)
+    private void CollectObjectNames(JsonElement schema, HashSet<string> names)
     {
-        var resolved = Resolve(schema);
-        var name = resolved.TryGetProperty("properties", out _) ? NameOf(schema) : null;
+        var resolved = ResolveReference(schema);
+        var name = resolved.TryGetProperty("properties", out _) ? ReferencedObjectName(schema) : null;
         if (name is null || names.Add(name))
         {
-            CollectWithin(resolved, names);
+            CollectNestedObjectNames(resolved, names);
         }
     }
 
-    private void CollectWithin(JsonElement schema, HashSet<string> names)
+    private void CollectNestedObjectNames(JsonElement schema, HashSet<string> names)
     {
         if (schema.TryGetProperty("items", out var items))
         {
-            Collect(items, names);
+            CollectObjectNames(items, names);
         }
 
         if (schema.TryGetProperty("properties", out var properties))
         {
             foreach (var property in properties.EnumerateObject())
             {
-                Collect(property.Value, names);
+                CollectObjectNames(property.Value, names);
             }
         }
     }
 
-    private JsonElement Resolve(JsonElement schema) => NameOf(schema) is { } name ? schemas.GetProperty(name) : schema;
+    private JsonElement ResolveReference(JsonElement schema) => ReferencedObjectName(schema) is { } name ? schemas.GetProperty(name) : schema;
 }

@@ -8,7 +8,7 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>The reference page for the operations of one tag.</summary>
-internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects, CommonPage common, Examples examples)
+internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects, SharedHeadersAndErrorsPage common, Examples examples)
 {
     private const string AboutExamples = """
         <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, and <code>$etag</code> the
@@ -20,52 +20,52 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
         .DisableHtml()
         .Build();
 
-    public string Of(Chapter chapter)
+    public string Render(Chapter chapter)
     {
         StringBuilder page = new();
         page.Append(
             CultureInfo.InvariantCulture,
-            $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n"
+            $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{DocsLayout.RenderInlineCode(chapter.Says)}</p>\n<ul class=\"operations\">\n"
         );
         foreach (var entry in chapter.Entries)
         {
             page.Append(
                 CultureInfo.InvariantCulture,
-                $"<li><a href=\"#{entry.Name}\">{Line(entry)}</a> <span>{Layout.Marked(entry.Summary)}</span></li>\n"
+                $"<li><a href=\"#{entry.Name}\">{RenderMethodAndPath(entry)}</a> <span>{DocsLayout.RenderInlineCode(entry.Summary)}</span></li>\n"
             );
         }
 
         page.Append("</ul>\n").Append(AboutExamples);
         foreach (var entry in chapter.Entries)
         {
-            Write(page, entry);
+            WriteOperation(page, entry);
         }
 
-        WriteObjects(page, chapter);
+        WriteObjectSchemas(page, chapter);
         return page.ToString();
     }
 
     /// <summary>Method and path, with line breaks allowed after each segment.</summary>
-    public static string Line(Entry entry) =>
+    public static string RenderMethodAndPath(Entry entry) =>
         $"<span class=\"method {entry.Method.ToLowerInvariant()}\">{(entry.IsWebhook ? "webhook" : entry.Method)}</span> <code>{WebUtility.HtmlEncode(entry.Path).Replace("/", "/<wbr>", StringComparison.Ordinal)}</code>";
 
-    private void Write(StringBuilder page, Entry operation)
+    private void WriteOperation(StringBuilder page, Entry operation)
     {
         var description = operation.Description.Split("\n\n", 2);
         page.Append(CultureInfo.InvariantCulture, $"<section id=\"{operation.Name}\">\n");
-        page.Append(CultureInfo.InvariantCulture, $"<h2><a href=\"#{operation.Name}\">{Line(operation)}</a></h2>\n");
+        page.Append(CultureInfo.InvariantCulture, $"<h2><a href=\"#{operation.Name}\">{RenderMethodAndPath(operation)}</a></h2>\n");
         page.Append(
             CultureInfo.InvariantCulture,
-            $"<div>\n<p><b>{Layout.Marked(operation.Summary)}</b> {Layout.Marked(description[0])}</p>\n"
+            $"<div>\n<p><b>{DocsLayout.RenderInlineCode(operation.Summary)}</b> {DocsLayout.RenderInlineCode(description[0])}</p>\n"
         );
         if (operation.Described.TryGetProperty("deprecated", out var deprecated) && deprecated.GetBoolean())
         {
             page.Append("<p class=\"deprecated\">Deprecated.</p>\n");
         }
 
-        WriteRequest(page, operation);
+        WriteRequestBodyAndParameters(page, operation);
         page.Append("</div>\n<div class=\"example\">\n")
-            .Append(new CallExample(members, examples).Of(operation))
+            .Append(new CallExample(members, examples).Render(operation))
             .Append("</div>\n<div>\n");
         if (description is [_, var rules])
         {
@@ -74,27 +74,27 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
                 .Append("</div>\n");
         }
 
-        WriteSuccesses(page, operation);
+        WriteSuccessResponses(page, operation);
         WriteProblems(page, operation);
         page.Append("</div>\n</section>\n");
     }
 
-    private void WriteRequest(StringBuilder page, Entry operation)
+    private void WriteRequestBodyAndParameters(StringBuilder page, Entry operation)
     {
         if (operation.Bodies.Count > 0)
         {
-            page.Append("<h3>Body</h3>\n").Append(MediaTypes(operation.Bodies));
+            page.Append("<h3>Body</h3>\n").Append(RenderMediaTypes(operation.Bodies));
         }
 
-        if (Entry.SchemaOf(operation.Bodies) is { } body)
+        if (Entry.SchemaOfFirstMediaType(operation.Bodies) is { } body)
         {
-            page.Append(members.OfSchema(body));
+            page.Append(members.RenderSchema(body));
         }
 
-        var isCommon = operation.Parameters.ToLookup(CommonPage.IsOptionalHeader);
+        var isCommon = operation.Parameters.ToLookup(SharedHeadersAndErrorsPage.IsOptionalHeader);
         if (isCommon.Contains(false))
         {
-            page.Append("<h3>Parameters</h3>\n").Append(members.OfParameters(isCommon[false]));
+            page.Append("<h3>Parameters</h3>\n").Append(members.RenderParameters(isCommon[false]));
         }
 
         if (isCommon.Contains(true))
@@ -104,19 +104,19 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
     }
 
     /// <summary>The body, and each status that is no problem document.</summary>
-    private void WriteSuccesses(StringBuilder page, Entry operation)
+    private void WriteSuccessResponses(StringBuilder page, Entry operation)
     {
-        if (Entry.SchemaOf(operation.SuccessContent) is { } schema && objects.LinkTo(schema) is { } link)
+        if (Entry.SchemaOfFirstMediaType(operation.SuccessContent) is { } schema && objects.RenderLinkToObject(schema) is { } link)
         {
             page.Append(CultureInfo.InvariantCulture, $"<p>Returns {link}.</p>\n");
         }
 
         var statuses =
             from status in operation.Described.GetProperty("responses").EnumerateObject()
-            let response = members.Resolve(status.Value)
-            where !IsProblem(status.Name, response)
-            select $"<p><b>{status.Name}</b> {Layout.Marked(FieldTable.DescriptionOf(response)!)}</p>\n";
-        page.Append(Layout.Folded("Statuses", string.Concat(statuses) + MediaTypes(operation.SuccessContent)));
+            let response = members.ResolveReference(status.Value)
+            where !IsProblemResponse(status.Name, response)
+            select $"<p><b>{status.Name}</b> {DocsLayout.RenderInlineCode(FieldTable.DescriptionOf(response)!)}</p>\n";
+        page.Append(DocsLayout.RenderCollapsible("Statuses", string.Concat(statuses) + RenderMediaTypes(operation.SuccessContent)));
     }
 
     /// <summary>The operation's own codes by status, and links to the groups of codes that it shares.</summary>
@@ -124,26 +124,26 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
     {
         var problems = ProblemsOf(operation).ToArray();
         var codes = problems.Select(it => it.Code).ToHashSet();
-        var shared = OperationErrors.Shared.Where(it => codes.IsSupersetOf(it.Codes)).ToArray();
+        var shared = OperationErrors.SharedCodeGroups.Where(it => codes.IsSupersetOf(it.Codes)).ToArray();
         var own = problems.ExceptBy(shared.SelectMany(it => it.Codes), it => it.Code);
         StringBuilder errors = new();
-        foreach (var status in own.GroupBy(it => it.Status, it => CommonPage.LinkToProblem(it.Code)))
+        foreach (var status in own.GroupBy(it => it.Status, it => SharedHeadersAndErrorsPage.LinkToProblem(it.Code)))
         {
             errors.Append(CultureInfo.InvariantCulture, $"<p><b>{status.Key}</b> {string.Join(", ", status)}</p>\n");
         }
 
         if (shared.Length > 0)
         {
-            var links = shared.Select(it => CommonPage.LinkToErrors(it.Requests));
+            var links = shared.Select(it => SharedHeadersAndErrorsPage.LinkToErrors(it.Requests));
             errors.Append("<p>Common errors: ").AppendJoin(", ", links).Append(".</p>\n");
         }
 
-        page.Append(Layout.Folded("Errors", errors.ToString()));
+        page.Append(DocsLayout.RenderCollapsible("Errors", errors.ToString()));
     }
 
-    private void WriteObjects(StringBuilder page, Chapter chapter)
+    private void WriteObjectSchemas(StringBuilder page, Chapter chapter)
     {
-        var printed = objects.In(chapter).ToArray();
+        var printed = objects.ObjectsPrintedIn(chapter).ToArray();
         if (printed.Length > 0)
         {
             page.Append("<h2 id=\"objects\">Objects</h2>\n");
@@ -155,8 +155,8 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
                 CultureInfo.InvariantCulture,
                 $"""
                 <div class="object"><h3 id="{ReferenceObjects.AnchorOf(name)}">{name}</h3>
-                <p>{Layout.Marked(FieldTable.DescriptionOf(schema) ?? "")}</p>
-                {members.OfSchema(schema)}</div>
+                <p>{DocsLayout.RenderInlineCode(FieldTable.DescriptionOf(schema) ?? "")}</p>
+                {members.RenderSchema(schema)}</div>
 
                 """
             );
@@ -165,19 +165,19 @@ internal sealed class ReferencePage(FieldTable members, ReferenceObjects objects
 
     private IEnumerable<(string Status, string Code)> ProblemsOf(Entry operation) =>
         from status in operation.Described.GetProperty("responses").EnumerateObject()
-        let response = members.Resolve(status.Value)
-        where IsProblem(status.Name, response)
+        let response = members.ResolveReference(status.Value)
+        where IsProblemResponse(status.Name, response)
         let content = response.GetProperty("content").GetProperty("application/problem+json")
         from code in content.GetProperty("examples").EnumerateObject()
         select (status.Name, code.Name);
 
-    private static bool IsProblem(string status, JsonElement response) =>
-        status[0] is '4' or '5' && Entry.ContentOf(response).Count > 0;
+    private static bool IsProblemResponse(string status, JsonElement response) =>
+        status[0] is '4' or '5' && Entry.MediaTypesOf(response).Count > 0;
 
     /// <summary>Plain JSON goes without saying.</summary>
-    private static string MediaTypes(IReadOnlyList<JsonProperty> content)
+    private static string RenderMediaTypes(IReadOnlyList<JsonProperty> content)
     {
         var types = string.Join(", ", content.Select(it => $"`{it.Name}`"));
-        return content is [] or [{ Name: "application/json" }] ? "" : $"<p>{Layout.Marked(types)}</p>\n";
+        return content is [] or [{ Name: "application/json" }] ? "" : $"<p>{DocsLayout.RenderInlineCode(types)}</p>\n";
     }
 }

@@ -15,7 +15,7 @@ internal static class FileTextProgram
     private const string Pdf = "application/pdf";
 
     /// <summary>Returns the exit code: 0 if everything was read.</summary>
-    public static int Run(string mediaType, string length)
+    public static int ExtractTextFromStandardInput(string mediaType, string length)
     {
         try
         {
@@ -26,7 +26,7 @@ internal static class FileTextProgram
             }
 
             using StreamWriter text = new(Console.OpenStandardOutput(), new UTF8Encoding(false));
-            return Write(mediaType, file, text) ? 0 : 1;
+            return WriteText(mediaType, file, text) ? 0 : 1;
         }
         catch (Exception)
         {
@@ -35,7 +35,7 @@ internal static class FileTextProgram
     }
 
     /// <summary>Writes the text of a file as <see cref="FileTextOutput"/>; false if readers can see more than was written.</summary>
-    internal static bool Write(string mediaType, byte[] file, TextWriter text)
+    internal static bool WriteText(string mediaType, byte[] file, TextWriter text)
     {
         FileTextOutput output = new(text);
         if (mediaType == Pdf)

@@ -39,7 +39,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
             await turn.WaitAsync(over.Token);
             try
             {
-                return await ReadAlone(mediaType, length, send, over, cancellation);
+                return await ReadInChildProcess(mediaType, length, send, over, cancellation);
             }
             finally
             {
@@ -65,7 +65,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     public void Dispose() => turn.Dispose();
 
     /// <summary>When the time is over, the process is ended. What it has written until then counts.</summary>
-    private async Task<FileText> ReadAlone(
+    private async Task<FileText> ReadInChildProcess(
         string mediaType,
         long length,
         Func<Stream, CancellationToken, Task> send,
@@ -73,13 +73,13 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         CancellationToken cancellation
     )
     {
-        using var process = Process.Start(Program(mediaType, length))!;
-        GiveWay(process);
-        var watched = Watch(process, over.Token);
+        using var process = Process.Start(CreateStartInfo(mediaType, length))!;
+        PreferForOutOfMemoryKill(process);
+        var watched = KillOnTimeout(process, over.Token);
         try
         {
-            var sent = Send(process, send, over.Token);
-            var written = await TextOf(process, cancellation);
+            var sent = SendFileToProcess(process, send, over.Token);
+            var written = await ReadProcessOutput(process, cancellation);
             await sent;
             await process.WaitForExitAsync(cancellation);
             if (over.IsCancellationRequested && process.ExitCode != 0)
@@ -97,7 +97,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>If the machine runs out of memory, Linux ends this process first, and not the server.</summary>
-    private static void GiveWay(Process process)
+    private static void PreferForOutOfMemoryKill(Process process)
     {
         try
         {
@@ -110,7 +110,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>Ends the process when it has worked too long, and when the token says so.</summary>
-    private async Task Watch(Process process, CancellationToken over)
+    private async Task KillOnTimeout(Process process, CancellationToken over)
     {
         using PeriodicTimer timer = new(between, clock);
         try
@@ -134,7 +134,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>A process that has failed takes no more of the file.</summary>
-    private static async Task Send(
+    private static async Task SendFileToProcess(
         Process process,
         Func<Stream, CancellationToken, Task> send,
         CancellationToken cancellation
@@ -151,7 +151,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         }
     }
 
-    private static async Task<string> TextOf(Process process, CancellationToken cancellation)
+    private static async Task<string> ReadProcessOutput(Process process, CancellationToken cancellation)
     {
         var buffer = ArrayPool<char>.Shared.Rent(FileTextOutput.Longest);
         try
@@ -169,7 +169,7 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>This program with another task. It gets no secrets from the environment.</summary>
-    private static ProcessStartInfo Program(string mediaType, long length)
+    private static ProcessStartInfo CreateStartInfo(string mediaType, long length)
     {
         var own = Environment.ProcessPath!;
         var library = typeof(FileTextReader).Assembly.Location;

@@ -7,10 +7,10 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 internal static class ArchiveName
 {
     /// <summary>The number, if the name consists of nothing else; otherwise null.</summary>
-    public static long? ReadNumber(string name) =>
+    public static long? ParseNumber(string name) =>
         long.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var n) && name[0] != '0' ? n : null;
 
-    public static ArchiveLink? Read(string name)
+    public static ArchiveLink? Parse(string name)
     {
         if (
             name.Split('-') is not [var first, var second]

@@ -20,17 +20,17 @@ internal static class AtomFeed
             .. output.Archive is null ? [] : new[] { history },
             .. output.Gone.IsEmpty ? [] : new[] { tombstones },
         ];
-        xml.OpenRoot("feed", "http://www.w3.org/2005/Atom", spaces, ("xml:lang", output.Words.Language));
+        xml.StartRootElement("feed", "http://www.w3.org/2005/Atom", spaces, ("xml:lang", output.Words.Language));
         xml.Add("id", FeedAddresses.IdOf($"feeds/{request.List.Name}{request.Page.Query}"));
-        Text("title", output.Title, xml);
-        Date("updated", output.Changed ?? never, xml);
+        WriteText("title", output.Title, xml);
+        WriteDate("updated", output.Changed ?? never, xml);
         if (output.Author is { } author)
         {
-            Author(new(author, Url: null), xml);
+            WriteAuthor(new(author, Url: null), xml);
         }
 
-        OwnLinks(output, xml);
-        PagingLinks(output, xml);
+        WriteOwnLinks(output, xml);
+        WritePagingLinks(output, xml);
         xml.AddIfAny("generator", output.IsNews ? "Network backend" : null);
         foreach (var gone in output.Gone)
         {
@@ -42,21 +42,21 @@ internal static class AtomFeed
             Write(entry, request, xml);
         }
 
-        return xml.Close().ToArray();
+        return xml.EndElement().FinishAndGetBytes();
     }
 
-    private static void OwnLinks(FeedOutput output, FeedXmlWriter xml)
+    private static void WriteOwnLinks(FeedOutput output, FeedXmlWriter xml)
     {
-        var self = output.Archive is { } archive ? UrlOf(archive, output.Request) : output.Request.Url;
+        var self = output.Archive is { } archive ? ArchiveUrlOf(archive, output.Request) : output.Request.Url;
         if (output.IsNews)
         {
-            Link("self", self, FeedFormat.Atom, xml);
-            Link("alternate", output.Home, FeedFormat.Html, xml);
+            WriteLink("self", self, FeedFormat.Atom, xml);
+            WriteLink("alternate", output.Home, FeedFormat.Html, xml);
         }
         else
         {
-            Link("alternate", output.Home, FeedFormat.Html, xml);
-            Link("self", self, FeedFormat.Atom, xml);
+            WriteLink("alternate", output.Home, FeedFormat.Html, xml);
+            WriteLink("self", self, FeedFormat.Atom, xml);
         }
 
         if (output is { Archive: null, Request.Hub: { } hub })
@@ -65,72 +65,72 @@ internal static class AtomFeed
         }
     }
 
-    private static void PagingLinks(FeedOutput output, FeedXmlWriter xml)
+    private static void WritePagingLinks(FeedOutput output, FeedXmlWriter xml)
     {
         var request = output.Request;
-        var first = request.FirstPage(FeedFormat.Atom);
+        var first = request.FirstPageUrl(FeedFormat.Atom);
         if (output.Archive is { } archive)
         {
-            var following = request.Addresses.OfArchive(
+            var following = request.Addresses.StableArchiveUrlOf(
                 request.List.Feed!.Value,
                 archive.Number + 1,
                 request.Page.Query
             );
             xml.Add("fh:archive", null);
-            Link("current", first, FeedFormat.Atom, xml);
-            Link("next-archive", following, FeedFormat.Atom, xml);
+            WriteLink("current", first, FeedFormat.Atom, xml);
+            WriteLink("next-archive", following, FeedFormat.Atom, xml);
         }
         else if (request.IsLater)
         {
             // A paged feed needs at least one of these links on each page (RFC 5005, section 3).
-            Link("first", first, FeedFormat.Atom, xml);
+            WriteLink("first", first, FeedFormat.Atom, xml);
         }
 
         if (output.Previous is { } previous)
         {
-            Link("prev-archive", UrlOf(previous, request), FeedFormat.Atom, xml);
+            WriteLink("prev-archive", ArchiveUrlOf(previous, request), FeedFormat.Atom, xml);
         }
         else if (output.Next is { } next)
         {
-            Link("next", next, FeedFormat.Atom, xml);
+            WriteLink("next", next, FeedFormat.Atom, xml);
         }
     }
 
-    private static string UrlOf(ArchiveLink archive, FeedRequest request) =>
-        request.Addresses.Of(request.List.Feed!.Value, archive, request.Page.Query);
+    private static string ArchiveUrlOf(ArchiveLink archive, FeedRequest request) =>
+        request.Addresses.UrlOf(request.List.Feed!.Value, archive, request.Page.Query);
 
     private static void Write(Tombstone gone, FeedRequest request, FeedXmlWriter xml)
     {
-        xml.Open("at:deleted-entry", ("ref", FeedAddresses.IdOf(gone.Update)), ("when", FeedXmlWriter.Time(gone.When)));
+        xml.StartElement("at:deleted-entry", ("ref", FeedAddresses.IdOf(gone.Update)), ("when", FeedXmlWriter.FormatRfc3339(gone.When)));
         if (gone.Owner is { } owner)
         {
-            Source(owner, gone.When, request, xml);
+            WriteSource(owner, gone.When, request, xml);
         }
 
-        xml.Close();
+        xml.EndElement();
     }
 
     private static void Write(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
     {
-        xml.Open("entry", ("xml:lang", entry.Language)).Add("id", entry.Id);
+        xml.StartElement("entry", ("xml:lang", entry.Language)).Add("id", entry.Id);
         if (entry.News is { } news)
         {
-            Text("title", entry.Title, xml);
-            Date("published", entry.Published, xml);
-            Date("updated", entry.Updated, xml);
-            Links(entry, xml);
-            Credits(entry, xml);
-            Content(entry, xml);
-            Source(news.Centres[0], entry.Updated, request, xml);
+            WriteText("title", entry.Title, xml);
+            WriteDate("published", entry.Published, xml);
+            WriteDate("updated", entry.Updated, xml);
+            WriteEntryLinks(entry, xml);
+            WriteAuthorsAndCategories(entry, xml);
+            WriteContent(entry, xml);
+            WriteSource(news.Centres[0], entry.Updated, request, xml);
         }
         else
         {
-            Date("updated", entry.Updated, xml);
-            Date("published", entry.Published, xml);
-            Links(entry, xml);
-            Text("title", entry.Title, xml);
-            Content(entry, xml);
-            Credits(entry, xml);
+            WriteDate("updated", entry.Updated, xml);
+            WriteDate("published", entry.Published, xml);
+            WriteEntryLinks(entry, xml);
+            WriteText("title", entry.Title, xml);
+            WriteContent(entry, xml);
+            WriteAuthorsAndCategories(entry, xml);
         }
 
         // Pictures come last, or Python's feedparser takes a description for the entry's text.
@@ -139,10 +139,10 @@ internal static class AtomFeed
             xml.AddPicture(figure, request.Site);
         }
 
-        xml.Close();
+        xml.EndElement();
     }
 
-    private static void Links(FeedOutputEntry entry, FeedXmlWriter xml)
+    private static void WriteEntryLinks(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         // Only one link, in the entry's language, because readers use the first or the last of several. The page links to the other languages.
         xml.Add(
@@ -177,11 +177,11 @@ internal static class AtomFeed
         }
     }
 
-    private static void Credits(FeedOutputEntry entry, FeedXmlWriter xml)
+    private static void WriteAuthorsAndCategories(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         foreach (var author in entry.Authors)
         {
-            Author(author, xml);
+            WriteAuthor(author, xml);
         }
 
         foreach (var term in entry.Categories)
@@ -190,47 +190,47 @@ internal static class AtomFeed
         }
     }
 
-    private static void Content(FeedOutputEntry entry, FeedXmlWriter xml)
+    private static void WriteContent(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         if (entry.Html is null)
         {
-            Text("content", entry.Summary, xml);
+            WriteText("content", entry.Summary, xml);
             return;
         }
 
         if (!string.IsNullOrWhiteSpace(entry.Summary))
         {
-            Text("summary", entry.Summary, xml);
+            WriteText("summary", entry.Summary, xml);
         }
 
         xml.Add("content", entry.Html, ("type", "html"));
     }
 
-    private static void Author(FeedAuthor author, FeedXmlWriter xml) =>
-        xml.Open("author").Add("name", author.Name).AddIfAny("uri", author.Url).Close();
+    private static void WriteAuthor(FeedAuthor author, FeedXmlWriter xml) =>
+        xml.StartElement("author").Add("name", author.Name).AddIfAny("uri", author.Url).EndElement();
 
-    private static void Date(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
-        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.Time(at) : null);
+    private static void WriteDate(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
+        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.FormatRfc3339(at) : null);
 
     /// <summary>Names the feed from which an entry or tombstone originates, if it is another one (RFC 4287, section 4.2.11; RFC 6721, section 3).</summary>
-    private static void Source(SyndicatedParty owner, DateTimeOffset updated, FeedRequest request, FeedXmlWriter xml)
+    private static void WriteSource(SyndicatedParty owner, DateTimeOffset updated, FeedRequest request, FeedXmlWriter xml)
     {
         var origin = owner.Feed;
         if (origin != request.List.Feed)
         {
-            Text("title", owner.Name, xml.Open("source").Add("id", FeedAddresses.IdOf(origin)))
-                .Add("updated", FeedXmlWriter.Time(updated));
-            Link("self", request.Addresses.Of(origin, FeedFormat.Atom), FeedFormat.Atom, xml);
-            xml.Close();
+            WriteText("title", owner.Name, xml.StartElement("source").Add("id", FeedAddresses.IdOf(origin)))
+                .Add("updated", FeedXmlWriter.FormatRfc3339(updated));
+            WriteLink("self", request.Addresses.UrlOf(origin, FeedFormat.Atom), FeedFormat.Atom, xml);
+            xml.EndElement();
         }
     }
 
     /// <summary>Plain text. If it contains characters of HTML, it is written as escaped HTML, because many readers ignore the declared type.</summary>
-    private static FeedXmlWriter Text(string name, string text, FeedXmlWriter xml) =>
+    private static FeedXmlWriter WriteText(string name, string text, FeedXmlWriter xml) =>
         text.AsSpan().ContainsAny('<', '&')
-            ? xml.Add(name, FeedXmlWriter.AsHtml(text), ("type", "html"))
+            ? xml.Add(name, FeedXmlWriter.EscapeHtml(text), ("type", "html"))
             : xml.Add(name, text);
 
-    private static void Link(string relation, string address, FeedFormat format, FeedXmlWriter xml) =>
+    private static void WriteLink(string relation, string address, FeedFormat format, FeedXmlWriter xml) =>
         xml.Add("link", null, ("rel", relation), ("type", format.Type), ("href", address));
 }

@@ -18,7 +18,7 @@ internal sealed record Enclosure(string Url, string MediaType, long? Length, int
     public string LengthOrZero => (Length ?? 0).ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The files of an entry, sound first.</summary>
-    public static ImmutableArray<Enclosure> Of(SyndicatedEntry entry, string site) =>
+    public static ImmutableArray<Enclosure> AllOf(SyndicatedEntry entry, string site) =>
         [
             .. entry
                 .Media.Where(it => it.MediaType is not null)

@@ -9,29 +9,29 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <summary>The byline and pictures of an entry as part of its content, because most feed readers show nothing else.</summary>
 internal static class EntryHtml
 {
-    public static string AfterText(SyndicatedEntry entry, string language, string site)
+    public static string RenderBylineAndFigures(SyndicatedEntry entry, string language, string site)
     {
         var words = SiteWords.In(language);
-        var byline = entry.Byline is { } writer ? $"<p>{Escaped(words.BylineOf(writer))}</p>" : "";
-        return byline + Of(entry.Figures(), site, words);
+        var byline = entry.Byline is { } writer ? $"<p>{EscapeHtml(words.BylineOf(writer))}</p>" : "";
+        return byline + RenderFigures(entry.Figures(), site, words);
     }
 
-    public static string Of(IEnumerable<Figure> figures, string site, SiteWords words) =>
-        string.Concat(figures.Select(it => Of(it, site, words)));
+    public static string RenderFigures(IEnumerable<Figure> figures, string site, SiteWords words) =>
+        string.Concat(figures.Select(it => RenderFigures(it, site, words)));
 
-    private static string Of(Figure figure, string site, SiteWords words)
+    private static string RenderFigures(Figure figure, string site, SiteWords words)
     {
         var picture = figure.Picture;
-        var credit = figure.Credit is null ? "" : $" <small>{Escaped(words.CreditOf(figure.Credit))}</small>";
-        var caption = figure.HasText ? $"<figcaption>{Escaped(figure.Caption ?? "")}{credit}</figcaption>" : "";
+        var credit = figure.Credit is null ? "" : $" <small>{EscapeHtml(words.CreditOf(figure.Credit))}</small>";
+        var caption = figure.HasText ? $"<figcaption>{EscapeHtml(figure.Caption ?? "")}{credit}</figcaption>" : "";
         var size = string.Create(
             CultureInfo.InvariantCulture,
             $"width=\"{picture.Width}\" height=\"{picture.Height}\""
         );
-        var address = Escaped(site + PictureUrls.Of(picture));
-        return $"<figure><img src=\"{address}\" alt=\"{Escaped(picture.Caption.Alt)}\" {size} loading=\"lazy\">{caption}</figure>";
+        var address = EscapeHtml(site + PictureUrls.Of(picture));
+        return $"<figure><img src=\"{address}\" alt=\"{EscapeHtml(picture.Caption.Alt)}\" {size} loading=\"lazy\">{caption}</figure>";
     }
 
-    private static string Escaped(string text) =>
-        FeedXmlWriter.AsHtml(text).Replace("\"", "&quot;", StringComparison.Ordinal);
+    private static string EscapeHtml(string text) =>
+        FeedXmlWriter.EscapeHtml(text).Replace("\"", "&quot;", StringComparison.Ordinal);
 }

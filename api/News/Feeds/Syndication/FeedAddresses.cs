@@ -14,7 +14,7 @@ internal sealed record FeedAddresses(string Site)
     private const string Authority = "tag:recoveryknutepunkt.no,2018";
 
     /// <summary>Creates paths without scheme and host.</summary>
-    public static FeedAddresses Here { get; } = new("");
+    public static FeedAddresses Relative { get; } = new("");
 
     /// <summary>The language prefix of links to the site's pages.</summary>
     public string Prefix { get; init; } = "";
@@ -22,7 +22,7 @@ internal sealed record FeedAddresses(string Site)
     /// <summary>The URL of the WebSub hub.</summary>
     public string Hub => $"{Site}{HubEndpoints.Path}";
 
-    public static FeedAddresses Of(HttpRequest request) => new($"{request.Scheme}://{request.Host}");
+    public static FeedAddresses UrlOf(HttpRequest request) => new($"{request.Scheme}://{request.Host}");
 
     /// <summary>The id of an update, the same in all feeds.</summary>
     public static string IdOf(UpdateId update) => $"{Authority}:updates/{update}";
@@ -35,24 +35,24 @@ internal sealed record FeedAddresses(string Site)
 
     /// <summary>The URL of a feed.</summary>
     /// <param name="query">The filter, including the question mark; empty for none.</param>
-    public string Of(FeedId feed, FeedFormat format, string query = "") =>
+    public string UrlOf(FeedId feed, FeedFormat format, string query = "") =>
         $"{Site}/feeds/{feed}.{format.Extension}{query}";
 
-    public string Of(FeedId feed, ArchiveLink archive, string query = "") =>
+    public string UrlOf(FeedId feed, ArchiveLink archive, string query = "") =>
         $"{Site}/feeds/{feed}/archives/{archive.Number}-{archive.Cleared}.atom{query}";
 
     /// <summary>The stable URL of an archive, which redirects to its current version. Valid before the archive exists.</summary>
-    public string OfArchive(FeedId feed, long number, string query = "") =>
+    public string StableArchiveUrlOf(FeedId feed, long number, string query = "") =>
         $"{Site}/feeds/{feed}/archives/{number}.atom{query}";
 
     /// <summary>The URL of an update's page on the site, optionally in a given language.</summary>
-    public string Of(UpdateId update, string? language = null) =>
+    public string UrlOf(UpdateId update, string? language = null) =>
         $"{Site}{new SiteLinks(Prefix).Of(update, null)}{(language is null ? "" : $"?lang={language}")}";
 
     /// <summary>The URL of the page that an announcement is about; null for other updates.</summary>
-    public string? OfSource(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).Of(source);
+    public string? AnnouncedPageUrlOf(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).Of(source);
 
     /// <summary>The URL of a centre's or member's page on the site.</summary>
-    public string Of(SyndicatedParty party) =>
+    public string UrlOf(SyndicatedParty party) =>
         Site + (party.IsMember ? new SiteLinks(Prefix).OfMember(party.Id) : new SiteLinks(Prefix).Of(party.Id));
 }

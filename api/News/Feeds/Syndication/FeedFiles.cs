@@ -11,40 +11,40 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
     : ISingleton
 {
     /// <summary>A <see cref="PreparedResponse"/>, or a problem.</summary>
-    public async Task<IResult> Get(FeedRequest request, Caller caller, CancellationToken cancellation)
+    public async Task<IResult> GetDocument(FeedRequest request, Caller caller, CancellationToken cancellation)
     {
-        if (!await MayRead(request, caller, cancellation))
+        if (!await CanRead(request, caller, cancellation))
         {
             return FeedEndpoints.NotFound;
         }
 
         // A subscription outlasts the last centre of its region.
-        var at = await contexts.Of(request.Selection, request.Site, cancellation);
-        if (!request.IsForSubscribers && SelectionContexts.UnknownToFeed(request.Selection, at) is { } problem)
+        var at = await contexts.LoadSiteContext(request.Selection, request.Site, cancellation);
+        if (!request.IsForSubscribers && SelectionContexts.CheckFeedSelection(request.Selection, at) is { } problem)
         {
             return problem;
         }
 
-        return Write(FeedNotices.AddTo(await Read(request, at, cancellation), at));
+        return RenderResponse(FeedNotices.AddClosedCentresAndPlaceholder(await QueryList(request, at, cancellation), at));
     }
 
     /// <summary>An archive of a feed of news, a redirect to it, or a problem.</summary>
-    public async Task<IResult> Archive(FeedRequest request, string name, Caller caller, CancellationToken cancellation)
+    public async Task<IResult> GetArchive(FeedRequest request, string name, Caller caller, CancellationToken cancellation)
     {
-        if (!await MayRead(request, caller, cancellation))
+        if (!await CanRead(request, caller, cancellation))
         {
             return FeedEndpoints.NotFound;
         }
 
-        if (ArchiveName.ReadNumber(name) is { } number)
+        if (ArchiveName.ParseNumber(name) is { } number)
         {
             var path = await news.PathOfArchive(request, number, cancellation);
             return path is null ? SyndicationEndpoints.NoSuchArchive : new RedirectResult(path);
         }
 
         if (
-            ArchiveName.Read(name) is not { } link
-            || await news.Archive(request, link.Number, cancellation) is not { } archive
+            ArchiveName.Parse(name) is not { } link
+            || await news.ReadArchive(request, link.Number, cancellation) is not { } archive
         )
         {
             return SyndicationEndpoints.NoSuchArchive;
@@ -52,10 +52,10 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
 
         if (archive.Archive != link)
         {
-            return SyndicationEndpoints.Cleared;
+            return SyndicationEndpoints.ArchiveCleared;
         }
 
-        return Write(archive) with
+        return RenderResponse(archive) with
         {
             IsArchive = true,
             Links = null,
@@ -63,28 +63,28 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
     }
 
     /// <summary>False if the list does not exist, or is hidden from the caller.</summary>
-    public async Task<bool> MayRead(FeedRequest request, Caller caller, CancellationToken cancellation) =>
+    public async Task<bool> CanRead(FeedRequest request, Caller caller, CancellationToken cancellation) =>
         request.List.Feed is not { } feed || await grains.FeedQueries.MayRead(caller, feed, cancellation);
 
-    private Task<FeedOutput> Read(FeedRequest request, SiteContext at, CancellationToken cancellation) =>
+    private Task<FeedOutput> QueryList(FeedRequest request, SiteContext at, CancellationToken cancellation) =>
         request.List switch
         {
-            { Feed: not null } => news.Read(request, at, cancellation),
-            var list when list == PublicList.Agenda => lists.Agenda(request, at, cancellation),
-            var list when list == PublicList.Responses => lists.Responses(request, at, cancellation),
-            var list when list == PublicList.Consultations => lists.Consultations(request, at, cancellation),
+            { Feed: not null } => news.ReadFeedPage(request, at, cancellation),
+            var list when list == PublicList.Agenda => lists.AgendaFeed(request, at, cancellation),
+            var list when list == PublicList.Responses => lists.ResponsesFeed(request, at, cancellation),
+            var list when list == PublicList.Consultations => lists.ConsultationsFeed(request, at, cancellation),
             var list => throw new InvalidOperationException($"no query for the list {list.Name}"),
         };
 
-    private static PreparedResponse Write(FeedOutput output)
+    private static PreparedResponse RenderResponse(FeedOutput output)
     {
         var request = output.Request;
         var response = PreparedResponse.Of(request.Format.Write(output), request.Format.MediaType, output.LastModified);
-        return response with { Links = LinksOf(request), Feed = request.List.Feed?.Value };
+        return response with { Links = WebSubLinksOf(request), Feed = request.List.Feed?.Value };
     }
 
     /// <summary>The feed's own URL and its hub (WebSub, section 4), on the first page of a format that has subscriptions.</summary>
-    private static string? LinksOf(FeedRequest request)
+    private static string? WebSubLinksOf(FeedRequest request)
     {
         if (request.Format == FeedFormat.Html || request.IsLater)
         {

@@ -31,7 +31,7 @@ internal sealed record FeedFormat(
         new("json", "application/feed+json", JsonFeed.Write, FeedExtras.Tombstones);
 
     /// <summary>A web page with links to the other formats.</summary>
-    public static FeedFormat Html { get; } = new("html", "text/html; charset=utf-8", HtmlPages.Of);
+    public static FeedFormat Html { get; } = new("html", "text/html; charset=utf-8", FeedHtmlPages.Render);
 
     public static IReadOnlyList<FeedFormat> All { get; } = [Rss, Atom, Json, Html];
 
@@ -41,5 +41,5 @@ internal sealed record FeedFormat(
     /// <summary>The media type without its parameters.</summary>
     public string Type => MediaType.Split(';')[0];
 
-    public static FeedFormat? Find(string extension) => All.FirstOrDefault(it => it.Extension == extension);
+    public static FeedFormat? FindByExtension(string extension) => All.FirstOrDefault(it => it.Extension == extension);
 }

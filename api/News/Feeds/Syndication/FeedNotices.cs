@@ -6,7 +6,7 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <summary>Adds to the first page of a feed an entry for each closed centre that it names, and a placeholder if it asks for one.</summary>
 internal static class FeedNotices
 {
-    public static FeedOutput AddTo(FeedOutput output, SiteContext at)
+    public static FeedOutput AddClosedCentresAndPlaceholder(FeedOutput output, SiteContext at)
     {
         var request = output.Request;
         if (request.IsLater)

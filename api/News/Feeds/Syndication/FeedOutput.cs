@@ -17,7 +17,7 @@ internal sealed record FeedOutput(
 )
 {
     /// <summary>The URL of its page for people.</summary>
-    public string Home { get; init; } = Request.FirstPage(FeedFormat.Html);
+    public string Home { get; init; } = Request.FirstPageUrl(FeedFormat.Html);
 
     /// <summary>Plain text.</summary>
     public string Description { get; init; } = Title;
@@ -46,7 +46,7 @@ internal sealed record FeedOutput(
     /// </summary>
     public bool IsNews => Request.List.Feed is not null;
 
-    public FeedWords Words => FeedWords.In(Request.Selection.Language);
+    public FeedWords Words => FeedWords.ForLanguage(Request.Selection.Language);
 
     /// <summary>The URL of the next page.</summary>
     public string? Next => NextPath is null ? null : Request.Site + NextPath;

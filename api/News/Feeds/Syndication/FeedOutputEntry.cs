@@ -66,20 +66,20 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
             FeedAddresses.IdOf(entry.Update),
             text.Title,
             text.Summary,
-            addresses.Of(entry.Update, text.Language),
+            addresses.UrlOf(entry.Update, text.Language),
             updated
         )
         {
-            Html = RenderedTexts.Html(text.Body) + EntryHtml.AfterText(entry, text.Language, request.Site),
+            Html = RenderedHtmlCache.GetOrRender(text.Body) + EntryHtml.RenderBylineAndFigures(entry, text.Language, request.Site),
             Language = text.Language,
             Published = entry.Published,
             Appeared = appeared,
             Modified = entry.Revised is null && updated == entry.Published ? null : updated,
-            Authors = [.. entry.Centres.Select(it => new FeedAuthor(it.Name, addresses.Of(it)))],
+            Authors = [.. entry.Centres.Select(it => new FeedAuthor(it.Name, addresses.UrlOf(it)))],
             Categories = [.. entry.Topics, .. entry.Tags],
             Figures = entry.Figures(),
-            Enclosures = Enclosure.Of(entry, request.Site),
-            Related = addresses.OfSource(entry.Announces),
+            Enclosures = Enclosure.AllOf(entry, request.Site),
+            Related = addresses.AnnouncedPageUrlOf(entry.Announces),
             News = entry,
         };
     }

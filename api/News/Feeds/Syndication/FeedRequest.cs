@@ -18,11 +18,11 @@ internal sealed record FeedRequest(PublicList List, Selection Selection, Page Pa
     public bool IsLater => Page.After is not null;
 
     /// <summary>The URL of this page.</summary>
-    public string Url => Page.After is { } after ? Site + Page.Next(after) : FirstPage(Format);
+    public string Url => Page.After is { } after ? Site + Page.NextPageUrl(after) : FirstPageUrl(Format);
 
     /// <summary>The URL of the WebSub hub; null for feeds of members, which are not distributed.</summary>
     public string? Hub => List.Feed?.MembersOf is null ? Addresses.Hub : null;
 
     /// <summary>The URL of the first page in a format.</summary>
-    public string FirstPage(FeedFormat format) => $"{Site}/feeds/{List.Name}.{format.Extension}{Page.Query}";
+    public string FirstPageUrl(FeedFormat format) => $"{Site}/feeds/{List.Name}.{format.Extension}{Page.Query}";
 }

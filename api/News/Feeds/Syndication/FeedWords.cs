@@ -53,7 +53,7 @@ internal sealed record FeedWords(
         Near: "near");
 
     /// <summary>The phrases in a language. Readers of Sámi get Norwegian.</summary>
-    public static FeedWords In(string? language) => language switch
+    public static FeedWords ForLanguage(string? language) => language switch
     {
         "nn" => nynorsk,
         "en" => english,
@@ -61,7 +61,7 @@ internal sealed record FeedWords(
     };
 
     /// <summary>The names of what is selected, the centres first.</summary>
-    public ImmutableArray<string> NamesOf(FeedId feed, Selection selection, SiteContext site)
+    public ImmutableArray<string> SelectedNames(FeedId feed, Selection selection, SiteContext site)
     {
         var centres = selection.Centres.Select(site.NameOf).ToArray();
         string[] joinedCentres = centres is [_, .., var last] ? [$"{string.Join(", ", centres[..^1])} {And} {last}"] : centres;

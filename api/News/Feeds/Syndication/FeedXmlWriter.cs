@@ -24,19 +24,19 @@ internal sealed class FeedXmlWriter : IDisposable
         );
 
     /// <summary>Starts an element in the default namespace or with a declared prefix.</summary>
-    public FeedXmlWriter Open(string name, params (string Name, string? Value)[] attributes)
+    public FeedXmlWriter StartElement(string name, params (string Name, string? Value)[] attributes)
     {
-        Begin(name);
+        WriteStartTag(name);
         foreach (var (attribute, value) in attributes)
         {
-            Attribute(attribute, value);
+            WriteAttribute(attribute, value);
         }
 
         return this;
     }
 
     /// <summary>Starts the root element and declares the namespaces.</summary>
-    public FeedXmlWriter OpenRoot(
+    public FeedXmlWriter StartRootElement(
         string name,
         string? space,
         (string Prefix, string Space)[] prefixes,
@@ -49,7 +49,7 @@ internal sealed class FeedXmlWriter : IDisposable
         }
 
         spaces[""] = space ?? "";
-        Begin(name);
+        WriteStartTag(name);
         foreach (var (prefix, namespaceUri) in prefixes)
         {
             xml.WriteAttributeString("xmlns", prefix, null, namespaceUri);
@@ -57,7 +57,7 @@ internal sealed class FeedXmlWriter : IDisposable
 
         foreach (var (attribute, value) in attributes)
         {
-            Attribute(attribute, value);
+            WriteAttribute(attribute, value);
         }
 
         return this;
@@ -66,13 +66,13 @@ internal sealed class FeedXmlWriter : IDisposable
     /// <summary>Writes an element with text, attributes or both.</summary>
     public FeedXmlWriter Add(string name, string? text, params (string Name, string? Value)[] attributes)
     {
-        Open(name, attributes);
+        StartElement(name, attributes);
         if (text is not null)
         {
-            xml.WriteString(Clean(text));
+            xml.WriteString(RemoveInvalidCharacters(text));
         }
 
-        return Close();
+        return EndElement();
     }
 
     public FeedXmlWriter AddIfAny(string name, string? text) =>
@@ -82,30 +82,30 @@ internal sealed class FeedXmlWriter : IDisposable
     public FeedXmlWriter AddPicture(Figure figure, string site)
     {
         spaces.TryAdd("media", "http://search.yahoo.com/mrss/");
-        Open(
+        StartElement(
             "media:content",
             ("url", site + PictureUrls.Of(figure.Picture)),
             ("type", "image/jpeg"),
             ("medium", "image")
         );
         AddIfAny("media:credit", figure.Credit);
-        return AddIfAny("media:description", figure.Picture.Caption.Alt).Close();
+        return AddIfAny("media:description", figure.Picture.Caption.Alt).EndElement();
     }
 
     /// <summary>Writes the length of a podcast, as all apps for podcasts read it.</summary>
-    public FeedXmlWriter AddDuration(int? seconds)
+    public FeedXmlWriter AddPodcastDuration(int? seconds)
     {
         spaces.TryAdd("itunes", "http://www.itunes.com/dtds/podcast-1.0.dtd");
         return AddIfAny("itunes:duration", seconds?.ToString(CultureInfo.InvariantCulture));
     }
 
-    public FeedXmlWriter Close()
+    public FeedXmlWriter EndElement()
     {
         xml.WriteEndElement();
         return this;
     }
 
-    public byte[] ToArray()
+    public byte[] FinishAndGetBytes()
     {
         xml.WriteEndDocument();
         xml.Flush();
@@ -115,17 +115,17 @@ internal sealed class FeedXmlWriter : IDisposable
     public void Dispose() => xml.Dispose();
 
     /// <summary>Escapes plain text as HTML.</summary>
-    public static string AsHtml(string text) =>
+    public static string EscapeHtml(string text) =>
         text.Replace("&", "&amp;", StringComparison.Ordinal)
             .Replace("<", "&lt;", StringComparison.Ordinal)
             .Replace(">", "&gt;", StringComparison.Ordinal);
 
     /// <summary>A time as RFC 3339 in UTC, with microseconds, so that two changes within a second differ.</summary>
-    public static string Time(DateTimeOffset at) =>
+    public static string FormatRfc3339(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>A time as RFC 822, with a four-digit year and a numeric time zone.</summary>
-    public static string OldTime(DateTimeOffset at) =>
+    public static string FormatRfc822(DateTimeOffset at) =>
         at.UtcDateTime.ToString("ddd, dd MMM yyyy HH:mm:ss '+0000'", CultureInfo.InvariantCulture);
 
     private readonly Dictionary<string, string> spaces = new(StringComparer.Ordinal)
@@ -133,10 +133,10 @@ internal sealed class FeedXmlWriter : IDisposable
         ["xml"] = "http://www.w3.org/XML/1998/namespace",
     };
 
-    private static (string Prefix, string Name) Split(string name) =>
+    private static (string Prefix, string Name) SplitQualifiedName(string name) =>
         name.Split(':') is [var prefix, var local] ? (prefix, local) : ("", name);
 
-    private static string Clean(string text)
+    private static string RemoveInvalidCharacters(string text)
     {
         if (text.All(XmlConvert.IsXmlChar))
         {
@@ -155,18 +155,18 @@ internal sealed class FeedXmlWriter : IDisposable
         return clean.ToString();
     }
 
-    private void Begin(string name)
+    private void WriteStartTag(string name)
     {
-        var (prefix, local) = Split(name);
+        var (prefix, local) = SplitQualifiedName(name);
         xml.WriteStartElement(prefix, local, spaces[prefix]);
     }
 
-    private void Attribute(string name, string? value)
+    private void WriteAttribute(string name, string? value)
     {
         if (value is not null)
         {
-            var (prefix, local) = Split(name);
-            xml.WriteAttributeString(prefix, local, prefix.Length == 0 ? null : spaces[prefix], Clean(value));
+            var (prefix, local) = SplitQualifiedName(name);
+            xml.WriteAttributeString(prefix, local, prefix.Length == 0 ? null : spaces[prefix], RemoveInvalidCharacters(value));
         }
     }
 }

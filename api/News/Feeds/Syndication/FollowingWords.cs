@@ -63,7 +63,7 @@ internal sealed record FollowingWords(
         AllInOneFile: "All lists in one file (OPML)");
 
     /// <summary>The texts in a language. Readers of Sámi get Norwegian.</summary>
-    public static FollowingWords In(string language) => language switch
+    public static FollowingWords ForLanguage(string language) => language switch
     {
         "nn" => nynorsk,
         "en" => english,

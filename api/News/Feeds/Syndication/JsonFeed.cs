@@ -30,7 +30,7 @@ internal static class JsonFeed
             Version: Version,
             Title: output.Title,
             HomePageUrl: output.Home,
-            FeedUrl: request.FirstPage(FeedFormat.Json),
+            FeedUrl: request.FirstPageUrl(FeedFormat.Json),
             NextUrl: output.Next,
             Language: output.Words.Language,
             Hubs: request.Hub is { } hub ? [new("WebSub", hub)] : null,

@@ -7,27 +7,27 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <summary>The queries for documents of news: whole feeds, selections and archives.</summary>
 internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISingleton
 {
-    public async Task<FeedOutput> Read(FeedRequest request, SiteContext at, CancellationToken cancellation)
+    public async Task<FeedOutput> ReadFeedPage(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         var feed = request.List.Feed!.Value;
         FeedFilter filter = new(request.Selection, request.Page);
-        var modified = await LastModified(feed, cancellation);
-        var page = await grains.SyndicationQueries.Read(filter.QueryOf(feed), ExtrasOf(request), cancellation);
+        var modified = await GetLastModified(feed, cancellation);
+        var page = await grains.SyndicationQueries.Read(filter.ToQuery(feed), ExtrasOf(request), cancellation);
         var output = OutputOf(request, page);
-        var selected = request.Selection.IsAll ? [] : output.Words.NamesOf(feed, request.Selection, at);
+        var selected = request.Selection.IsAll ? [] : output.Words.SelectedNames(feed, request.Selection, at);
         return output with
         {
             Title = output.Words.TitleOf(page.Feed, selected),
-            NextPath = filter.PathAfter(page.Next),
+            NextPath = filter.NextPagePath(page.Next),
             LastModified = modified,
         };
     }
 
     /// <summary>The archive with a number; null if it is not complete yet.</summary>
-    public async Task<FeedOutput?> Archive(FeedRequest request, long number, CancellationToken cancellation)
+    public async Task<FeedOutput?> ReadArchive(FeedRequest request, long number, CancellationToken cancellation)
     {
         var feed = request.List.Feed!.Value;
-        var modified = await LastModified(feed, cancellation);
+        var modified = await GetLastModified(feed, cancellation);
         if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is not { } archive)
         {
             return null;
@@ -44,16 +44,16 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
         var feed = request.List.Feed!.Value;
         if (await grains.SyndicationQueries.Archive(feed, number, cancellation) is { } archive)
         {
-            return FeedAddresses.Here.Of(feed, archive.Link, request.Page.Query);
+            return FeedAddresses.Relative.UrlOf(feed, archive.Link, request.Page.Query);
         }
 
         var current = await grains.SyndicationQueries.Document(feed, newest: 1, cancellation);
         var isNext = number == 1 + (current.Previous?.Number ?? 0);
-        return isNext ? FeedAddresses.Here.Of(feed, FeedFormat.Atom, request.Page.Query) : null;
+        return isNext ? FeedAddresses.Relative.UrlOf(feed, FeedFormat.Atom, request.Page.Query) : null;
     }
 
     /// <summary>Read before the content, so that a document never claims to be newer than it is.</summary>
-    private async Task<ModificationDate?> LastModified(FeedId feed, CancellationToken cancellation)
+    private async Task<ModificationDate?> GetLastModified(FeedId feed, CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
         return ModificationDate.Of(await grains.SyndicationQueries.LastModified(feed, cancellation), now);
@@ -64,7 +64,7 @@ internal sealed class NewsFeeds(IGrainFactory grains, TimeProvider clock) : ISin
 
     private static FeedOutput OutputOf(FeedRequest request, SyndicatedPage page)
     {
-        var words = FeedWords.In(request.Selection.Language);
+        var words = FeedWords.ForLanguage(request.Selection.Language);
         var entries = page.Entries.Select(it => FeedOutputEntry.Of(it, request));
         FeedOutput output = new(request, words.TitleOf(page.Feed), [.. entries], NextPath: null);
         return output with

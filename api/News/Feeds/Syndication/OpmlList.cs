@@ -10,7 +10,7 @@ internal static class OpmlList
     public static byte[] Write(IEnumerable<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
         using FeedXmlWriter xml = new();
-        xml.OpenRoot("opml", null, [], ("version", "2.0")).Open("head").Add("title", words.Feeds).Close().Open("body");
+        xml.StartRootElement("opml", null, [], ("version", "2.0")).StartElement("head").Add("title", words.Feeds).EndElement().StartElement("body");
         foreach (var feed in feeds)
         {
             var title = words.TitleOf(feed);
@@ -22,11 +22,11 @@ internal static class OpmlList
                 ("title", title),
                 ("language", words.Language),
                 ("version", "RSS"),
-                ("xmlUrl", addresses.Of(feed.Feed, FeedFormat.Rss)),
-                ("htmlUrl", addresses.Of(feed.Feed, FeedFormat.Html))
+                ("xmlUrl", addresses.UrlOf(feed.Feed, FeedFormat.Rss)),
+                ("htmlUrl", addresses.UrlOf(feed.Feed, FeedFormat.Html))
             );
         }
 
-        return xml.Close().Close().ToArray();
+        return xml.EndElement().EndElement().FinishAndGetBytes();
     }
 }

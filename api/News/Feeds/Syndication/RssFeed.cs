@@ -18,55 +18,55 @@ internal static class RssFeed
     public static byte[] Write(FeedOutput output)
     {
         using FeedXmlWriter xml = new();
-        xml.OpenRoot("rss", null, output.IsNews ? [atom, content, dublinCore] : [atom, dublinCore], ("version", "2.0"));
-        xml.Open("channel").Add("title", output.Title).Add("link", output.Home);
-        xml.Add("description", FeedXmlWriter.AsHtml(output.Description)).Add("language", output.Words.Region);
+        xml.StartRootElement("rss", null, output.IsNews ? [atom, content, dublinCore] : [atom, dublinCore], ("version", "2.0"));
+        xml.StartElement("channel").Add("title", output.Title).Add("link", output.Home);
+        xml.Add("description", FeedXmlWriter.EscapeHtml(output.Description)).Add("language", output.Words.Region);
         if (output.IsNews)
         {
-            Date("lastBuildDate", output.Changed, xml);
+            WriteDate("lastBuildDate", output.Changed, xml);
             xml.Add("generator", "Network backend");
         }
 
         xml.Add("ttl", TimeToLive);
-        Links(output, xml);
+        WriteChannelLinks(output, xml);
         foreach (var entry in output.Entries)
         {
             Write(entry, output.Request, xml);
         }
 
-        return xml.Close().Close().ToArray();
+        return xml.EndElement().EndElement().FinishAndGetBytes();
     }
 
-    private static void Links(FeedOutput output, FeedXmlWriter xml)
+    private static void WriteChannelLinks(FeedOutput output, FeedXmlWriter xml)
     {
         var request = output.Request;
-        var first = request.FirstPage(FeedFormat.Rss);
+        var first = request.FirstPageUrl(FeedFormat.Rss);
         var self = output.IsNews ? first : request.Url;
-        Link("self", self, FeedFormat.Rss.Type, xml);
-        Link("hub", request.Hub, null, xml);
-        Link("first", self == first ? null : first, FeedFormat.Rss.Type, xml);
-        Link("next", output.Next, FeedFormat.Rss.Type, xml);
+        WriteLink("self", self, FeedFormat.Rss.Type, xml);
+        WriteLink("hub", request.Hub, null, xml);
+        WriteLink("first", self == first ? null : first, FeedFormat.Rss.Type, xml);
+        WriteLink("next", output.Next, FeedFormat.Rss.Type, xml);
     }
 
     private static void Write(FeedOutputEntry entry, FeedRequest request, FeedXmlWriter xml)
     {
-        xml.Open("item").Add("title", entry.Title).Add("link", entry.Url);
-        var description = FeedXmlWriter.AsHtml(entry.Summary);
+        xml.StartElement("item").Add("title", entry.Title).Add("link", entry.Url);
+        var description = FeedXmlWriter.EscapeHtml(entry.Summary);
         if (entry.News is { } news)
         {
             xml.Add("description", description);
-            Details(entry, xml);
-            Identity(entry, xml);
-            xml.AddIfAny("atom:updated", entry.Modified is { } modified ? FeedXmlWriter.Time(modified) : null);
-            Source(news, request, xml);
-            Link("related", entry.Related, type: null, xml);
+            WriteEnclosureAuthorsAndCategories(entry, xml);
+            WriteGuidAndDate(entry, xml);
+            xml.AddIfAny("atom:updated", entry.Modified is { } modified ? FeedXmlWriter.FormatRfc3339(modified) : null);
+            WriteSource(news, request, xml);
+            WriteLink("related", entry.Related, type: null, xml);
             xml.Add("dc:language", entry.Language).Add("content:encoded", entry.Html);
         }
         else
         {
             xml.AddIfAny("description", description);
-            Identity(entry, xml);
-            Details(entry, xml);
+            WriteGuidAndDate(entry, xml);
+            WriteEnclosureAuthorsAndCategories(entry, xml);
         }
 
         // Pictures come last, or Python's feedparser takes a description for the entry's text.
@@ -75,16 +75,16 @@ internal static class RssFeed
             xml.AddPicture(figure, request.Site);
         }
 
-        xml.Close();
+        xml.EndElement();
     }
 
-    private static void Identity(FeedOutputEntry entry, FeedXmlWriter xml)
+    private static void WriteGuidAndDate(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         xml.Add("guid", entry.RssId ?? entry.Id, ("isPermaLink", "false"));
-        Date("pubDate", entry.Appeared, xml);
+        WriteDate("pubDate", entry.Appeared, xml);
     }
 
-    private static void Details(FeedOutputEntry entry, FeedXmlWriter xml)
+    private static void WriteEnclosureAuthorsAndCategories(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         // Most readers know one only: the sound of a podcast.
         if (entry.Enclosures is [var enclosure, ..])
@@ -96,7 +96,7 @@ internal static class RssFeed
                 ("length", enclosure.LengthOrZero),
                 ("type", enclosure.MediaType)
             );
-            xml.AddDuration(enclosure.Seconds);
+            xml.AddPodcastDuration(enclosure.Seconds);
         }
 
         foreach (var author in entry.Authors)
@@ -110,21 +110,21 @@ internal static class RssFeed
         }
     }
 
-    private static void Source(SyndicatedEntry news, FeedRequest request, FeedXmlWriter xml)
+    private static void WriteSource(SyndicatedEntry news, FeedRequest request, FeedXmlWriter xml)
     {
-        Link("via", news.Via, null, xml);
+        WriteLink("via", news.Via, null, xml);
         var owner = news.Centres[0];
         var origin = owner.Feed;
         if (origin != request.List.Feed)
         {
-            xml.Add("source", owner.Name, ("url", request.Addresses.Of(origin, FeedFormat.Rss)));
+            xml.Add("source", owner.Name, ("url", request.Addresses.UrlOf(origin, FeedFormat.Rss)));
         }
     }
 
-    private static void Date(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
-        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.OldTime(at) : null);
+    private static void WriteDate(string name, DateTimeOffset? time, FeedXmlWriter xml) =>
+        xml.AddIfAny(name, time is { } at ? FeedXmlWriter.FormatRfc822(at) : null);
 
-    private static void Link(string relation, string? address, string? type, FeedXmlWriter xml)
+    private static void WriteLink(string relation, string? address, string? type, FeedXmlWriter xml)
     {
         if (address is not null)
         {

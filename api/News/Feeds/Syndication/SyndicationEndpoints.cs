@@ -35,7 +35,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
                 + "The feed's `.atom` document links to the newest archive in `prev-archive`, and each archive to the previous one."
         );
 
-    public static Problem Cleared { get; } =
+    public static Problem ArchiveCleared { get; } =
         new(
             410,
             "feed.archive_cleared",
@@ -61,78 +61,78 @@ internal sealed class SyndicationEndpoints : IEndpoints
     // csharpier-ignore
     public static void Map(ApiRoutes routes)
     {
-        var feeds = routes.Files.MapGroup("/feeds").Under(Chapter);
+        var feeds = routes.Files.MapGroup("/feeds").InChapter(Chapter);
 
         // These come first, because "/{feed}.{format}" fits them too.
-        feeds.MapMethods("/activities.rss", Endpoints.Read, GetActivities).Is(FeedOperations.GetActivityFeed).AnswersFile(FeedFormat.Rss.MediaType)
+        feeds.MapMethods("/activities.rss", Endpoints.ReadMethods, GetAgendaAsRss).WithOperation(FeedOperations.GetActivityFeed).ProducesFile(FeedFormat.Rss.MediaType)
             .WithOrder(-1);
-        feeds.MapMethods("/activities.{format}", Endpoints.Read, GetAgenda).Is(SelectionOperations.GetAgendaFeed).AnswersFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/consultations.{format}", Endpoints.Read, GetConsultations).Is(SelectionOperations.GetConsultationFeed).AnswersFile(mediaTypes)
+        feeds.MapMethods("/activities.{format}", Endpoints.ReadMethods, GetAgendaFeed).WithOperation(SelectionOperations.GetAgendaFeed).ProducesFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/consultations.{format}", Endpoints.ReadMethods, GetConsultationsFeed).WithOperation(SelectionOperations.GetConsultationFeed).ProducesFile(mediaTypes)
             .WithOrder(-1);
-        feeds.MapMethods("/responses.{format}", Endpoints.Read, GetResponses).Is(SelectionOperations.GetResponseFeed).AnswersFile(mediaTypes).WithOrder(-1);
-        feeds.MapMethods("/{feed}.{format}", Endpoints.Read, GetShared).Is(FeedOperations.GetFeedFile).AnswersFile(mediaTypes);
-        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.Read, GetOf).Is(FeedOperations.GetFeedFileOf).AnswersFile(mediaTypes);
-        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.Read, GetOfMembers).Is(FeedOperations.GetFeedFileOfMembers).AnswersFile(mediaTypes);
-        feeds.MapMethods("/{feed}/archives/{archive}.atom", Endpoints.Read, GetSharedArchive).Is(FeedOperations.GetFeedArchive)
-            .AnswersFile(FeedFormat.Atom.MediaType);
-        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.Read, GetArchiveOf).Is(FeedOperations.GetFeedArchiveOf)
-            .AnswersFile(FeedFormat.Atom.MediaType);
-        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.Read, GetArchiveOfMembers).Is(FeedOperations.GetFeedArchiveOfMembers)
-            .AnswersFile(FeedFormat.Atom.MediaType);
-        routes.Files.MapMethods("/feeds.opml", Endpoints.Read, GetOpml).Is(FeedOperations.GetFeedDirectory)
-            .AnswersFile(OpmlList.MediaType).Under(Chapter).Cached();
-        routes.Files.MapMethods("/feeds.html", Endpoints.Read, GetFeedsPage).Is(FeedOperations.GetFeedsPage)
-            .AnswersFile(FeedFormat.Html.MediaType).Under(Chapter).Cached();
-        routes.Files.MapMethods("/updates/{id}.html", Endpoints.Read, GetUpdatePage).Is(FeedOperations.GetUpdatePage)
-            .AnswersFile(FeedFormat.Html.MediaType).Under(Chapter);
+        feeds.MapMethods("/responses.{format}", Endpoints.ReadMethods, GetSubmittedResponsesFeed).WithOperation(SelectionOperations.GetResponseFeed).ProducesFile(mediaTypes).WithOrder(-1);
+        feeds.MapMethods("/{feed}.{format}", Endpoints.ReadMethods, GetGeneralFeed).WithOperation(FeedOperations.GetFeedFile).ProducesFile(mediaTypes);
+        feeds.MapMethods("/{kind}/{key}.{format}", Endpoints.ReadMethods, GetFeedByKindAndKey).WithOperation(FeedOperations.GetFeedFileOf).ProducesFile(mediaTypes);
+        feeds.MapMethods("/networks/{id}/members.{format}", Endpoints.ReadMethods, GetMembersOnlyFeed).WithOperation(FeedOperations.GetFeedFileOfMembers).ProducesFile(mediaTypes);
+        feeds.MapMethods("/{feed}/archives/{archive}.atom", Endpoints.ReadMethods, GetGeneralFeedArchive).WithOperation(FeedOperations.GetFeedArchive)
+            .ProducesFile(FeedFormat.Atom.MediaType);
+        feeds.MapMethods("/{kind}/{key}/archives/{archive}.atom", Endpoints.ReadMethods, GetArchiveByKindAndKey).WithOperation(FeedOperations.GetFeedArchiveOf)
+            .ProducesFile(FeedFormat.Atom.MediaType);
+        feeds.MapMethods("/networks/{id}/members/archives/{archive}.atom", Endpoints.ReadMethods, GetMembersOnlyArchive).WithOperation(FeedOperations.GetFeedArchiveOfMembers)
+            .ProducesFile(FeedFormat.Atom.MediaType);
+        routes.Files.MapMethods("/feeds.opml", Endpoints.ReadMethods, GetOpml).WithOperation(FeedOperations.GetFeedDirectory)
+            .ProducesFile(OpmlList.MediaType).InChapter(Chapter).WithResponseCache();
+        routes.Files.MapMethods("/feeds.html", Endpoints.ReadMethods, GetFeedsPage).WithOperation(FeedOperations.GetFeedsPage)
+            .ProducesFile(FeedFormat.Html.MediaType).InChapter(Chapter).WithResponseCache();
+        routes.Files.MapMethods("/updates/{id}.html", Endpoints.ReadMethods, GetUpdatePage).WithOperation(FeedOperations.GetUpdatePage)
+            .ProducesFile(FeedFormat.Html.MediaType).InChapter(Chapter);
     }
 
-    private static Task<IResult> GetActivities(AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
-        GetAgenda(FeedFormat.Rss.Extension, filter, files, http);
+    private static Task<IResult> GetAgendaAsRss(AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
+        GetAgendaFeed(FeedFormat.Rss.Extension, filter, files, http);
 
-    private static Task<IResult> GetAgenda(string format, AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
-        Get(PublicList.Agenda, format, filter.Selection, filter.Page, files, http);
+    private static Task<IResult> GetAgendaFeed(string format, AgendaFeedFilter filter, FeedFiles files, HttpContext http) =>
+        GetFeedDocument(PublicList.Agenda, format, filter.Selection, filter.Page, files, http);
 
-    private static Task<IResult> GetConsultations(
+    private static Task<IResult> GetConsultationsFeed(
         string format,
         ConsultationFeedFilter filter,
         FeedFiles files,
         HttpContext http
-    ) => Get(PublicList.Consultations, format, filter.Selection, filter.Page, files, http);
+    ) => GetFeedDocument(PublicList.Consultations, format, filter.Selection, filter.Page, files, http);
 
-    private static Task<IResult> GetResponses(
+    private static Task<IResult> GetSubmittedResponsesFeed(
         string format,
         ResponseListFilter filter,
         FeedFiles files,
         HttpContext http
-    ) => Get(PublicList.Responses, format, filter.Selection, filter.Page, files, http);
+    ) => GetFeedDocument(PublicList.Responses, format, filter.Selection, filter.Page, files, http);
 
-    private static Task<IResult> GetShared(
+    private static Task<IResult> GetGeneralFeed(
         string feed,
         string format,
         FeedFilter filter,
         FeedFiles files,
         HttpContext http
-    ) => Get(feed, format, filter, files, http);
+    ) => GetFeedDocument(feed, format, filter, files, http);
 
-    private static Task<IResult> GetOf(
+    private static Task<IResult> GetFeedByKindAndKey(
         string kind,
         string key,
         string format,
         FeedFilter filter,
         FeedFiles files,
         HttpContext http
-    ) => Get($"{kind}/{key}", format, filter, files, http);
+    ) => GetFeedDocument($"{kind}/{key}", format, filter, files, http);
 
-    private static Task<IResult> GetOfMembers(
+    private static Task<IResult> GetMembersOnlyFeed(
         NetworkId id,
         string format,
         FeedFilter filter,
         FeedFiles files,
         HttpContext http
-    ) => Get(FeedId.OfMembers(id).Value, format, filter, files, http);
+    ) => GetFeedDocument(FeedId.OfMembers(id).Value, format, filter, files, http);
 
-    private static Task<IResult> GetSharedArchive(
+    private static Task<IResult> GetGeneralFeedArchive(
         string feed,
         string archive,
         FeedFilter filter,
@@ -140,7 +140,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     ) => GetArchive(feed, archive, filter, files, http);
 
-    private static Task<IResult> GetArchiveOf(
+    private static Task<IResult> GetArchiveByKindAndKey(
         string kind,
         string key,
         string archive,
@@ -149,7 +149,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     ) => GetArchive($"{kind}/{key}", archive, filter, files, http);
 
-    private static Task<IResult> GetArchiveOfMembers(
+    private static Task<IResult> GetMembersOnlyArchive(
         NetworkId id,
         string archive,
         FeedFilter filter,
@@ -157,14 +157,14 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     ) => GetArchive(FeedId.OfMembers(id).Value, archive, filter, files, http);
 
-    private static Task<IResult> Get(
+    private static Task<IResult> GetFeedDocument(
         string name,
         string extension,
         FeedFilter filter,
         FeedFiles files,
         HttpContext http
     ) =>
-        Get(
+        GetFeedDocument(
             FeedId.TryFrom(name, out var feed) ? PublicList.Of(feed) : null,
             extension,
             filter.Selection,
@@ -173,7 +173,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
             http
         );
 
-    private static async Task<IResult> Get(
+    private static async Task<IResult> GetFeedDocument(
         PublicList? list,
         string extension,
         Selection selection,
@@ -182,7 +182,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
         HttpContext http
     )
     {
-        if (FeedFormat.Find(extension) is not { } format)
+        if (FeedFormat.FindByExtension(extension) is not { } format)
         {
             return GatewayProblems.RouteNotFound;
         }
@@ -192,8 +192,8 @@ internal sealed class SyndicationEndpoints : IEndpoints
             return FeedEndpoints.NotFound;
         }
 
-        FeedRequest request = new(list, selection, page, format, FeedAddresses.Of(http.Request).Site);
-        return await files.Get(request, http.Caller(), http.RequestAborted);
+        FeedRequest request = new(list, selection, page, format, FeedAddresses.UrlOf(http.Request).Site);
+        return await files.GetDocument(request, http.Caller(), http.RequestAborted);
     }
 
     private static async Task<IResult> GetArchive(
@@ -209,9 +209,9 @@ internal sealed class SyndicationEndpoints : IEndpoints
             return FeedEndpoints.NotFound;
         }
 
-        var site = FeedAddresses.Of(http.Request).Site;
+        var site = FeedAddresses.UrlOf(http.Request).Site;
         FeedRequest request = new(PublicList.Of(feed), filter.Selection, filter.Page, FeedFormat.Atom, site);
-        return await files.Archive(request, archive, http.Caller(), http.RequestAborted);
+        return await files.GetArchive(request, archive, http.Caller(), http.RequestAborted);
     }
 
     private static Task<IResult> GetOpml(
@@ -219,16 +219,16 @@ internal sealed class SyndicationEndpoints : IEndpoints
         IGrainFactory grains,
         TimeProvider clock,
         HttpContext http
-    ) => GetDirectory(OpmlList.Write, OpmlList.MediaType, filter, grains, clock.GetUtcNow(), http);
+    ) => GetFeedDirectory(OpmlList.Write, OpmlList.MediaType, filter, grains, clock.GetUtcNow(), http);
 
     private static Task<IResult> GetFeedsPage(
         WallFilter filter,
         IGrainFactory grains,
         TimeProvider clock,
         HttpContext http
-    ) => GetDirectory(HtmlPages.Of, FeedFormat.Html.MediaType, filter, grains, clock.GetUtcNow(), http);
+    ) => GetFeedDirectory(FeedHtmlPages.Render, FeedFormat.Html.MediaType, filter, grains, clock.GetUtcNow(), http);
 
-    private static async Task<IResult> GetDirectory(
+    private static async Task<IResult> GetFeedDirectory(
         Func<IReadOnlyList<NamedFeed>, FeedAddresses, FeedWords, byte[]> write,
         string mediaType,
         WallFilter filter,
@@ -238,8 +238,8 @@ internal sealed class SyndicationEndpoints : IEndpoints
     )
     {
         var changed = await grains.SyndicationQueries.NamedChanged(http.RequestAborted);
-        var feeds = await All(grains, http.RequestAborted);
-        var content = write(feeds, FeedAddresses.Of(http.Request), FeedWords.In(filter.Language));
+        var feeds = await ListPublicFeeds(grains, http.RequestAborted);
+        var content = write(feeds, FeedAddresses.UrlOf(http.Request), FeedWords.ForLanguage(filter.Language));
         return PreparedResponse.Of(content, mediaType, ModificationDate.Of(changed, now));
     }
 
@@ -253,7 +253,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
     {
         if (await grains.SyndicationQueries.Entry(id, http.RequestAborted) is not null)
         {
-            return pages.At(new SiteLinks("").Of(id, null));
+            return pages.PageResultAt(new SiteLinks("").Of(id, null));
         }
 
         var update = await grains.Update(id).Get(Caller.Public, http.RequestAborted);
@@ -264,14 +264,14 @@ internal sealed class SyndicationEndpoints : IEndpoints
 
         if (update.Value.MergedInto is { } twin)
         {
-            return new RedirectResult(FeedAddresses.Here.Of(twin, filter.Language));
+            return new RedirectResult(FeedAddresses.Relative.UrlOf(twin, filter.Language));
         }
 
         return update.Value.Content.Texts.IsEmpty ? noTextLeft : behind;
     }
 
     /// <summary>The general feeds, followed by those of topics, centres and networks.</summary>
-    private static async Task<IReadOnlyList<NamedFeed>> All(IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<NamedFeed>> ListPublicFeeds(IGrainFactory grains, CancellationToken cancellation)
     {
         List<NamedFeed> all =
         [

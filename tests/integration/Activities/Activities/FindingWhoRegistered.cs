@@ -74,7 +74,7 @@ public class FindingWhoRegistered
                         .Select(it => new Registrant(Id(it), Person(it).Person!.Value, null)),
                 ]
             );
-            var plans = await storage.Database.Write(session =>
+            var plans = await storage.Database.RunInTransaction(session =>
                 session.Query([.. statements.Select(it => it with { Sql = "EXPLAIN " + it.Sql })], row =>
                     row.Text("QUERY PLAN")
                 )
@@ -106,7 +106,7 @@ public class FindingWhoRegistered
             ]
         );
         await Remember(storage, [new(Id(4), Person(4).Person!.Value, null) { Details = Details(4) }]);
-        await storage.Database.Write(async session =>
+        await storage.Database.RunInTransaction(async session =>
         {
             await session.Execute([Registrants.ReplaceDetails(renamed, Details(3))]);
 
@@ -146,7 +146,7 @@ public class FindingWhoRegistered
         new($"Navn {number}", $"navn{number}@example.org", $"{40_000_000 + number}", null, null);
 
     private static Task<bool> Remember(OpenStorage storage, Registrant[] people) =>
-        storage.Database.Write(async session =>
+        storage.Database.RunInTransaction(async session =>
         {
             await session.Execute([.. people.Select(it => Registrants.Insert(id, it, 0))]);
             await session.Commit();

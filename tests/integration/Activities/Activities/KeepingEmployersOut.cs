@@ -30,7 +30,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
     private Task<bool> ForgetKey(string registration) =>
         gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute(
                     $"UPDATE registrant SET made_with = NULL, link = NULL WHERE registration = {registration}"

@@ -112,7 +112,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
             .Text("id");
         await gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute(
                     $"UPDATE registrant SET made_with = NULL, link = NULL WHERE registration IN ({own}, {made})"

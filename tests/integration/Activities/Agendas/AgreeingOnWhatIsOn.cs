@@ -230,7 +230,7 @@ public class AgreeingOnWhatIsOn
         protected override SiloSettings Settings(SiloSettings usual) =>
             usual with
             {
-                Database = database.Options.Database,
+                PostgresConnectionString = database.Options.PostgresConnectionString,
             };
 
         protected override void Add(IServiceCollection services) => Clock.Set(services);

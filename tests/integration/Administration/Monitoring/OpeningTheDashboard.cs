@@ -32,8 +32,8 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     [Fact]
     public void knows_every_route_of_the_package() =>
         Assert.Equal(
-            DashboardRoutes.Allowed.Concat(withheld).Concat(replaced).Order(StringComparer.Ordinal),
-            DashboardRoutes.All(gateway.Services).Keys.Order(StringComparer.Ordinal)
+            DashboardRoutes.AllowedRoutes.Concat(withheld).Concat(replaced).Order(StringComparer.Ordinal),
+            DashboardRoutes.HandlersByPattern(gateway.Services).Keys.Order(StringComparer.Ordinal)
         );
 
     [Fact]
@@ -71,7 +71,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
             );
         });
 
-        foreach (var path in DashboardRoutes.Allowed.Select(Filled))
+        foreach (var path in DashboardRoutes.AllowedRoutes.Select(Filled))
         {
             var (status, text) = await Get(path, visitor.Cookies);
             Assert.Equal((path, 200), (path, status));
@@ -103,7 +103,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
         foreach (var cookies in others)
         {
             Assert.Equal(303, (await Get("/index.html", cookies)).Status);
-            foreach (var path in DashboardRoutes.Allowed.Select(Filled))
+            foreach (var path in DashboardRoutes.AllowedRoutes.Select(Filled))
             {
                 Assert.Equal((path, 401), (path, (await Get(path, cookies)).Status));
             }

@@ -91,8 +91,8 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         Assert.Equal(kind.ToString(), probe.Engine.ToString());
 
         DateTimeOffset night = new(2026, 11, 2, 2, 0, 0, TimeSpan.Zero);
-        await BackupNote.Made.Write(stored, night);
-        await stored.Write(async session =>
+        await BackupTimestamp.LastBackup.WriteTime(stored, night);
+        await stored.RunInTransaction(async session =>
         {
             await session.Execute(
                 $"INSERT INTO untold (stream, version, message, at) VALUES ('a', 1, '', {night.AddHours(2)})"
@@ -119,8 +119,8 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
 
             var database = own.Services.GetRequiredService<IDatabase>();
             DateTimeOffset tried = new(2026, 10, 14, 10, 0, 0, TimeSpan.Zero);
-            await BackupNote.Tried.Write(database, tried);
-            await database.Run(
+            await BackupTimestamp.LastTrialRestore.WriteTime(database, tried);
+            await database.RunScript(
                 "INSERT INTO erasure (number, kind, owner, id) VALUES (1700000000000000, 'person', '', 'per-1')"
             );
 
@@ -226,7 +226,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     {
         public DatabaseEngine Engine => DatabaseEngine.Sqlite;
 
-        public DiskStatus Disk => upkeep.DiskStatus();
+        public DiskStatus Disk => upkeep.ReadDiskStatus();
 
         private IDatabase Reached =>
             gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;

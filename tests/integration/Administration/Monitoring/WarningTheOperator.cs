@@ -22,7 +22,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
 
         foreach (var (days, state) in new[] { (-3, "old"), (365, "old"), (-1, "recent") })
         {
-            await BackupNote.Made.Write(gateway.Services.GetRequiredService<IDatabase>(), TestClock.Now.AddDays(days));
+            await BackupTimestamp.LastBackup.WriteTime(gateway.Services.GetRequiredService<IDatabase>(), TestClock.Now.AddDays(days));
             Assert.Equal(state, await StateOf("backup"));
         }
     }
@@ -55,7 +55,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     [Fact]
     public async Task a_shortfall_for_backups_shows_at_the_desk_and_in_the_status()
     {
-        await BackupShortfall.Write(gateway.Services.GetRequiredService<IDatabase>(), 2_500_000);
+        await BackupShortfall.WriteAfterRegularBackup(gateway.Services.GetRequiredService<IDatabase>(), 2_500_000);
 
         using var visitor = await SignedInOperator.At(gateway);
         var status = (await gateway.Operator.Get("/v1/status")).Json;

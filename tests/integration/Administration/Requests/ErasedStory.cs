@@ -86,11 +86,11 @@ internal static class ErasedStory
 
         var (server, name) = (
             await Databases.Server(),
-            new NpgsqlConnectionStringBuilder(database.Options.Database).Database
+            new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database
         );
         await Databases.Administer(
             server,
-            $"CREATE DATABASE {name}_older OWNER {Databases.RoleOf(database.Options.Database!)} TEMPLATE {name}"
+            $"CREATE DATABASE {name}_older OWNER {Databases.RoleOf(database.Options.PostgresConnectionString!)} TEMPLATE {name}"
         );
         return async () =>
         {
@@ -103,7 +103,7 @@ internal static class ErasedStory
     public static Task<SiloHost> StartRestored(FreshDatabase database, TimeProvider? clock = null) =>
         SiloHost.Start(database, with: collection =>
             collection
-                .AddSingleton(database.Options with { Restored = true, Alone = true })
+                .AddSingleton(database.Options with { WasRestored = true, IsSingleProcess = true })
                 .AddSingleton(clock ?? TestClock.Provider)
         );
 

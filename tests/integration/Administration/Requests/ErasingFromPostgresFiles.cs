@@ -23,14 +23,14 @@ public class ErasingFromPostgresFiles
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
-        var superuser = await Databases.AsSuperuser(database.Options.Database!);
+        var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         var folder = await Folder(superuser);
         var registration = await Write(silo.Grains);
         await Databases.Administer(superuser, "ANALYZE; CHECKPOINT");
         Skipping.Unless(CanRead(folder), "the files of this PostgreSQL server cannot be read");
 
         Assert.Equal(Names, await Found(folder));
-        var tables = silo.Get<ErasedTables>();
+        var tables = silo.Get<PostgresErasurePurger>();
 
         // While an older transaction writes, even in another database, PostgreSQL copies erased rows to the new files.
         NpgsqlConnectionStringBuilder otherDatabase = new(await Databases.Server()) { Pooling = false };
@@ -41,7 +41,7 @@ public class ErasingFromPostgresFiles
             await begin.ExecuteNonQueryAsync();
             await Erase(silo.Grains, registration);
 
-            await Waiting.Until(() => tables.Rewrite(ErasedTables.All, default));
+            await Waiting.Until(() => tables.VacuumFull(PostgresErasurePurger.ErasableTables, default));
             await Databases.Administer(superuser, "CHECKPOINT");
             Assert.NotEmpty(await Found(folder));
             Assert.False(await tables.RunIfDue(night, default));
@@ -60,11 +60,11 @@ public class ErasingFromPostgresFiles
         await using var storage = await OpenStorage.Open(
             database.Options with
             {
-                Database = $"{database.Options.Database};Maximum Pool Size=1",
+                PostgresConnectionString = $"{database.Options.PostgresConnectionString};Maximum Pool Size=1",
             }
         );
-        var superuser = await Databases.AsSuperuser(database.Options.Database!);
-        var tables = storage.Get<ErasedTables>();
+        var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
+        var tables = storage.Get<PostgresErasurePurger>();
         await storage.Run("INSERT INTO person (id, name) VALUES ('per-1', 'Navn')");
         await using (
             NpgsqlConnection report = new(new NpgsqlConnectionStringBuilder(superuser) { Pooling = false }.ToString())
@@ -103,7 +103,7 @@ public class ErasingFromPostgresFiles
         const string Parts = "SELECT pg_relation_filenode('file_part')::bigint AS number";
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        var superuser = await Databases.AsSuperuser(database.Options.Database!);
+        var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         var folder = await Folder(superuser);
         Skipping.Unless(CanRead(folder), "the files of this PostgreSQL server cannot be read");
 
@@ -123,7 +123,7 @@ public class ErasingFromPostgresFiles
         await storage.Run("ANALYZE picture");
 
         await storage.Events.Write(StoredPictures.EraseStatements(pictures[0]), TestClock.Now, default);
-        await Waiting.Until(() => storage.Get<ErasedTables>().RunIfDue(night, default));
+        await Waiting.Until(() => storage.Get<PostgresErasurePurger>().RunIfDue(night, default));
 
         await Databases.Administer(superuser, "CHECKPOINT");
         Assert.Equal(keys[1], Assert.Single(await Found(folder, [.. keys, "Forglemmegei"])));
@@ -138,7 +138,7 @@ public class ErasingFromPostgresFiles
         {
             await ErasePerson(stopped, "per-1");
             await UntilRemovable(stopped);
-            await RewriteManually(database, ErasedTables.All.Remove("content"));
+            await RewriteManually(database, PostgresErasurePurger.ErasableTables.Remove("content"));
             await ErasePerson(stopped, "per-2");
             await UntilRemovable(stopped);
             Assert.Equal(2, (await Backlog(stopped))!.Waiting);
@@ -158,8 +158,8 @@ public class ErasingFromPostgresFiles
         await using (await Session(database, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1"))
         {
             await ErasePerson(storage, "per-1");
-            Assert.False(await storage.Get<ErasedTables>().RunIfDue(day, default));
-            await RewriteManually(database, ErasedTables.All);
+            Assert.False(await storage.Get<PostgresErasurePurger>().RunIfDue(day, default));
+            await RewriteManually(database, PostgresErasurePurger.ErasableTables);
         }
 
         await UntilRemovable(storage);
@@ -173,7 +173,7 @@ public class ErasingFromPostgresFiles
         const string Content = "SELECT pg_relation_filenode('content')::bigint AS number";
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        var tables = storage.Get<ErasedTables>();
+        var tables = storage.Get<PostgresErasurePurger>();
         await ErasePerson(storage, "per-1");
         await UntilRemovable(storage);
         await RewriteManually(database, ["content"]);
@@ -196,11 +196,11 @@ public class ErasingFromPostgresFiles
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await using var session = await Session(database, "BEGIN; LOCK TABLE activity_row IN ACCESS SHARE MODE");
-        var tables = storage.Get<ErasedTables>();
+        var tables = storage.Get<PostgresErasurePurger>();
         var before = (await storage.Numbers(Person)).Single();
 
-        Assert.False(await tables.Rewrite(["activity_row", "person"], default));
-        Assert.False(await tables.Rewrite(["activity_row", "person"], default));
+        Assert.False(await tables.VacuumFull(["activity_row", "person"], default));
+        Assert.False(await tables.VacuumFull(["activity_row", "person"], default));
 
         Assert.NotEqual(before, (await storage.Numbers(Person)).Single());
     }
@@ -211,14 +211,14 @@ public class ErasingFromPostgresFiles
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
         await Databases.Administer(
-            await Databases.AsSuperuser(database.Options.Database!),
+            await Databases.AsSuperuser(database.Options.PostgresConnectionString!),
             $"""
             ALTER TABLE person OWNER TO CURRENT_USER;
-            ALTER DATABASE {new NpgsqlConnectionStringBuilder(database.Options.Database).Database} OWNER TO CURRENT_USER
+            ALTER DATABASE {new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database} OWNER TO CURRENT_USER
             """
         );
 
-        Assert.False(await storage.Get<ErasedTables>().Rewrite(["person"], default));
+        Assert.False(await storage.Get<PostgresErasurePurger>().VacuumFull(["person"], default));
     }
 
     [PostgresFact]
@@ -226,12 +226,12 @@ public class ErasingFromPostgresFiles
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await Databases.Administer(
-            await Databases.AsSuperuser(database.Options.Database!),
+            await Databases.AsSuperuser(database.Options.PostgresConnectionString!),
             "REVOKE SELECT ON pg_stat_activity FROM PUBLIC"
         );
         await using var storage = await OpenStorage.Open(database);
 
-        Assert.False(await storage.Get<ErasedTables>().RunIfDue(night, default));
+        Assert.False(await storage.Get<PostgresErasurePurger>().RunIfDue(night, default));
     }
 
     [Fact]
@@ -240,7 +240,7 @@ public class ErasingFromPostgresFiles
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
 
-        Assert.True(await storage.Get<ErasedTables>().RunIfDue(TestClock.Now, default));
+        Assert.True(await storage.Get<PostgresErasurePurger>().RunIfDue(TestClock.Now, default));
         Assert.Null(await Backlog(storage));
     }
 
@@ -256,7 +256,7 @@ public class ErasingFromPostgresFiles
     private static Task UntilRemovable(OpenStorage storage) =>
         Waiting.Until(async () =>
         {
-            await storage.Get<ErasedTables>().RunIfDue(day, default);
+            await storage.Get<PostgresErasurePurger>().RunIfDue(day, default);
             var marked = await storage.Numbers(
                 "SELECT removable AS number FROM table_rewrite WHERE removable = (SELECT max(number) FROM erasure)"
             );
@@ -264,11 +264,11 @@ public class ErasingFromPostgresFiles
         });
 
     private static Task RewriteManually(FreshDatabase database, IEnumerable<string> tables) =>
-        Databases.Administer(database.Options.Database!, $"VACUUM (FULL) {string.Join(", ", tables)}");
+        Databases.Administer(database.Options.PostgresConnectionString!, $"VACUUM (FULL) {string.Join(", ", tables)}");
 
     private static async Task<NpgsqlConnection> Session(FreshDatabase database, string sql)
     {
-        NpgsqlConnection connection = new($"{database.Options.Database};Pooling=false");
+        NpgsqlConnection connection = new($"{database.Options.PostgresConnectionString};Pooling=false");
         await connection.OpenAsync();
         await using NpgsqlCommand command = new(sql, connection);
         await command.ExecuteNonQueryAsync();

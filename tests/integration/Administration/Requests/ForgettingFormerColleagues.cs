@@ -37,11 +37,11 @@ public class ForgettingFormerColleagues
 
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
         clock.Now = Noon.AddDays(29);
-        await silo.Get<FormerColleagues>().Erase(default);
+        await silo.Get<FormerStaffErasure>().EraseDue(default);
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
 
         clock.Now = Noon.AddDays(31);
-        await silo.Get<FormerColleagues>().Erase(default);
+        await silo.Get<FormerStaffErasure>().EraseDue(default);
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Trofast"));
         Assert.Equal(["person"], await EveryTable.With(silo.Get<IDatabase>(), "Ventende"));

@@ -4,7 +4,7 @@ using NetworkBackend.Tests.Storage;
 
 namespace NetworkBackend.Tests.Requests;
 
-/// <summary>Whoever adds a table decides whether something in it can be erased. <see cref="ErasedTables"/> then writes it anew.</summary>
+/// <summary>Whoever adds a table decides whether something in it can be erased. <see cref="PostgresErasurePurger"/> then writes it anew.</summary>
 public class KnowingEveryTable
 {
     /// <summary>Ids, hashes, words of the program, texts that stay in the event log, too, and files that are encrypted with a key that is erased.</summary>
@@ -35,7 +35,7 @@ public class KnowingEveryTable
         );
 
         Assert.Equal(
-            NothingToErase.Split([' ', '\n']).Concat(ErasedTables.All).Order(StringComparer.Ordinal),
+            NothingToErase.Split([' ', '\n']).Concat(PostgresErasurePurger.ErasableTables).Order(StringComparer.Ordinal),
             tables.Order(StringComparer.Ordinal)
         );
     }

@@ -91,7 +91,7 @@ public class RestoringErasedTexts
         }
 
         await restore();
-        await using (var storage = await OpenStorage.Open(database.Options with { Restored = true, Alone = true }))
+        await using (var storage = await OpenStorage.Open(database.Options with { WasRestored = true, IsSingleProcess = true }))
         {
             Assert.Empty(await EveryTable.With(storage.Database, Name)); // and no grain runs yet
             Assert.NotNull((await storage.Verify()).Break);
@@ -234,7 +234,7 @@ public class RestoringErasedTexts
         }
 
         Done(await grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), none));
-        await silo.Get<NetworkBackend.Silo.Storage.ErasureLog>().Write(none);
+        await silo.Get<NetworkBackend.Silo.Storage.ErasureLog>().WriteMissingEntries(none);
         await Clean(silo);
     }
 

@@ -52,7 +52,7 @@ public class RestoringWhatWasErased
         var lines = Lines(database);
         await using (var silo = await SiloHost.Start(database))
         {
-            await silo.Get<ErasureLog>().Write(default);
+            await silo.Get<ErasureLog>().WriteMissingEntries(default);
             Assert.Equal(lines, Lines(database));
         }
     }
@@ -63,7 +63,7 @@ public class RestoringWhatWasErased
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Erase(silo.Grains, await Write(silo.Grains));
-        await silo.Get<ErasureLog>().Write(default);
+        await silo.Get<ErasureLog>().WriteMissingEntries(default);
 
         var text = await File.ReadAllTextAsync(Path.Combine(database.Folder, "erased.log"));
         Assert.Contains($" person - {Colleague}\n", text, StringComparison.Ordinal);
@@ -86,7 +86,7 @@ public class RestoringWhatWasErased
                 (await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default)).Succeeded
             );
             await Note(silo, "");
-            await silo.Get<ErasureLog>().Write(default);
+            await silo.Get<ErasureLog>().WriteMissingEntries(default);
             await Note(silo, "Snakk med Holberg");
         }
 
@@ -97,7 +97,7 @@ public class RestoringWhatWasErased
             Assert.True(
                 (await silo.Grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default)).Succeeded
             );
-            await silo.Get<ErasureLog>().Write(default);
+            await silo.Get<ErasureLog>().WriteMissingEntries(default);
         }
 
         await restore();

@@ -34,15 +34,15 @@ public class EndingWhatNobodyNeeds
         Assert.Equal([owner, closed, unused, picture], await LeftAfter(days: 364));
         Assert.Equal([owner, picture], await LeftAfter(days: 2));
         Assert.NotNull(await server.Service<IGrainFactory>().PictureQueries.File(new(picture), width: 1, default));
-        await server.Service<ErasureLog>().Write(default);
+        await server.Service<ErasureLog>().WriteMissingEntries(default);
         Assert.DoesNotMatch($"{unused}|{person}", server.Log);
 
         async Task<IEnumerable<string>> LeftAfter(int days)
         {
             server.Clock.Jump(TimeSpan.FromDays(days));
             await server.Service<ClockWatch>().ConfirmClock(server.Clock.GetUtcNow(), default);
-            await server.Service<FormerColleagues>().Erase(default);
-            await server.Service<ForgottenTexts>().Delete(default);
+            await server.Service<FormerStaffErasure>().EraseDue(default);
+            await server.Service<AbandonedContentCleanup>().DeleteDue(default);
             var left = await server
                 .Service<IReadModel>()
                 .Query(

@@ -51,7 +51,7 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     public async Task Restore(TimeSpan later = default)
     {
-        await Service<ErasureLog>().Write(default);
+        await Service<ErasureLog>().WriteMissingEntries(default);
         await Stop();
         await putBack!();
         Clock.Jump(later);
@@ -208,9 +208,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
             usual with
             {
                 DataFolder = database.Folder,
-                Database = database.Options.Database,
+                PostgresConnectionString = database.Options.PostgresConnectionString,
                 JournalKey = database.Options.JournalKey,
-                Restored = isRestored,
+                WasRestored = isRestored,
                 NoMailSignIn = noMailSignIn,
             };
 

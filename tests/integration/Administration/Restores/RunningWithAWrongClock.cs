@@ -51,7 +51,7 @@ public class RunningWithAWrongClock
         foreach (var jump in new[] { year + TimeSpan.FromHours(3), -year })
         {
             server.Clock.Jump(jump);
-            await server.Service<ClockService>().Tick(default);
+            await server.Service<ClockService>().CheckWhileRunning(default);
             Assert.Equal(jump > TimeSpan.Zero, server.Service<MaintenanceMetrics>().IsClockDoubted);
             await server.Subjects("kari");
         }

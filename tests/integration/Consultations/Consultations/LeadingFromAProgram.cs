@@ -31,7 +31,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 
     [Fact]
     public void every_action_has_an_operation() =>
-        Assert.All(Enum.GetValues<ResponseAction>(), it => Assert.NotEmpty(ResponseOperations.For(it)));
+        Assert.All(Enum.GetValues<ResponseAction>(), it => Assert.NotEmpty(AllowedResponseOperations.OperationsFor(it)));
 
     [Fact]
     public async Task one_request_opens_and_asks_and_each_caller_reads_its_own_operations()

@@ -72,7 +72,7 @@ public class RedactingAResponse
             Done(await there.Comments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text)
         );
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
-        await silo.Get<ReadModelRebuild>().Run(none);
+        await silo.Get<ReadModelRebuild>().Rebuild(none);
         Assert.Equal(("", ""), Text(Done(await there.SectionAt(Reader(varres), 1, 1, none))));
 
         // The same words can be written again.

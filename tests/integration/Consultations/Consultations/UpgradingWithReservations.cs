@@ -74,11 +74,11 @@ public sealed class UpgradingWithReservations
     }
 
     private static Task<bool> MigrateAgain(IDatabase database) =>
-        database.Write(async session =>
+        database.RunInTransaction(async session =>
         {
-            var migration = Script.Embedded(database.Dialect).Single(it => it.Name == "reservations");
-            await session.Script("ALTER TABLE response_submission DROP COLUMN with_reservation");
-            await session.Script(database.Translate(migration.Text));
+            var migration = MigrationScript.LoadEmbedded(database.Dialect).Single(it => it.Name == "reservations");
+            await session.RunScript("ALTER TABLE response_submission DROP COLUMN with_reservation");
+            await session.RunScript(database.TranslateScript(migration.Sql));
             await session.Commit();
             return true;
         });

@@ -296,16 +296,16 @@ public class DeliveringMail
         await using var silo = await Begin(database);
         using TroubleWatch watch = new(silo.Grains, new(clock), clock);
         await Round(silo);
-        Assert.Contains(TroubleKind.MailFailing, await watch.Read());
+        Assert.Contains(TroubleKind.MailFailing, await watch.GetTroubles());
 
         // A message does not wait for the next probe, and the list is cached for a minute.
         post.IsDown = false;
         await SignUp(silo, Ola);
         await Round(silo);
         Assert.Single(post.Sent);
-        Assert.Contains(TroubleKind.MailFailing, await watch.Read());
+        Assert.Contains(TroubleKind.MailFailing, await watch.GetTroubles());
         clock.Now += TimeSpan.FromMinutes(1);
-        Assert.DoesNotContain(TroubleKind.MailFailing, await watch.Read());
+        Assert.DoesNotContain(TroubleKind.MailFailing, await watch.GetTroubles());
 
         post.IsDown = true;
         await SignUp(silo, Eva);

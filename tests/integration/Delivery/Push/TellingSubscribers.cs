@@ -470,7 +470,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     private async Task Write(params FormattableString[] statements) =>
         await gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute([.. statements.Select(it => Statement.Of(it))]);
                 await session.Commit();

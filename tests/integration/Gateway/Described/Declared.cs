@@ -30,7 +30,7 @@ internal static partial class Declared
 
     private static int Status(Match match) =>
         match.Groups["status"] is { Success: true } status ? int.Parse(status.Value, null)
-        : match.Groups["kind"] is { Success: true } kind ? Refusals.Status(Enum.Parse<Outcomes.RefusalKind>(kind.Value))
+        : match.Groups["kind"] is { Success: true } kind ? RefusalProblems.HttpStatusOf(Enum.Parse<Outcomes.RefusalKind>(kind.Value))
         : 503;
 
     private static string Text(Match match) =>

@@ -41,7 +41,7 @@ internal sealed class Reachable
         "ActivityOutbox",
         "SubmissionOutbox",
         "IIntakeGrain.LookForTwins",
-        nameof(Refusals),
+        nameof(RefusalProblems),
         "OutagePages.Await",
         "AltTextChange",
         "IMailerGrain.LookNow",

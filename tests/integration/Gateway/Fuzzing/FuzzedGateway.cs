@@ -32,7 +32,7 @@ public sealed class FuzzedGateway : RunningGateway
     protected override SiloSettings Settings(SiloSettings usual) =>
         usual with
         {
-            Database = database.Options.Database,
+            PostgresConnectionString = database.Options.PostgresConnectionString,
             DemoFile = Silo.SiloHost.DemoFile,
         };
 

@@ -21,7 +21,7 @@ public class DemandingALevelOfSignIn
             Acr = levels.Length == 0 ? null : [.. levels],
         };
         using TokenReader reader = new([known], http, TestClock.Provider, NullLoggerFactory.Instance);
-        var (presented, problem) = await reader.Read(issuer.Token(claims), CancellationToken.None);
+        var (presented, problem) = await reader.Validate(issuer.Token(claims), CancellationToken.None);
         return (presented, problem?.Challenge);
     }
 

@@ -34,7 +34,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
 
     /// <summary>How many keys of this name there are; null where nobody knows.</summary>
     private async Task<int?> Named(string? kid) =>
-        await keys.Named(kid, CancellationToken.None) is { } found ? found.Length : null;
+        await keys.GetByKeyId(kid, CancellationToken.None) is { } found ? found.Length : null;
 
     [Fact]
     public async Task asks_once_for_many_tokens()

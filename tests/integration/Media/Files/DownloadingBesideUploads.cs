@@ -22,7 +22,7 @@ public class DownloadingBesideUploads
         var file = await KeepingFiles.Store(silo, "fil-oooooooooooo", "Hestehov", content);
         FileParts upload = new(Guid.CreateVersion7().ToString("N"), Convert.ToBase64String(new byte[32]));
         await using NpgsqlConnection other = new(
-            new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()
+            new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString) { Pooling = false }.ToString()
         );
         await other.OpenAsync();
         await Execute(other, "BEGIN; LOCK TABLE file_part IN SHARE MODE");

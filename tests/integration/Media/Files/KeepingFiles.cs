@@ -45,7 +45,7 @@ public class KeepingFiles
                         )
                 ).Succeeded
             );
-            await NetworkCopies.Backup(Settings(database), backup, withSecrets: true, _ => { });
+            await BackupCommands.CreateBackup(Settings(database), backup, withSecrets: true, _ => { });
             second = await Store(silo, "fil-tttttttttttt", "Hestehov", content[..10], first);
             Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
 
@@ -61,13 +61,13 @@ public class KeepingFiles
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
             Assert.Equal(second, (await silo.Grains.FileQueries.Serve(Caller.Public, first, null, none))!.File.Id);
             Assert.Equal(second, (await silo.Grains.FileQueries.Serve(Caller.Public, second, null, none))!.File.Id);
-            await silo.Get<ReadModelRebuild>().Run(none);
+            await silo.Get<ReadModelRebuild>().Rebuild(none);
             Assert.Equal(content[..10], await Read(silo, second));
             Assert.True((await silo.Get<JournalVerifier>().Verify(default)).Break is null);
         }
 
         await using var restored = await Databases.Empty(kind);
-        await NetworkCopies.Restore(Settings(restored), backup, isKeyLost: false, _ => { });
+        await BackupCommands.Restore(Settings(restored), backup, isKeyLost: false, _ => { });
         await using (var silo = await SiloHost.Start(restored))
         {
             Assert.Equal(content, await Read(silo, first));
@@ -86,10 +86,10 @@ public class KeepingFiles
             file = await Store(silo, "fil-oooooooooooo", Secret, content);
         }
 
-        await NetworkCopies.Move(
+        await BackupCommands.MoveToPostgres(
             Settings(home) with
             {
-                Database = there.Options.Database,
+                PostgresConnectionString = there.Options.PostgresConnectionString,
             },
             $"{there.Folder}-moved",
             _ => { },
@@ -113,7 +113,7 @@ public class KeepingFiles
         new()
         {
             DataFolder = of.Folder,
-            Database = of.Options.Database,
+            PostgresConnectionString = of.Options.PostgresConnectionString,
             JournalKey = of.Options.JournalKey,
         };
 

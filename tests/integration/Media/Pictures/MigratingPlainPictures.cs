@@ -22,14 +22,14 @@ public class MigratingPlainPictures
         await using var fresh = await Databases.Empty(kind);
         await using (var database = OpenStorage.Reach(fresh.Options))
         {
-            var scripts = Script.Embedded(database.Dialect);
+            var scripts = MigrationScript.LoadEmbedded(database.Dialect);
             var earlier = scripts.RemoveAll(it => it.Number >= PictureEncryption.Migration);
-            await new Migrations(database, earlier, TestClock.Provider).Apply();
+            await new Migrations(database, earlier, TestClock.Provider).ApplyMissing();
             await StorePlain(database);
             Migrations migrations = new(database, scripts, TestClock.Provider);
 
-            await Assert.ThrowsAnyAsync<Exception>(() => migrations.Apply(_ => throw new InvalidOperationException()));
-            await migrations.Apply();
+            await Assert.ThrowsAnyAsync<Exception>(() => migrations.ApplyMissing(_ => throw new InvalidOperationException()));
+            await migrations.ApplyMissing();
         }
 
         foreach (var file in await DatabaseFiles(fresh))
@@ -48,7 +48,7 @@ public class MigratingPlainPictures
     }
 
     private static Task<bool> StorePlain(IDatabase database) =>
-        database.Write(async session =>
+        database.RunInTransaction(async session =>
         {
             await session.Execute($"INSERT INTO picture VALUES ({picture.Value}, 'Et bål', 50, 50, '480 1600', 1067)");
             foreach (var file in new[] { large, small })
@@ -66,7 +66,7 @@ public class MigratingPlainPictures
 
     private static async Task<string[]> DatabaseFiles(FreshDatabase database)
     {
-        if (database.Options.Database is not { } connection)
+        if (database.Options.PostgresConnectionString is not { } connection)
         {
             return Directory.GetFiles(database.Folder, $"{DataFiles.Sqlite}*");
         }

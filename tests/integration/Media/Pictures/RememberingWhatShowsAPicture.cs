@@ -54,7 +54,7 @@ public class RememberingWhatShowsAPicture
         Assert.True((await items[1].Withdraw(By("withdraw"), "Feil", none)).Succeeded);
         Assert.Equal(PictureAudience.Staff, await Audience());
 
-        await silo.Get<ReadModelRebuild>().Run(none);
+        await silo.Get<ReadModelRebuild>().Rebuild(none);
 
         Assert.Equal(PictureAudience.Staff, await Audience());
         Assert.True((await there.Remove(By("remove"), none)).Succeeded);

@@ -65,7 +65,7 @@ public class BringingInWhatIsOld
             var isOld = random.Next(3) == 0;
             var published = isOld ? clock.Now.AddDays(-8 - random.Next(Days)).AddMinutes(i) : clock.Now;
             UpdateId update = new($"upd-{feed.Value[^5..]}x{i:000}");
-            await storage.Database.Write(async session =>
+            await storage.Database.RunInTransaction(async session =>
             {
                 await session.Execute([
                     Statement.Of(

@@ -71,7 +71,7 @@ public sealed class RandomPins
     }
 
     private static async Task Fill(OpenStorage storage) =>
-        await storage.Database.Write(async session =>
+        await storage.Database.RunInTransaction(async session =>
         {
             await session.Execute([
                 .. from i in Enumerable.Range(0, Updates)

@@ -19,9 +19,9 @@ internal static class ShownInFeeds
         TimeProvider clock
     )
     {
-        UndeliveredFeedNews news = new(storage.Get<CommitQueue>(), storage.Rows, clock);
+        LegacyFeedOutbox news = new(storage.Get<CommitQueue>(), storage.Rows, clock);
         while (
-            await news.Take(
+            await news.ApplyToFeeds(
                 $"update/u:{update}",
                 version,
                 new(1, belongs ? [feed] : [], belongs ? [] : [feed]),

@@ -63,7 +63,7 @@ public abstract class NewsFromSources(RunningGateway gateway) : CentreWithSource
 
         await Gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute([
                     PollRecords.SaveStatement(

@@ -43,10 +43,10 @@ public sealed class ReadingAfterRandomImports
         var database = gateway.Services.GetRequiredService<IDatabase>();
         await Run(database, Damage);
         Assert.NotEqual(rows, await NewsRows(gateway));
-        await Run(database, Script.Embedded(database.Dialect).Single(it => it.Name == "missing-variants").Text);
+        await Run(database, MigrationScript.LoadEmbedded(database.Dialect).Single(it => it.Name == "missing-variants").Sql);
         Assert.Equal(rows, await NewsRows(gateway));
 
-        await gateway.Services.GetRequiredService<ReadModelRebuild>().Run(default);
+        await gateway.Services.GetRequiredService<ReadModelRebuild>().Rebuild(default);
         Assert.Equal(rows, await NewsRows(gateway));
     }
 
@@ -61,9 +61,9 @@ public sealed class ReadingAfterRandomImports
     }
 
     private static Task<bool> Run(IDatabase database, string script) =>
-        database.Write(async session =>
+        database.RunInTransaction(async session =>
         {
-            await session.Script(database.Translate(script));
+            await session.RunScript(database.TranslateScript(script));
             await session.Commit();
             return true;
         });

@@ -17,7 +17,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     public async Task ends_a_stream_and_loses_nothing()
     {
         var centre = await gateway.Centre();
-        await Waiting.Until(() => Readers.Clients == 0);
+        await Waiting.Until(() => Readers.ClientCount == 0);
         using var slow = await gateway.Asks($"/v1/feeds/centres/{centre}/stream");
         await Waiting.Until(() => slow.Available > 0);
         List<string> published = [];
@@ -30,7 +30,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
             );
         }
 
-        await Waiting.Until(() => Readers.Clients == 0);
+        await Waiting.Until(() => Readers.ClientCount == 0);
         var had = Events(await ImpatientGateway.Rest(slow));
         Assert.InRange(had.Count, 1, published.Count - 1);
 
@@ -99,7 +99,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     [Fact]
     public async Task follows_no_more_streams_than_one_may_until_one_ends()
     {
-        await Waiting.Until(() => Readers.Clients == 0);
+        await Waiting.Until(() => Readers.ClientCount == 0);
         var http = gateway.Public.Http;
         EventReader[] all =
         [

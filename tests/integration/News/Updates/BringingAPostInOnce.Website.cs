@@ -93,7 +93,7 @@ public sealed partial class BringingAPostInOnce
             (_, _) => { },
             default
         );
-        Assert.Equal(0, report.WrongPictures);
+        Assert.Equal(0, report.WrongPictureCount);
     }
 
     private async Task SendWithPicture(string title)

@@ -83,17 +83,17 @@ public class GuessingKeys : IAsyncLifetime
     [Fact]
     public void remembers_only_so_many_and_the_latest()
     {
-        KnownTokens known = new(100);
+        ValidCredentialCache known = new(100);
         for (var i = 0; i < 1000; i++)
         {
-            known.Remember($"token-{i}", true);
-            known.Remember("always", true);
+            known.RecordValidity($"token-{i}", true);
+            known.RecordValidity("always", true);
             Assert.InRange(known.Count, 1, 200);
         }
 
         Assert.True(known.Contains("token-999") && known.Contains("always"));
         Assert.False(known.Contains("token-0"));
-        known.Remember("token-999", false);
+        known.RecordValidity("token-999", false);
         Assert.False(known.Contains("token-999"));
     }
 

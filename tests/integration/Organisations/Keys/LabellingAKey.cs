@@ -45,7 +45,7 @@ public class LabellingAKey
         await using var silo = await SiloHost.Start(database);
         await Issue(silo);
 
-        await silo.Get<ReadModelRebuild>().Run(none);
+        await silo.Get<ReadModelRebuild>().Rebuild(none);
 
         Assert.Equal(["Ragnhilds PC", "Ragnhilds PC"], await Labels(silo));
     }

@@ -16,7 +16,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
     {
         using Visitor admin = new(gateway.Public.Http.BaseAddress!);
         await admin.Open(
-            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
+            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None)}"
         );
         await admin.Press("Logg inn");
         admin.ShowsNo("Demonettverket");

@@ -119,11 +119,11 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = OpenStorage.Reach(fresh.Options);
-        var all = Script.Embedded(database.Dialect);
+        var all = MigrationScript.LoadEmbedded(database.Dialect);
         var before = all.Where(it => it.Number < 51).ToImmutableArray();
         Assert.True(before.Length < all.Length);
-        await new Migrations(database, before, TestClock.Provider).Apply();
-        await database.Write(async session =>
+        await new Migrations(database, before, TestClock.Provider).ApplyMissing();
+        await database.RunInTransaction(async session =>
         {
             var position = 0L;
             foreach (
@@ -154,7 +154,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
             return true;
         });
 
-        await new Migrations(database, all, TestClock.Provider).Apply();
+        await new Migrations(database, all, TestClock.Provider).ApplyMissing();
         var rows = await database.Read(
             new("SELECT organisation, credential FROM identity ORDER BY identity", []),
             row => (row.TextOrNull("organisation"), row.Text("credential")),

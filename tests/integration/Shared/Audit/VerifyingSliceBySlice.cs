@@ -25,7 +25,7 @@ public class VerifyingSliceBySlice
 
         Assert.Equal(
             await storage.Verify(),
-            new Verification(
+            new JournalVerificationResult(
                 slices.Sum(it => it.Events),
                 slices.Sum(it => it.Streams),
                 slices.Sum(it => it.Texts),
@@ -62,7 +62,7 @@ public class VerifyingSliceBySlice
         var slices = await Slices(storage, null);
 
         Assert.NotNull(whole);
-        Assert.Equal(new JournalFault(whole.Stream, whole.Version, whole.Position, whole.What), slices[^1].Broken);
+        Assert.Equal(new JournalFault(whole.Stream, whole.Version, whole.Position, whole.Problem), slices[^1].Broken);
         Assert.All(slices.SkipLast(1), it => Assert.Null(it.Broken));
     }
 
@@ -114,7 +114,7 @@ public class VerifyingSliceBySlice
     /// <summary>Three streams, one of them with a text and one of them long, anchored twice.</summary>
     private static async Task<OpenStorage> Written(FreshDatabase database)
     {
-        var storage = await Open(database.Options with { SlicePatience = TimeSpan.Zero });
+        var storage = await Open(database.Options with { VerificationSliceTimeout = TimeSpan.Zero });
         await storage.Append(
             Request("update/u:1", 0) with
             {
@@ -123,9 +123,9 @@ public class VerifyingSliceBySlice
             }
         );
         await storage.Append(Request("update/u:2", 0, [.. Enumerable.Repeat("a", Long)]));
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         await storage.Append(Request("update/u:3", 0, "a"));
-        await storage.Get<Anchors>().Write(CancellationToken.None);
+        await storage.Get<Anchors>().AddAnchor(CancellationToken.None);
         return storage;
     }
 }

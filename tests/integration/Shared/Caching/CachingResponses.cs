@@ -55,15 +55,15 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [Fact]
     public async Task answers_while_other_documents_wait_to_be_rendered()
     {
-        var limiter = gateway.Services.GetRequiredService<RenderLimiter>().For(OutputSize.Document, isSearch: false)!;
+        var limiter = gateway.Services.GetRequiredService<RenderLimiter>().LimiterFor(OutputSize.Document, isSearch: false)!;
         await Warm("/feeds/all.atom");
         IDisposable?[] turns =
         [
-            await limiter.Enter(new("one", 0, 0), default),
-            await limiter.Enter(new("other", 0, 0), default),
+            await limiter.AcquireSlot(new("one", 0, 0), default),
+            await limiter.AcquireSlot(new("other", 0, 0), default),
         ];
         var uncached = gateway.Public.Get("/feeds/all.atom", ("Host", "elsewhere.example"));
-        await Waiting.Until(() => limiter.Spenders > turns.Length);
+        await Waiting.Until(() => limiter.ClientCount > turns.Length);
 
         // A stalled machine can lose the lease. The request then waits as well.
         var cached = gateway.Public.Get("/feeds/all.atom");
@@ -132,6 +132,6 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     private bool IsCached(string path)
     {
         CacheKey key = new(IsHttps: false, gateway.Public.Http.BaseAddress!.Authority, path);
-        return gateway.Services.GetRequiredService<CacheLease>().Store?.Find(key, TestClock.OrdinaryDay) is not null;
+        return gateway.Services.GetRequiredService<CacheLease>().CurrentResponseStore?.Find(key, TestClock.OrdinaryDay) is not null;
     }
 }

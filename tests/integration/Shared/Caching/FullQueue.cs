@@ -11,10 +11,10 @@ internal sealed class FullQueue : IAsyncDisposable
 
     public FullQueue(RunningGateway gateway, OutputSize size)
     {
-        var slots = gateway.Services.GetRequiredService<RenderLimiter>().For(size, isSearch: false)!;
+        var slots = gateway.Services.GetRequiredService<RenderLimiter>().LimiterFor(size, isSearch: false)!;
         turns =
         [
-            .. Enumerable.Range(0, RenderLimiter.MostClients).Select(it => slots.Enter(new($"{it}", 0, 0), default)),
+            .. Enumerable.Range(0, RenderLimiter.MostClients).Select(it => slots.AcquireSlot(new($"{it}", 0, 0), default)),
         ];
     }
 

@@ -31,7 +31,7 @@ public class SearchingSlowly
         try
         {
             await gateway.InitializeAsync();
-            await using var source = NpgsqlDataSource.Create(database.Options.Database!);
+            await using var source = NpgsqlDataSource.Create(database.Options.PostgresConnectionString!);
             await using var connection = await source.OpenConnectionAsync();
             await ReadBesideSearches(gateway, connection);
         }
@@ -60,13 +60,13 @@ public class SearchingSlowly
                     )
             )
             .ToArray();
-        var slots = gateway.Services.GetRequiredService<RenderLimiter>().For(OutputSize.Page, isSearch: true)!;
+        var slots = gateway.Services.GetRequiredService<RenderLimiter>().LimiterFor(OutputSize.Page, isSearch: true)!;
 
         // On a stalled machine, searches give up meanwhile.
         await Waiting.Until(async () =>
         {
             var waiting = (long)(await blocked.ExecuteScalarAsync())!;
-            return (slots.Spenders == Readers && waiting >= Connections / 2) || searches.Any(it => it.IsCompleted);
+            return (slots.ClientCount == Readers && waiting >= Connections / 2) || searches.Any(it => it.IsCompleted);
         });
 
         foreach (var path in others)
@@ -87,7 +87,7 @@ public class SearchingSlowly
         protected override SiloSettings Settings(SiloSettings usual) =>
             usual with
             {
-                Database = $"{database.Options.Database};Maximum Pool Size={Connections}",
+                PostgresConnectionString = $"{database.Options.PostgresConnectionString};Maximum Pool Size={Connections}",
             };
     }
 }

@@ -45,7 +45,7 @@ internal sealed record TwoGateways(RunningGateway First, Client Second, SetClock
         builder.Services.AddGateway(
             first.Options with
             {
-                Outages = new() { ForPage = patience, ForProbe = patience },
+                OutageFallbackLimits = new() { ForPage = patience, ForProbe = patience },
             }
         );
         var app = builder.Build();

@@ -64,7 +64,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     [Fact]
     public async Task starts_over_after_a_restore()
     {
-        var old = Cursor.Write(Page.List("/v1/changes", ""), "-7 1");
+        var old = Cursor.Encode(Page.CursorScopeOf("/v1/changes", ""), "-7 1");
         (await gateway.Public.Get($"/v1/changes?after={old}")).IsProblem(410, "changes.resync");
     }
 

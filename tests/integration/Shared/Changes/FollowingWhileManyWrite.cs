@@ -117,7 +117,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
                 return new(null, null);
             }
 
-            var source = NpgsqlDataSource.Create(database.Options.Database!);
+            var source = NpgsqlDataSource.Create(database.Options.PostgresConnectionString!);
             var connection = await source.OpenConnectionAsync();
             await using NpgsqlCommand command = new(
                 "BEGIN ISOLATION LEVEL REPEATABLE READ; CREATE TABLE bystander (id int); SELECT COUNT(*) FROM journal",

@@ -57,7 +57,7 @@ public class TakingALongExport
         var (type, payload) = (EventJson<CentreEvent>.NameOf(created), EventJson<CentreEvent>.Write(created));
         for (var from = 1; from <= many; from += AtOnce)
         {
-            await database.Write(async session =>
+            await database.RunInTransaction(async session =>
             {
                 var last = (long)Math.Min(many, from + AtOnce - 1);
                 var hash = new byte[32];

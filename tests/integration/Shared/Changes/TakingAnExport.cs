@@ -213,9 +213,9 @@ public class TakingAnExport(RunningGateway gateway)
     [Fact]
     public async Task begins_anew_after_a_restore()
     {
-        var place = Cursor.Write(Page.List("/v1/export", ""), "7 1 update ");
+        var place = Cursor.Encode(Page.CursorScopeOf("/v1/export", ""), "7 1 update ");
         (await gateway.Public.Get($"/v1/export?cursor={place}")).IsProblem(410, "changes.resync");
-        var part = Cursor.Write(Page.List("/v1/export/update", ""), "7 1  upd-aaaaaaaaaaaa");
+        var part = Cursor.Encode(Page.CursorScopeOf("/v1/export/update", ""), "7 1  upd-aaaaaaaaaaaa");
         (await gateway.Public.Get($"/v1/export/update?cursor={part}")).IsProblem(410, "changes.resync");
     }
 

@@ -85,12 +85,12 @@ public class ErasingEveryMarker
             await using (silo)
             {
                 await step(silo);
-                await silo.Get<ErasureLog>().Write(default);
+                await silo.Get<ErasureLog>().WriteMissingEntries(default);
                 IsEmpty($"In tables after {what}", markers.FoundIn(await EveryTable.Contents(silo.Get<IDatabase>())));
                 Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
                 if (kind == DatabaseKind.Postgres)
                 {
-                    await Waiting.Until(() => silo.Get<ErasedTables>().Rewrite(ErasedTables.All, default));
+                    await Waiting.Until(() => silo.Get<PostgresErasurePurger>().VacuumFull(PostgresErasurePurger.ErasableTables, default));
                 }
             }
 
@@ -111,7 +111,7 @@ public class ErasingEveryMarker
             return own;
         }
 
-        var superuser = await Databases.AsSuperuser(database.Options.Database!);
+        var superuser = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);
         await Databases.Administer(superuser, "CHECKPOINT");
         var folder = await ErasingFromPostgresFiles.Folder(superuser);
         return ErasingFromPostgresFiles.CanRead(folder) ? own.Concat(Directory.GetFiles(folder)) : own;

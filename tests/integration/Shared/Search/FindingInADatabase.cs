@@ -242,7 +242,7 @@ public class FindingInADatabase
     private static string TermsOf(SearchDocument sheet) => SearchTerms.Of(sheet.Texts[0].Title!, sheet.Texts[0].Text!);
 
     private static Task<bool> Write(OpenStorage storage, IEnumerable<Statement> rows) =>
-        storage.Database.Write(async session =>
+        storage.Database.RunInTransaction(async session =>
         {
             await session.Execute([.. rows]);
             await session.Commit();

@@ -45,15 +45,15 @@ public class TakingTextsApartAnew
     private static async Task PutOlder(SiloHost silo)
     {
         await silo.Get<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
-                await session.Script(
+                await session.RunScript(
                     "UPDATE content SET terms = 'bolder' WHERE stream LIKE 'update/%' AND terms <> ''; UPDATE installation SET value = '1' WHERE name = 'search-form'"
                 );
                 await session.Commit();
                 return true;
             });
-        await silo.Get<ReadModelRebuild>().Run(none);
+        await silo.Get<ReadModelRebuild>().Rebuild(none);
     }
 
     /// <summary>The terms of every text, and of all that can be found.</summary>

@@ -136,7 +136,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
         await RunningGateway.Published(gateway.Operator, centre, "Først");
         await RunningGateway.Published(gateway.Operator, centre, "Sist");
         var list = $"/feeds/all.json?centre={centre}";
-        var page = await gateway.Public.Get($"{list}&cursor={Cursor.Write(list, "2")}");
+        var page = await gateway.Public.Get($"{list}&cursor={Cursor.Encode(list, "2")}");
         Assert.Equal("Først", Assert.Single(page.Items).GetProperty("title").GetString());
     }
 

@@ -12,7 +12,7 @@ internal sealed class GatewayWithClock(FreshDatabase database, SetClock clock) :
 {
     internal override GatewayOptions Options => base.Options with { ReadsPerMinute = 0, WritesPerMinute = 0 };
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
+    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
 
     protected override void Add(IServiceCollection services) => clock.Set(services);
 }

@@ -61,11 +61,11 @@ public sealed class UpgradingWithHashtags
     private static async Task<bool> RebuildsAfter(SiloHost silo, string statement)
     {
         var database = silo.Get<IDatabase>();
-        var migration = Script.Embedded(database.Dialect).Single(it => it.Name == "hashtags");
-        await database.Write(async session =>
+        var migration = MigrationScript.LoadEmbedded(database.Dialect).Single(it => it.Name == "hashtags");
+        await database.RunInTransaction(async session =>
         {
-            await session.Script(statement);
-            await session.Script(database.Translate(migration.Text));
+            await session.RunScript(statement);
+            await session.RunScript(database.TranslateScript(migration.Sql));
             await session.Commit();
             return true;
         });

@@ -179,7 +179,7 @@ internal sealed class Description
             return [];
         }
 
-        var query = TrackingParameters.Without(address[start..]);
+        var query = TrackingParameters.RemoveFromQuery(address[start..]);
         var pairs = query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries);
         return pairs.Select(it => Uri.UnescapeDataString(it.Split('=')[0]));
     }

@@ -28,5 +28,5 @@ internal sealed class GatewayOnDatabase(FreshDatabase database) : RunningGateway
         }
     }
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
+    protected override SiloSettings Settings(SiloSettings usual) => usual with { PostgresConnectionString = database.Options.PostgresConnectionString };
 }

@@ -101,7 +101,7 @@ public partial class RunningGateway : IAsyncLifetime
 
         // It would make calls at times that no test chooses. Without its copy, every page is the real one, however slow the machine is.
         builder.Services.Remove(
-            builder.Services.Single(it => !it.IsKeyedService && it.ImplementationType == typeof(DoorCopyService))
+            builder.Services.Single(it => !it.IsKeyedService && it.ImplementationType == typeof(OpeningHoursCopyService))
         );
         Add(builder.Services);
         var built = builder.Build();
@@ -130,14 +130,14 @@ public partial class RunningGateway : IAsyncLifetime
 
     private async Task<SiloSettings> OnChosenDatabase(SiloSettings settings)
     {
-        var bringsItsOwn = settings.Database is not null || settings.DataFolder != folder;
+        var bringsItsOwn = settings.PostgresConnectionString is not null || settings.DataFolder != folder;
         if (bringsItsOwn || Databases.Kinds.Contains(DatabaseKind.Sqlite))
         {
             return settings;
         }
 
         postgres = await Databases.Fresh(DatabaseKind.Postgres);
-        return settings with { Database = postgres.Options.Database, JournalKey = postgres.Options.JournalKey };
+        return settings with { PostgresConnectionString = postgres.Options.PostgresConnectionString, JournalKey = postgres.Options.JournalKey };
     }
 
     /// <summary>The API's description. All gateways have the same one, and each would need a second to make it.</summary>
@@ -156,7 +156,7 @@ public partial class RunningGateway : IAsyncLifetime
 
     private async Task Begin(WebApplication running)
     {
-        var started = await NetworkSilo.Begin(running.Services, CancellationToken.None);
+        var started = await NetworkSilo.RunStartSteps(running.Services, CancellationToken.None);
         var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
         var somebody = new Client(
             new(handler, disposeHandler: true) { BaseAddress = new(running.Urls.Single()) },

@@ -77,7 +77,7 @@ public class SendingThroughPostfix
     private static async Task EndWaits(FreshDatabase database)
     {
         await using var storage = OpenStorage.Reach(database.Options);
-        await storage.Write(async session =>
+        await storage.RunInTransaction(async session =>
         {
             await session.Execute([Statement.Of($"UPDATE mail SET next = at WHERE next IS NOT NULL")]);
             await session.Commit();

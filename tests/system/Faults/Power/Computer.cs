@@ -14,7 +14,7 @@ internal sealed class Computer : IAsyncDisposable
     private Computer(string place, PostgresOnDisk? postgres)
     {
         _postgres = postgres;
-        Options = new() { DataFolder = Path.Combine(place, "data"), Database = postgres?.Connection };
+        Options = new() { DataFolder = Path.Combine(place, "data"), PostgresConnectionString = postgres?.Connection };
     }
 
     /// <summary>What leads to its database.</summary>
@@ -24,7 +24,7 @@ internal sealed class Computer : IAsyncDisposable
         [
             "--data",
             Options.DataFolder,
-            .. Options.Database is { } connection ? ["--database", connection] : Array.Empty<string>(),
+            .. Options.PostgresConnectionString is { } connection ? ["--database", connection] : Array.Empty<string>(),
         ];
 
     /// <summary>Starts what the program needs.</summary>

@@ -105,10 +105,10 @@ internal static class Recovered
         List<string> wrong = [];
         if ((await storage.Verify()).Break is JournalBreak found)
         {
-            wrong.Add($"the journal breaks in {found.Stream} at {found.Position}: {found.What}");
+            wrong.Add($"the journal breaks in {found.Stream} at {found.Position}: {found.Problem}");
         }
 
-        if (options.Database is null)
+        if (options.PostgresConnectionString is null)
         {
             await using SqliteConnection connection = new(
                 $"Data Source={Path.Combine(options.DataFolder, "network.db")};Pooling=false"

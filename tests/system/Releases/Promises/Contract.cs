@@ -41,7 +41,7 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         && Successes(operation, before)
             .All(success =>
                 success.Response.TryGetProperty("headers", out var fields)
-                && Deprecation.Fields.All(it => fields.TryGetProperty(it, out var _))
+                && Deprecation.HeaderNames.All(it => fields.TryGetProperty(it, out var _))
             );
 
     private IEnumerable<string> OfOperation(JsonElement old, JsonElement now) =>

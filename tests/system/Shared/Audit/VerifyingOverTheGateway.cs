@@ -134,9 +134,9 @@ public class VerifyingOverTheGateway
     }
 
     private static Task<bool> Run(IDatabase database, string sql) =>
-        database.Write(async session =>
+        database.RunInTransaction(async session =>
         {
-            await session.Script(sql);
+            await session.RunScript(sql);
             await session.Commit();
             return true;
         });

@@ -46,7 +46,7 @@ public class BeingInAFamilysCalendar
         );
 
         var entries = OfferingCalendarEndpoints
-            .Entries(CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)
+            .EntriesOf(CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)
             .ToArray();
 
         Assert.Equal(3, entries.Length);

@@ -52,9 +52,9 @@ public class DecidingAfterAnOutage
             IsReversed: false
         );
 
-        Assert.Equal(whole, LoggedRemoval.Parse(whole.Line));
-        Assert.All(Enumerable.Range(0, whole.Line.Length), length =>
-            Assert.Null(LoggedRemoval.Parse(whole.Line[..length]))
+        Assert.Equal(whole, LoggedRemoval.Parse(whole.LogLine));
+        Assert.All(Enumerable.Range(0, whole.LogLine.Length), length =>
+            Assert.Null(LoggedRemoval.Parse(whole.LogLine[..length]))
         );
     }
 

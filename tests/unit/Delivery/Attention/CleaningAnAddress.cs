@@ -65,6 +65,6 @@ public class CleaningAnAddress
                 Mode = default,
                 Name = "Kari",
                 Email = sent,
-            }.Fault()
+            }.Validate()
         );
 }

@@ -12,7 +12,7 @@ public class SendingMail
     private static readonly MailMessage mail = new("1", "kari@senteret.example", "Bålkveld", "Vi tenner bål.");
 
     private static MailServer Of(MockMailServer server, string user = "") =>
-        (MailServer)MailServer.Of($"smtp://{user}{server.Address}?from=nettverk%40senteret.example", site);
+        (MailServer)MailServer.CreateSender($"smtp://{user}{server.Address}?from=nettverk%40senteret.example", site);
 
     private static async Task Send(MockMailServer server, params MailMessage[] mails)
     {
@@ -96,7 +96,7 @@ public class SendingMail
     public void has_a_whole_name_also_without_a_public_one(string address, string name) =>
         Assert.Equal(
             name,
-            new MailServer(new("smtp://localhost"), new("", "nettverk@senteret.example"), new(address)).Name
+            new MailServer(new("smtp://localhost"), new("", "nettverk@senteret.example"), new(address)).ClientHostName
         );
 
     [Fact]
@@ -330,11 +330,11 @@ public class SendingMail
     [InlineData("http://smtp.example.org")]
     [InlineData("smtp://smtp.example.org")]
     public void is_refused_at_the_start_without_all_that_it_needs(string setting) =>
-        Assert.Throws<SiloRefusedException>(() => MailServer.Of(setting, site));
+        Assert.Throws<SiloRefusedException>(() => MailServer.CreateSender(setting, site));
 
     [Fact]
     public void needs_an_address_for_its_links() =>
-        Assert.Throws<SiloRefusedException>(() => MailServer.Of("smtp://a%40b.example:c@smtp.example.org", null));
+        Assert.Throws<SiloRefusedException>(() => MailServer.CreateSender("smtp://a%40b.example:c@smtp.example.org", null));
 
     [Theory]
     [InlineData("post@example.org:hemmelig", "hemmelig"), InlineData("post%40example.org:a%23b%2F%25", "a#b/%")]
@@ -342,22 +342,22 @@ public class SendingMail
     [InlineData(@"post@example.org:blå\[bær]100%", @"blå\[bær]100%")]
     public void an_account_can_be_an_address(string account, string password)
     {
-        var server = (MailServer)MailServer.Of($"smtps://{account}@smtp.example.org:465?from=fra@example.org", site);
+        var server = (MailServer)MailServer.CreateSender($"smtps://{account}@smtp.example.org:465?from=fra@example.org", site);
 
-        Assert.Equal(["post@example.org", password], server.User);
-        Assert.Equal(("smtp.example.org:465", "fra@example.org"), (server.Address.Authority, server.From.Address));
+        Assert.Equal(["post@example.org", password], server.Credentials);
+        Assert.Equal(("smtp.example.org:465", "fra@example.org"), (server.SmtpUrl.Authority, server.SenderAddress.Address));
     }
 
     [Theory, InlineData("hemmelig#1"), InlineData("25/hemmelig"), InlineData("587?hemmelig")]
     public void a_password_that_needs_encoding_is_refused_without_being_shown(string password)
     {
         var setting = $"smtp://post@example.org:{password}@smtp.example.org";
-        var message = Assert.Throws<SiloRefusedException>(() => MailServer.Of(setting, site)).Message;
+        var message = Assert.Throws<SiloRefusedException>(() => MailServer.CreateSender(setting, site)).Message;
 
         Assert.Contains("percent-encoded", message, StringComparison.Ordinal);
         Assert.DoesNotContain("hemmelig", message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void is_left_out_without_a_setting() => Assert.False(MailServer.Of(null, null).IsConfigured);
+    public void is_left_out_without_a_setting() => Assert.False(MailServer.CreateSender(null, null).IsConfigured);
 }

@@ -187,7 +187,7 @@ public class SeeingWhatReadersSee
     private static FileText Read(string mediaType, byte[] file)
     {
         using StringWriter written = new();
-        var isWhole = FileTextProgram.Write(mediaType, file, written);
+        var isWhole = FileTextProgram.WriteText(mediaType, file, written);
         return FileTextOutput.Parse(written.ToString(), isWhole);
     }
 }

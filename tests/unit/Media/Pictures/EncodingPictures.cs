@@ -7,7 +7,7 @@ public class EncodingPictures
     [Fact]
     public void makes_the_sizes_that_pages_show()
     {
-        var (files, problem) = PictureEncoder.Encode(Drawings.Jpeg(3000, 2000));
+        var (files, problem) = PictureEncoder.EncodeJpegsInAllSizes(Drawings.Jpeg(3000, 2000));
         Assert.Null(problem);
         Assert.Equal([(480, 320), (960, 640), (1600, 1067)], files.Select(it => (it.Width, it.Height)));
     }
@@ -16,13 +16,13 @@ public class EncodingPictures
     public void makes_no_picture_larger_than_it_is() =>
         Assert.Equal(
             [(480, 240), (600, 300)],
-            PictureEncoder.Encode(Drawings.Png(600, 300)).Files.Select(it => (it.Width, it.Height))
+            PictureEncoder.EncodeJpegsInAllSizes(Drawings.Png(600, 300)).Files.Select(it => (it.Width, it.Height))
         );
 
     [Fact]
     public void turns_a_picture_upright_and_forgets_what_the_camera_wrote()
     {
-        var file = Assert.Single(PictureEncoder.Encode(Drawings.Turned(80, 40)).Files);
+        var file = Assert.Single(PictureEncoder.EncodeJpegsInAllSizes(Drawings.Turned(80, 40)).Files);
 
         Assert.Equal((40, 80), (file.Width, file.Height));
         var top = Drawings.At(file.Content.AsSpan(), 0.5, 0.2);
@@ -36,7 +36,7 @@ public class EncodingPictures
     [InlineData("<svg xmlns='http://www.w3.org/2000/svg'/>")]
     [InlineData("\u0089PNG\r\n\u001a\n and then nothing")]
     public void refuses_what_is_no_picture(string text) =>
-        Assert.Equal("picture.unreadable", PictureEncoder.Encode([.. text.Select(it => (byte)it)]).Problem?.Code);
+        Assert.Equal("picture.unreadable", PictureEncoder.EncodeJpegsInAllSizes([.. text.Select(it => (byte)it)]).Problem?.Code);
 
     [Theory]
     [InlineData(30), InlineData(255)]
@@ -53,7 +53,7 @@ public class EncodingPictures
             .. Checksum([.. "IHDR"u8, .. side, .. side, .. png[24..29]]),
             .. png[33..],
         ];
-        Assert.Equal("picture.too_many_pixels", PictureEncoder.Encode(huge).Problem?.Code);
+        Assert.Equal("picture.too_many_pixels", PictureEncoder.EncodeJpegsInAllSizes(huge).Problem?.Code);
     }
 
     [Theory]
@@ -70,7 +70,7 @@ public class EncodingPictures
     ) =>
         Assert.Equal(
             problem,
-            PictureEncoder.Encode(Drawings.ClaimingToBe(16_320, 12_240, frame, componentsInScan)).Problem?.Code
+            PictureEncoder.EncodeJpegsInAllSizes(Drawings.ClaimingToBe(16_320, 12_240, frame, componentsInScan)).Problem?.Code
         );
 
     [Fact]
@@ -80,14 +80,14 @@ public class EncodingPictures
         using CancellationTokenSource gone = new();
         var all = Enumerable
             .Range(0, 8)
-            .Select(_ => PictureEncoder.EncodeInTurn(picture, CancellationToken.None))
+            .Select(_ => PictureEncoder.EncodeOneAtATime(picture, CancellationToken.None))
             .ToArray();
-        var impatient = PictureEncoder.EncodeInTurn(picture, gone.Token);
+        var impatient = PictureEncoder.EncodeOneAtATime(picture, gone.Token);
         await gone.CancelAsync();
 
         Assert.All(await Task.WhenAll(all), it => Assert.Equal(3, it.Files.Length));
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => impatient);
-        Assert.Null((await PictureEncoder.EncodeInTurn(picture, CancellationToken.None)).Problem);
+        Assert.Null((await PictureEncoder.EncodeOneAtATime(picture, CancellationToken.None)).Problem);
     }
 
     /// <summary>As PNG has it (ISO 3309).</summary>

@@ -20,19 +20,19 @@ public class CountingReaders
         StreamLimiter readers = Of(new() { StreamsPerClient = 2 });
         var one = From("192.0.2.1");
         var other = From("192.0.2.2");
-        Assert.True(readers.Enter(one) && readers.Enter(one));
-        Assert.False(readers.Enter(one));
-        Assert.True(readers.Enter(other));
-        readers.Leave(one);
-        Assert.True(readers.Enter(one));
-        Assert.False(readers.Enter(one));
+        Assert.True(readers.TryReserveStream(one) && readers.TryReserveStream(one));
+        Assert.False(readers.TryReserveStream(one));
+        Assert.True(readers.TryReserveStream(other));
+        readers.ReleaseStream(one);
+        Assert.True(readers.TryReserveStream(one));
+        Assert.False(readers.TryReserveStream(one));
     }
 
     [Fact]
     public void lets_everybody_where_there_is_no_limit()
     {
         StreamLimiter readers = Of(new() { StreamsPerClient = 0 });
-        Assert.All(Enumerable.Range(0, 1000), _ => Assert.True(readers.Enter(From("192.0.2.1"))));
+        Assert.All(Enumerable.Range(0, 1000), _ => Assert.True(readers.TryReserveStream(From("192.0.2.1"))));
     }
 
     /// <summary>Two pages of a list are all that there is here, and nothing comes back by itself.</summary>
@@ -43,10 +43,10 @@ public class CountingReaders
         var one = From("192.0.2.1");
         var other = From("192.0.2.2");
         using CancellationTokenSource over = new();
-        await readers.MayLookUp(one, TestClock.Provider, over.Token);
-        await readers.MayLookUp(one, TestClock.Provider, over.Token);
-        var third = readers.MayLookUp(one, TestClock.Provider, over.Token);
-        Assert.True(readers.MayLookUp(other, TestClock.Provider, over.Token).IsCompletedSuccessfully);
+        await readers.WaitForHistoryQuota(one, TestClock.Provider, over.Token);
+        await readers.WaitForHistoryQuota(one, TestClock.Provider, over.Token);
+        var third = readers.WaitForHistoryQuota(one, TestClock.Provider, over.Token);
+        Assert.True(readers.WaitForHistoryQuota(other, TestClock.Provider, over.Token).IsCompletedSuccessfully);
         Assert.False(third.IsCompleted);
         await over.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => third);

@@ -33,7 +33,7 @@ public sealed class FindingUploads : IDisposable
     {
         var file = Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "2019", "05")).FullName, "bål.jpg");
         File.WriteAllText(file, "");
-        Assert.Equal(file, Uploads(folder).FileOf(new(address, null, null)));
+        Assert.Equal(file, Uploads(folder).FindLocalFile(new(address, null, null)));
     }
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class FindingUploads : IDisposable
         File.WriteAllText(Path.Combine(folder, "hemmelig.jpg"), "");
         Assert.Null(
             Uploads(Directory.CreateDirectory(Path.Combine(folder, "a", "b")).FullName)
-                .FileOf(new(address, "../../hemmelig.jpg", null))
+                .FindLocalFile(new(address, "../../hemmelig.jpg", null))
         );
     }
 
@@ -77,13 +77,13 @@ public sealed class FindingUploads : IDisposable
     [InlineData("<img src='http://www.gammel.example/@/image.jpg'>", "1")]
     public void takes_only_what_a_post_certainly_showed(string stored, string ids)
     {
-        var text = WordPressText.Of(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ =>
+        var text = WordPressText.Render(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ =>
             null
         );
         var addresses = NetworkBackend.Sources.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
         var uploads = Uploads(null);
 
-        var taken = uploads.ShownIn(Item(0, ""), text, addresses).Where(it => uploads.ReasonAgainst(it) is null);
+        var taken = uploads.PicturesShownIn(Item(0, ""), text, addresses).Where(it => uploads.RestrictionReason(it) is null);
 
         Assert.Equal(ids, string.Join(' ', taken.Select(it => it.Id)));
     }
@@ -91,22 +91,22 @@ public sealed class FindingUploads : IDisposable
     [Fact]
     public void finds_the_documents_that_a_text_links_to()
     {
-        var text = WordPressText.Of(
+        var text = WordPressText.Render(
             $"<a class=\"x\" href=\"{Site}/rapport.pdf\">Rapport</a> <a href=\"/wp-content/uploads/a.docx\">A</a> <a href=\"https://annet.example/uploads/b.pdf\">B</a>",
             _ => null
         );
         Assert.Equal(
             [$"{Site}/rapport.pdf", "https://gammel.example/wp-content/uploads/a.docx"],
-            Uploads(null).LinkedIn(text, new(Site)).Select(it => it.Upload!.Address)
+            Uploads(null).LinkedIn(text, new(Site)).Select(it => it.Upload!.Url)
         );
     }
 
     private static string Shown(string html)
     {
-        var text = WordPressText.Of(html, _ => null);
+        var text = WordPressText.Render(html, _ => null);
         var address = NetworkBackend.Sources.Cleaning.CleanText.FromHtml(text.Html, new(Site), null).PictureUrls;
         return Path.GetFileName(
-            new Uri(Assert.Single(Uploads(null).ShownIn(Item(9, ""), text, address)).Upload!.Address).AbsolutePath
+            new Uri(Assert.Single(Uploads(null).PicturesShownIn(Item(9, ""), text, address)).Upload!.Url).AbsolutePath
         );
     }
 

@@ -39,7 +39,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     public void notices_a_part_that_not_everybody_saw(string stored, string sign) =>
         Assert.EndsWith(
             sign,
-            WordPressText.Of(stored, _ => "[private]A[/private]").Restriction,
+            WordPressText.Render(stored, _ => "[private]A[/private]").RestrictionReason,
             StringComparison.Ordinal
         );
 
@@ -59,7 +59,7 @@ public sealed class KeepingTextsForMembers : IDisposable
         "<!-- wp:button {\"url\":\"https://a.example/members/private\"} --><a>Medlemmer</a><!-- /wp:button -->"
     )]
     public void leaves_texts_for_everybody_alone(string stored) =>
-        Assert.Null(WordPressText.Of(stored, _ => null).Restriction);
+        Assert.Null(WordPressText.Render(stored, _ => null).RestrictionReason);
 
     [Theory]
     [InlineData("_members_access_role", "editor", true)]
@@ -95,7 +95,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     public void knows_the_fields_of_plugins_for_members(string field, string value, bool isRestricted)
     {
         site.Add("En", "A", "en", more: WordPressFile.Field(field, value));
-        Assert.Equal(isRestricted ? field : null, Assert.Single(Read().Items).Restriction);
+        Assert.Equal(isRestricted ? field : null, Assert.Single(Read().Items).RestrictingField);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class KeepingTextsForMembers : IDisposable
             <wp:category><wp:category_nicename>internt</wp:category_nicename><wp:termmeta><wp:meta_key>rcp_restricted_meta</wp:meta_key><wp:meta_value>a:1:{i:0;i:1;}</wp:meta_value></wp:termmeta></wp:category>
             """
         );
-        Assert.Equal<string>(["internt"], export.Restricted);
+        Assert.Equal<string>(["internt"], export.RestrictedTermSlugs);
     }
 
     [Theory]
@@ -117,7 +117,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     public void notices_a_plugin_that_keeps_elsewhere_who_may_read_what(string type, string content, string? plugin)
     {
         site.Add("En", content, "en", type: type);
-        Assert.Equal(plugin, Restriction.PluginOf(Read().Items));
+        Assert.Equal(plugin, AccessRestrictions.FindPlugin(Read().Items));
     }
 
     [Theory]
@@ -134,7 +134,7 @@ public sealed class KeepingTextsForMembers : IDisposable
         var export = Read();
         Assert.Equal(
             isClosed,
-            new Uploads(export, Path.Combine(folder, "uploads")).ReasonAgainst(export.Items[0]) is not null
+            new Uploads(export, Path.Combine(folder, "uploads")).RestrictionReason(export.Items[0]) is not null
         );
     }
 

@@ -30,16 +30,16 @@ public sealed class NamingMenus : IDisposable
             type: "wp_navigation"
         );
         var export = WordPressExport.Read(site.Save(folder));
-        LeftBehind left = new();
+        SkippedItems left = new();
 
-        SiteMenus.Report(export, left);
+        SiteMenus.ReportSkipped(export, left);
 
         Assert.Equal<string>(
             [
                 "menu 'Hovedmeny': menus are not taken; it had Om oss, Facebook",
                 "menu 'Topp': menus are not taken; it had Kurs & fest",
             ],
-            left.Lines(new(export, null))
+            left.ReportLines(new(export, null))
         );
     }
 }

@@ -29,7 +29,7 @@ public class NamingPages
 
     [Fact]
     public void goes_by_the_whole_path_below_another_page() =>
-        Assert.Equal("kurs/program", PathOf(page with { Parent = 3 }));
+        Assert.Equal("kurs/program", PathOf(page with { ParentId = 3 }));
 
     [Fact]
     public void goes_by_the_whole_path_where_two_pages_end_in_the_same() =>
@@ -66,7 +66,7 @@ public class NamingPages
     private static string[] Names(string path, string? centre) =>
         [
             .. PageIds
-                .For(page, path, centre is null ? null : new OrganisationId(centre), "abcdefabcdefabcdef")
+                .Candidates(page, path, centre is null ? null : new OrganisationId(centre), "abcdefabcdefabcdef")
                 .Select(it => it.Value),
         ];
 }

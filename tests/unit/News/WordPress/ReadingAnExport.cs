@@ -41,7 +41,7 @@ public sealed class ReadingAnExport : IDisposable
         var item = Assert.Single(
             Read(text => text, bytes => [.. bytes.Select(it => it == '@' ? (byte)0xE5 : it)]).Items
         );
-        Assert.Equal(("Blåbår", "Bærum"), (item.Title, item.Content));
+        Assert.Equal(("Blåbår", "Bærum"), (item.TitleHtml, item.Content));
     }
 
     [Fact]
@@ -60,7 +60,7 @@ public sealed class ReadingAnExport : IDisposable
     {
         site.Add("En", "Tekst.", "en", more: $"<wp:post_date>{local}</wp:post_date>");
         var export = Read(text => text.Replace("2023-05-02 10:01:00", "0000-00-00 00:00:00", StringComparison.Ordinal));
-        Assert.Equal(instant, $"{export.Items[0].Published:u}");
+        Assert.Equal(instant, $"{export.Items[0].PublishedAt:u}");
     }
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class ReadingAnExport : IDisposable
                 + WordPressFile.Field("enclosure", "https://a.example/en/lang/vei/til/lyd.mp3\n5\naudio/mpeg")
                 + WordPressFile.Field("_skjult", "Her kan du møte andre.")
         );
-        Assert.Equal<string>(["ingress"], Assert.Single(Read().Items).Fields);
+        Assert.Equal<string>(["ingress"], Assert.Single(Read().Items).CustomFieldNames);
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class ReadingAnExport : IDisposable
         File.Move(Path.Combine(folder, "export.xml"), Path.Combine(folder, "del-1.xml"));
         site.Add("To", "Tekst.", "to");
         site.Save(folder);
-        Assert.Equal(["En", "To"], WordPressExport.Read(folder).Items.Select(it => it.Title).Order());
+        Assert.Equal(["En", "To"], WordPressExport.Read(folder).Items.Select(it => it.TitleHtml).Order());
     }
 
     private WordPressExport Read(Func<string, string>? changed = null, Func<byte[], byte[]>? bytes = null)

@@ -68,29 +68,29 @@ public class ReadingTexts
     [Fact]
     public void names_what_plugins_showed()
     {
-        var text = WordPressText.Of(
+        var text = WordPressText.Render(
             "Skriv til oss:\n[contact-form-7 id=\"12\" title=\"Kontakt\"]\n[events_list limit=\"5\"]",
             _ => null
         );
-        Assert.Equal<string>(["contact-form-7", "events_list"], text.Missing);
+        Assert.Equal<string>(["contact-form-7", "events_list"], text.UnsupportedNames);
         Assert.DoesNotContain('[', text.Html);
     }
 
     [Fact]
     public void names_blocks_without_a_text_and_keeps_their_links()
     {
-        var text = WordPressText.Of(
+        var text = WordPressText.Render(
             "<!-- wp:latest-posts {\"postsToShow\":5} /-->\n<!-- wp:social-link {\"url\":\"https:\\/\\/a.example\\/b\",\"service\":\"x\"} /-->",
             _ => null
         );
-        Assert.Equal<string>(["latest-posts"], text.Missing);
+        Assert.Equal<string>(["latest-posts"], text.UnsupportedNames);
         Assert.Equal("<https://a.example/b>", Markdown(text));
     }
 
     [Fact]
     public void has_the_text_of_reusable_blocks()
     {
-        var text = WordPressText.Of(
+        var text = WordPressText.Render(
             "<!-- wp:paragraph -->\n<p>Velkommen.</p>\n<!-- /wp:paragraph -->\n<!-- wp:block {\"ref\":7} /-->",
             id =>
                 id == 7
@@ -103,12 +103,12 @@ public class ReadingTexts
     [Fact]
     public void finds_the_pictures_of_galleries()
     {
-        var text = WordPressText.Of("[gallery columns=2 ids=\"770,771\"]\n[gallery]", _ => null);
-        Assert.Equal<long>([770, 771], text.Pictures);
+        var text = WordPressText.Render("[gallery columns=2 ids=\"770,771\"]\n[gallery]", _ => null);
+        Assert.Equal<long>([770, 771], text.PictureIds);
         Assert.True(text.ShowsAllPictures);
     }
 
-    private static string Markdown(string stored) => Markdown(WordPressText.Of(stored, _ => null));
+    private static string Markdown(string stored) => Markdown(WordPressText.Render(stored, _ => null));
 
     /// <summary>Escapes and ways to break a line are another matter.</summary>
     private static string Markdown(WordPressText text) =>

@@ -9,7 +9,7 @@ public class RecognisingLanguages
     [InlineData("Vi ønsker alle velkommen. Hva vil du gjøre sammen med oss? Det er ikke farlig.", "en-US", "nb")]
     [InlineData("This is where you and your friends are welcome.", "nb-NO", "en")]
     public void goes_by_the_words_of_the_text(string text, string declared, string language) =>
-        Assert.Equal(language, WrittenLanguage.Of(text, declared));
+        Assert.Equal(language, LanguageDetector.Detect(text, declared));
 
     [Theory]
     [InlineData("nn-NO", "nn")]
@@ -17,5 +17,5 @@ public class RecognisingLanguages
     [InlineData("uk", "nb")]
     [InlineData(null, "nb")]
     public void goes_by_the_site_for_a_short_text(string? declared, string language) =>
-        Assert.Equal(language, WrittenLanguage.Of("Ope hus", declared));
+        Assert.Equal(language, LanguageDetector.Detect("Ope hus", declared));
 }

@@ -32,19 +32,19 @@ public sealed class HoldingALease : IDisposable
     {
         lease = new(grains: null!, new(), lifetime: null!, clock, NullLogger<CacheLease>.Instance);
         cache = new(lease, limiter, limits: null!, clock);
-        holding = lease.Hold(grain, stopping.Token);
+        holding = lease.HoldLease(grain, stopping.Token);
     }
 
     [Fact]
     public async Task counts_from_the_call_and_not_from_its_answer()
     {
-        Assert.Null(lease.Store);
+        Assert.Null(lease.CurrentResponseStore);
         clock.Elapsed = IPublicVersionGrain.Lease / 2;
         await grain.Answer(first);
-        Assert.NotNull(lease.Store);
+        Assert.NotNull(lease.CurrentResponseStore);
 
         clock.Elapsed = IPublicVersionGrain.Lease;
-        Assert.Null(lease.Store);
+        Assert.Null(lease.CurrentResponseStore);
     }
 
     [Fact]
@@ -77,7 +77,7 @@ public sealed class HoldingALease : IDisposable
     {
         await grain.Answer(first);
         TaskCompletionSource<IResult> slow = new();
-        var rendering = cache.Get(request, () => slow.Task, default);
+        var rendering = cache.GetOrRender(request, () => slow.Task, default);
         var beforeWrite = Get(fresh);
 
         await grain.Answer(first with { Position = 8 });
@@ -95,7 +95,7 @@ public sealed class HoldingALease : IDisposable
         await stopping.CancelAsync();
         await holding;
 
-        Assert.Null(lease.Store);
+        Assert.Null(lease.CurrentResponseStore);
         Assert.True(grain.WasLeft);
     }
 
@@ -107,7 +107,7 @@ public sealed class HoldingALease : IDisposable
         limiter.Dispose();
     }
 
-    private Task<IResult> Get(IResult rendered) => cache.Get(request, () => Task.FromResult(rendered), default);
+    private Task<IResult> Get(IResult rendered) => cache.GetOrRender(request, () => Task.FromResult(rendered), default);
 
     private sealed class PlayedGrain : IPublicVersionGrain
     {

@@ -10,15 +10,15 @@ public sealed class WaitingForATurn : IDisposable
         third = new("key-third", 0, 0);
 
     // On a busy machine, a test can stand still for longer than a request waits.
-    private readonly ExportLimiter room = new() { Longest = TimeSpan.FromMinutes(3) };
+    private readonly ExportLimiter room = new() { MaximumWait = TimeSpan.FromMinutes(3) };
 
     public void Dispose() => room.Dispose();
 
     [Fact]
     public async Task is_over_when_the_one_before_has_its_part()
     {
-        var first = await room.Enter(one, default);
-        var second = room.Enter(other, default);
+        var first = await room.AcquireSlot(one, default);
+        var second = room.AcquireSlot(other, default);
         Assert.False(second.IsCompleted);
         first!.Dispose();
         Assert.NotNull(await second);
@@ -28,9 +28,9 @@ public sealed class WaitingForATurn : IDisposable
     public async Task keeps_nobody_else_waiting_who_went_away_meanwhile()
     {
         using CancellationTokenSource gone = new();
-        var first = await room.Enter(one, default);
-        var second = room.Enter(other, gone.Token);
-        var last = room.Enter(third, default);
+        var first = await room.AcquireSlot(one, default);
+        var second = room.AcquireSlot(other, gone.Token);
+        var last = room.AcquireSlot(third, default);
         await gone.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => second);
         first!.Dispose();
@@ -40,25 +40,25 @@ public sealed class WaitingForATurn : IDisposable
     [Fact]
     public async Task is_refused_at_once_while_the_queue_is_full()
     {
-        using FairLimiter limiter = new(atOnce: 1, mostClients: 2) { Longest = room.Longest };
-        var first = await limiter.Enter(one, default);
-        var second = limiter.Enter(other, default);
+        using FairLimiter limiter = new(atOnce: 1, mostClients: 2) { MaximumWait = room.MaximumWait };
+        var first = await limiter.AcquireSlot(one, default);
+        var second = limiter.AcquireSlot(other, default);
 
-        var refused = limiter.Enter(third, default);
+        var refused = limiter.AcquireSlot(third, default);
 
         Assert.True(refused.IsCompleted);
         Assert.Null(await refused);
         first!.Dispose();
         (await second)!.Dispose();
-        Assert.NotNull(await limiter.Enter(third, default));
+        Assert.NotNull(await limiter.AcquireSlot(third, default));
     }
 
     [Fact]
     public async Task comes_before_all_that_somebody_else_asks_for()
     {
-        var first = await room.Enter(one, default);
-        Task<IDisposable?>[] more = [.. Enumerable.Range(0, 50).Select(_ => room.Enter(one, default))];
-        var next = room.Enter(other, default);
+        var first = await room.AcquireSlot(one, default);
+        Task<IDisposable?>[] more = [.. Enumerable.Range(0, 50).Select(_ => room.AcquireSlot(one, default))];
+        var next = room.AcquireSlot(other, default);
 
         first!.Dispose();
 
@@ -68,6 +68,6 @@ public sealed class WaitingForATurn : IDisposable
             (await waiter)!.Dispose();
         }
 
-        Assert.Equal(0, room.Spenders);
+        Assert.Equal(0, room.ClientCount);
     }
 }

@@ -19,15 +19,15 @@ public class LoggingDuringTheStop
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.Services.AddSingleton(TestClock.Provider);
-        builder.AddLogs(new StartOptions { LogLevel = option });
+        builder.ConfigureLogging(new StartOptions { LogLevel = option });
         using var services = builder.Services.BuildServiceProvider();
         var log = services.GetRequiredService<ILoggerFactory>().CreateLogger(category);
-        var phase = services.GetRequiredService<ServingPhase>();
+        var phase = services.GetRequiredService<ServerLifecycleState>();
         Assert.True(log.IsEnabled(LogLevel.Error));
-        phase.Started();
+        phase.MarkStarted();
         Assert.True(log.IsEnabled(LogLevel.Error));
 
-        phase.Stopping();
+        phase.MarkStopping();
 
         Assert.Equal(isLogged, log.IsEnabled(LogLevel.Error));
         Assert.True(log.IsEnabled(LogLevel.Critical));

@@ -21,7 +21,7 @@ public class LoggingWhileSilosStart
         SteppingClock clock = new(TestClock.Now);
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.Services.AddSingleton<TimeProvider>(clock);
-        builder.AddLogs(new StartOptions { Role = role });
+        builder.ConfigureLogging(new StartOptions { Role = role });
         using var services = builder.Services.BuildServiceProvider();
         var log = services
             .GetRequiredService<ILoggerFactory>()
@@ -30,7 +30,7 @@ public class LoggingWhileSilosStart
         clock.Step(TimeSpan.FromSeconds(seconds));
         if (hasConnected)
         {
-            services.GetRequiredService<ServingPhase>().Started();
+            services.GetRequiredService<ServerLifecycleState>().MarkStarted();
         }
 
         Assert.Equal(isLogged, log.IsEnabled(LogLevel.Warning));

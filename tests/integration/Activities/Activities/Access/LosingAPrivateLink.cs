@@ -236,7 +236,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         using var kari = await gateway.SignUp(there, "Kari", "912 34 567", Note);
         await gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute(
                     $"UPDATE registrant SET link = NULL, seat_link = NULL WHERE activity = {there.Split('/')[^1]}"

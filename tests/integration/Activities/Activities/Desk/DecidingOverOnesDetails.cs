@@ -135,7 +135,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         ).IsStatus(201).Text("id");
         await gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute(
                     $"UPDATE registrant SET link = NULL WHERE registration = {(isFromEarlierRelease ? second : "")}"

@@ -17,7 +17,7 @@ public sealed class AnnouncedHearings : RunningGateway
     protected override SiloSettings Settings(SiloSettings usual) =>
         usual with
         {
-            Hearings = [Government.At("/rss"), Government.At("/eksport/horinger")],
+            ConsultationListUrls = [Government.At("/rss"), Government.At("/eksport/horinger")],
         };
 
     internal void Announce(string deadline)

@@ -50,7 +50,7 @@ public class TellingByMail(RunningGateway gateway)
     private async Task Wait() =>
         await gateway
             .Services.GetRequiredService<IDatabase>()
-            .Write(async session =>
+            .RunInTransaction(async session =>
             {
                 await session.Execute($"UPDATE mail SET next = at WHERE next IS NOT NULL");
                 await session.Commit();

@@ -313,7 +313,7 @@ public class SigningInByMail(AgeingSessions gateway)
     public async Task an_operator_cannot_set_an_address()
     {
         using var kari = await StaffMember.SignedIn(gateway);
-        await StaffMember.Use(kari.Computer, await gateway.Services.GetRequiredService<FirstOperator>().Link(default));
+        await StaffMember.Use(kari.Computer, await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(default));
         kari.Computer.Page = kari.Phone.Page;
 
         await kari.Computer.Press("Bruk e-post", ("innloggingsadresse", kari.Inbox.Address));

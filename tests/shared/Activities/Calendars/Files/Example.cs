@@ -31,7 +31,7 @@ internal static class Example
 
     public static DateTimeOffset Time(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 
-    public static byte[] File(params CalendarEntry[] entries) => CalendarFile.Of(Head, entries);
+    public static byte[] File(params CalendarEntry[] entries) => CalendarFile.Write(Head, entries);
 
     /// <summary>What stands in the file for one entry, unfolded.</summary>
     public static Line[] Lines(CalendarEntry entry) =>

@@ -16,7 +16,7 @@ public class ReadingInOtherPrograms
     [OtherReadersFact]
     public async Task icalendar_finds_what_there_is()
     {
-        using var read = await OtherReaders.Icalendar(CalendarFile.Of(Example.Head, Sixty.Entries));
+        using var read = await OtherReaders.Icalendar(CalendarFile.Write(Example.Head, Sixty.Entries));
         var file = read.RootElement;
 
         Assert.Equal(
@@ -35,7 +35,7 @@ public class ReadingInOtherPrograms
     public async Task khal_shows_what_there_is()
     {
         var said = await OtherReaders.KhalSays(
-            CalendarFile.Of(Example.Head, Sixty.Entries),
+            CalendarFile.Write(Example.Head, Sixty.Entries),
             "uid",
             "start-long",
             "end-long",
@@ -101,9 +101,9 @@ public class ReadingInOtherPrograms
         );
 
         var said = await OtherReaders.KhalLists(
-            CalendarFile.Of(
+            CalendarFile.Write(
                 Example.Head,
-                OfferingCalendarEndpoints.Entries(
+                OfferingCalendarEndpoints.EntriesOf(
                     CalendarSeries.BuildCalendar(new(offering, null), [], TestClock.OrdinaryDay),
                     SiteWords.Bokmal
                 )

@@ -141,7 +141,7 @@ public class WritingACalendarFile
     ]
     public void says_how_often_to_ask_again(string interval, string written)
     {
-        var file = CalendarFile.Of(
+        var file = CalendarFile.Write(
             Example.Head with
             {
                 RefreshInterval = TimeSpan.Parse(interval, System.Globalization.CultureInfo.InvariantCulture),
@@ -161,7 +161,7 @@ public class WritingACalendarFile
     [Fact]
     public void does_not_say_to_ask_all_the_time() =>
         Assert.Throws<ArgumentOutOfRangeException>(() =>
-            CalendarFile.Of(Example.Head with { RefreshInterval = TimeSpan.Zero }, [])
+            CalendarFile.Write(Example.Head with { RefreshInterval = TimeSpan.Zero }, [])
         );
 
     [Fact]
@@ -176,11 +176,11 @@ public class WritingACalendarFile
 
     [Fact]
     public void asks_nobody_to_answer_and_names_nobody() =>
-        Assert.DoesNotContain(Octets.Lines(CalendarFile.Of(Example.Head, Sixty.Entries)), it =>
+        Assert.DoesNotContain(Octets.Lines(CalendarFile.Write(Example.Head, Sixty.Entries)), it =>
             it.Name.Split(';')[0] is "ATTENDEE" or "ORGANIZER" or "CONTACT"
         );
 
     [Fact]
     public void is_the_same_bytes_again_on_every_machine() =>
-        Elsewhere.AssertSame(() => Encoding.UTF8.GetString(CalendarFile.Of(Example.Head, Sixty.Entries)));
+        Elsewhere.AssertSame(() => Encoding.UTF8.GetString(CalendarFile.Write(Example.Head, Sixty.Entries)));
 }

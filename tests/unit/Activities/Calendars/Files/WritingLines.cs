@@ -89,7 +89,7 @@ public class WritingLines
         for (var trial = 0; trial < Trials.Size(500, 3_000, 20_000); trial++)
         {
             var (title, place, name) = (RandomText(random), RandomText(random), RandomText(random));
-            var file = CalendarFile.Of(
+            var file = CalendarFile.Write(
                 Example.Head with
                 {
                     Name = name,

@@ -66,7 +66,7 @@ public class WritingTimes
             at = at.AddMinutes(at is { Month: 3 or 10, Day: > 24 } ? 20 : 700)
         )
         {
-            var form = OsloTimes.FormOf(at, at);
+            var form = OsloTimes.TimeFormatFor(at, at);
             if (form.Parameter.Length == 0)
             {
                 Assert.Equal(
@@ -96,7 +96,7 @@ public class WritingTimes
             Enumerable
                 .Range(0, 365 * 48)
                 .Count(it =>
-                    OsloTimes.FormOf(first.AddMinutes(30 * it), first.AddMinutes(30 * it)).Parameter.Length == 0
+                    OsloTimes.TimeFormatFor(first.AddMinutes(30 * it), first.AddMinutes(30 * it)).Parameter.Length == 0
                 )
         );
     }
@@ -106,7 +106,7 @@ public class WritingTimes
     public void is_utc_where_the_law_is_another_than_the_definition(string instant, bool plain) =>
         Assert.Equal(
             plain,
-            OsloTimes.IsPlain(
+            OsloTimes.IsUnambiguousLocalTime(
                 Example.Time(instant),
                 TimeZoneInfo.CreateCustomTimeZone("CET", TimeSpan.FromHours(1), "CET", "CET")
             )

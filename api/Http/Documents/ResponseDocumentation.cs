@@ -1,0 +1,262 @@
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.OpenApi;
+using NetworkBackend.Api.Http.Answers;
+using NetworkBackend.Api.Http.Auth;
+using NetworkBackend.Api.Http.Conditionals;
+using NetworkBackend.Api.Http.Paging;
+using NetworkBackend.Api.Http.Problems;
+
+namespace NetworkBackend.Api.Http.Documents;
+
+/// <summary>Describes the responses of each operation: every status code, with its headers.</summary>
+internal static class ResponseDocumentation
+{
+    private static readonly string[] Always = ["X-Trace-Id", "RateLimit", "RateLimit-Policy"];
+
+    /// <summary>The names of shared error responses, by status and codes.</summary>
+    private static readonly Dictionary<(int Status, string Codes), string> shared = CollectSharedErrors();
+
+    public static void AddHeaderAndErrorComponents(OpenApiDocument document, IServiceProvider services)
+    {
+        var unused = services.GetRequiredService<ApiOperations>().All.Any(it => it.Deprecated is not null)
+            ? []
+            : Deprecation.HeaderNames;
+        foreach (var (name, field) in OpenApiResponseHeaders.All.Where(it => !unused.Contains(it.Key)))
+        {
+            document.AddComponent(name, field);
+        }
+
+        foreach (var (code, known) in Explanations.All.Errors)
+        {
+            document.AddComponent(code, new OpenApiExample { Summary = known.Text, Value = CreateProblemExample(code, known) });
+        }
+
+        foreach (var ((status, codes), name) in shared)
+        {
+            document.AddComponent(name, CreateProblemResponse(document, status, codes.Split(' '), []));
+        }
+    }
+
+    /// <summary>Describes the health checks, which bypass authentication and rate limits.</summary>
+    public static void DescribeHealthCheckResponses(OpenApiOperation operation, OpenApiDocument? document)
+    {
+        foreach (var response in operation.Responses!.Values.OfType<OpenApiResponse>())
+        {
+            response.Description = "Healthy.";
+            response.Headers = CreateHeaderReferences(document, ["X-Trace-Id"]);
+        }
+
+        operation.Responses["405"] = CreateProblemResponse(document, 405, [GatewayProblems.MethodNotAllowed.Code], []);
+        foreach (var status in new[] { 400, 503 })
+        {
+            operation.Responses[$"{status}"] = new OpenApiResponseReference(
+                shared.First(it => it.Key.Status == status).Value,
+                document
+            );
+        }
+    }
+
+    public static void DescribeResponses(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        Operation described
+    )
+    {
+        var method = context.Description.HttpMethod!;
+        var content = operation.Responses?.Values.FirstOrDefault(response => response.Content?.Count > 0)?.Content;
+        if (content?.TryGetValue("text/event-stream", out var stream) == true)
+        {
+            stream.Schema = new OpenApiSchema { Type = JsonSchemaType.String };
+            stream.Example = context.ApplicationServices.GetRequiredService<Examples>().StreamExampleFor(described);
+        }
+
+        string[] common = described.Deprecated is null ? [] : [.. Deprecation.HeaderNames];
+        string[] fields =
+        [
+            .. SuccessHeaderNames(
+                context.Description.ActionDescriptor.EndpointMetadata.OfType<IProducesResponseTypeMetadata>(),
+                method,
+                described
+            ),
+            .. common,
+        ];
+        operation.Responses = [];
+        foreach (var (status, description) in SuccessStatusesOf(method, described))
+        {
+            operation.Responses[$"{status}"] = new OpenApiResponse
+            {
+                Description = description,
+                Content = status is 204 or 302 or 304 ? null : content,
+                Headers = CreateHeaderReferences(context.Document, status is 201 or 302 ? [.. fields, "Location"] : fields),
+            };
+        }
+
+        var refusals = OperationErrors.AllCodesOf(
+            described,
+            method,
+            context.Description.RelativePath!.Contains('{', StringComparison.Ordinal)
+        );
+        foreach (var codes in GroupCodesByStatus(refusals).OrderBy(it => it.Key))
+        {
+            operation.Responses[$"{codes.Key}"] =
+                described.Deprecated is null && shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
+                    ? new OpenApiResponseReference(name, context.Document)
+                    : CreateProblemResponse(context.Document, codes.Key, codes, common);
+        }
+    }
+
+    /// <summary>Collects the errors that all public reads, all protected reads and all writes have in common. Identical ones are described once.</summary>
+    private static Dictionary<(int Status, string Codes), string> CollectSharedErrors()
+    {
+        Dictionary<(int Status, string Codes), string> found = [];
+        Operation @public = new("", ""),
+            @protected = new("", "", "any");
+        foreach (
+            var (kind, described, method) in new[]
+            {
+                ("", @public, "GET"),
+                ("Protected", @protected, "GET"),
+                ("Write", @protected, "POST"),
+            }
+        )
+        {
+            foreach (var codes in GroupCodesByStatus(OperationErrors.SharedCodesOf(described, method)))
+            {
+                found.TryAdd((codes.Key, string.Join(' ', codes)), $"{kind}Problem{codes.Key}");
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>Groups error codes. New ones are left out until the test that explains them, which needs this document, has run.</summary>
+    private static IEnumerable<IGrouping<int, string>> GroupCodesByStatus(IEnumerable<string> codes) =>
+        codes.Where(Explanations.All.Errors.ContainsKey).GroupBy(it => Explanations.All.Errors[it].Status);
+
+    private static OpenApiResponse CreateProblemResponse(
+        OpenApiDocument? document,
+        int status,
+        IEnumerable<string> codes,
+        string[] fields
+    ) =>
+        new()
+        {
+            Description = ProblemTitles.Of(status),
+            Headers = CreateHeaderReferences(document, [.. ProblemHeaderNames(status), .. fields]),
+            Content = new Dictionary<string, OpenApiMediaType>
+            {
+                ["application/problem+json"] = new()
+                {
+                    Schema = new OpenApiSchemaReference("Problem", document),
+                    Examples = codes.ToDictionary(
+                        code => code,
+                        code => (IOpenApiExample)new OpenApiExampleReference(code, document),
+                        StringComparer.Ordinal
+                    ),
+                },
+            },
+        };
+
+    private static JsonObject CreateProblemExample(string code, Explanation known) =>
+        new()
+        {
+            ["type"] = $"/problems/{code}",
+            ["title"] = ProblemTitles.Of(known.Status),
+            ["status"] = known.Status,
+            ["detail"] = known.Text,
+            ["instance"] = "/v1/updates",
+            ["code"] = code,
+            ["traceId"] = "4bf92f3577b34da6a3ce929d0e0e4736",
+        };
+
+    private static IEnumerable<(int Status, string Description)> SuccessStatusesOf(string method, Operation described)
+    {
+        yield return described.Status switch
+        {
+            201 => (201, "Created. Location has the URL."),
+            204 => (204, "Done."),
+            202 => (202, "Accepted."),
+            _ => (200, HttpMethods.IsGet(method) ? "Success." : "Done, or nothing left to do."),
+        };
+        if (described.Precondition == PreconditionRule.MatchOrCreate)
+        {
+            yield return (201, "Created. Location has the URL.");
+        }
+
+        if (described.MayBeThere)
+        {
+            yield return (200, "It existed before. What was changed in the request is corrected.");
+        }
+
+        if (described.MayBePending)
+        {
+            yield return (
+                202,
+                "Done; pending lists the feeds that are not updated yet. Only earlier releases return this: feeds now change together with their updates."
+            );
+        }
+
+        if (described.MayBeElsewhere)
+        {
+            yield return (302, "Redirect. Location has the URL.");
+        }
+
+        if (HttpMethods.IsGet(method) && !described.IsProtocol)
+        {
+            yield return (304, "Not modified.");
+        }
+
+        if (described.HasRanges)
+        {
+            yield return (206, "The requested part. Content-Range says which.");
+        }
+    }
+
+    private static string[] SuccessHeaderNames(
+        IEnumerable<IProducesResponseTypeMetadata> produced,
+        string method,
+        Operation described
+    )
+    {
+        var isRead = HttpMethods.IsGet(method);
+        var type = produced.Select(it => it.Type).FirstOrDefault(it => it is not null);
+        var isTagged = type?.IsAssignableTo(typeof(IHasEntityTag)) == true;
+        var isPaged = type?.IsAssignableTo(typeof(IPaged)) == true;
+        List<string> fields = [.. Always];
+        if ((isRead && !described.IsProtocol) || isTagged)
+        {
+            fields.Add("ETag");
+        }
+
+        if (described.IsSubscribable || described.HasRanges || (isRead && isPaged))
+        {
+            fields.Add("Link");
+        }
+
+        if (!isRead && !described.IsProtocol)
+        {
+            fields.Add("X-Position");
+            fields.Add("Idempotency-Replayed");
+        }
+
+        return [.. fields];
+    }
+
+    private static string[] ProblemHeaderNames(int status) =>
+        status switch
+        {
+            401 => [.. Always, "WWW-Authenticate"],
+            409 or 429 or 503 => [.. Always, "Retry-After"],
+            412 => [.. Always, "ETag"],
+            _ => Always,
+        };
+
+    private static Dictionary<string, IOpenApiHeader> CreateHeaderReferences(OpenApiDocument? document, IEnumerable<string> names) =>
+        names.ToDictionary(
+            name => name,
+            name => (IOpenApiHeader)new OpenApiHeaderReference(name, document),
+            StringComparer.Ordinal
+        );
+}

@@ -1,7 +1,0 @@
-namespace NetworkBackend.Api.Http.Paging;
-
-internal enum YesOrNo
-{
-    False,
-    True,
-}

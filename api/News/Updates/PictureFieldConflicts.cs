@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using NetworkBackend.Api.Http.Problems;
+using NetworkBackend.Api.Http.Writes;
+using NetworkBackend.Pictures;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Api.Updates;
+
+/// <summary>Compares <c>picture</c> and <c>pictures</c> of a request, which both name the first picture.</summary>
+internal static class PictureFieldConflicts
+{
+    public static Problem MismatchProblem { get; } =
+        GatewayProblems.Shape.WithErrors([
+            new("$.picture", ImmutableArray.Create("must be left out, or be the first of pictures")),
+        ]);
+
+    /// <summary>For new content. Generated clients send an empty list for a field that was not set.</summary>
+    public static bool HasMismatch(UpdateContentRequest request) =>
+        request is { Picture: { } lead, Pictures: [var first, ..] } && first.Id != lead;
+
+    public static ConflictingPictures? FindConflictInRequest(UpdateChange change, HttpContext http)
+    {
+        var hasLead = change.Picture is not null || change.HasNoPicture;
+        return hasLead && change.Pictures is { } all ? FindConflict(change.Picture, all, http) : null;
+    }
+
+    /// <summary>Null unless the post was read here, and is sent back with both fields.</summary>
+    public static ConflictingPictures? FindConflictInRequest(ExternalUpdateRequest post, HttpContext http)
+    {
+        var hasBoth =
+            SentBackRevision(http) is not null
+            && RoundTrips.GetSentBackField(http, "picture").ValueKind != JsonValueKind.Undefined
+            && RoundTrips.GetSentBackField(http, "pictures").ValueKind == JsonValueKind.Array;
+        return hasBoth ? FindConflict(post.Picture, [.. post.Pictures.Select(it => it.ToPicture())], http) : null;
+    }
+
+    private static ConflictingPictures? FindConflict(
+        PictureId? lead,
+        ImmutableArray<UpdatePicture> all,
+        HttpContext http
+    ) => lead == all.FirstOrDefault()?.Id ? null : new(lead, all, SentBackRevision(http));
+
+    private static int? SentBackRevision(HttpContext http)
+    {
+        var revision = RoundTrips.GetSentBackField(http, "revision");
+        return revision.ValueKind == JsonValueKind.Number && revision.TryGetInt32(out var number) ? number : null;
+    }
+}

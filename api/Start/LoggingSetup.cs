@@ -1,0 +1,129 @@
+using Microsoft.Extensions.Logging.Console;
+using Microsoft.Extensions.Options;
+using NetworkBackend.Api.Start.Logging;
+using NetworkBackend.Api.Start.Options;
+
+namespace NetworkBackend.Api.Start;
+
+/// <summary>Configures logging.</summary>
+internal static class LoggingSetup
+{
+    /// <summary>Categories with a fixed minimum level, independent of the option.</summary>
+    private static readonly (string Category, LogLevel Level)[] fixedLevels =
+    [
+        // These log complete URLs, with search terms and secret callback paths, and parts of invalid requests.
+        ("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning),
+        ("Microsoft.AspNetCore.Server.Kestrel.BadRequests", LogLevel.Warning),
+        ("Microsoft.AspNetCore.Routing", LogLevel.Information),
+        // This recommends server garbage collection, which costs more memory than it gains on a small machine. Real problems are logged as errors.
+        ("Orleans.Runtime.Silo", LogLevel.Error),
+    ];
+
+    /// <summary>
+    /// Categories that are silent during start and stop. A failed start is reported in one sentence instead. Orleans' watchdog mistakes an early stop for a
+    /// hanging silo, and other parts report an interrupted start as errors.
+    /// </summary>
+    private static readonly string[] whileServing =
+    [
+        "Microsoft.Extensions.Hosting.Internal.Host",
+        "Orleans.Runtime.Watchdog",
+        "Orleans.Runtime.ReminderService",
+        "Orleans.Runtime.SiloLifecycleSubject",
+        "Orleans.Runtime.MembershipService.MembershipTableManager",
+        "Orleans.Metadata",
+        "Orleans.Messaging",
+    ];
+
+    /// <summary>
+    /// Categories that log only critical errors during the stop, except for debugging. Orleans and its retries report each timer, call and activation that the
+    /// stop interrupts, with a stack trace. That work is done after the next start.
+    /// </summary>
+    private static readonly string[] untilStopping = ["Orleans", "Polly"];
+
+    /// <summary>How long silos may need when a whole cluster starts at once.</summary>
+    private static readonly TimeSpan usualStartOfSilos = TimeSpan.FromMinutes(1);
+
+    public static void ConfigureLogging(this WebApplicationBuilder builder, StartOptions options)
+    {
+        var logging = builder.Logging.ClearProviders().SetMinimumLevel(options.LogLevel);
+        foreach (var (category, level) in fixedLevels)
+        {
+            logging.AddFilter(category, options.LogLevel > level ? options.LogLevel : level);
+        }
+
+        ServerLifecycleState phase = new();
+        builder.Services.AddSingleton(phase);
+        foreach (var category in whileServing)
+        {
+            logging.AddFilter(category, level => phase.IsServing && level >= options.LogLevel);
+        }
+
+        foreach (var category in options.LogLevel > LogLevel.Debug ? untilStopping : [])
+        {
+            logging.AddFilter(category, level =>
+                level >= options.LogLevel && (!phase.IsStopping || level == LogLevel.Critical)
+            );
+        }
+
+        if (!options.HasSilo && options.LogLevel is LogLevel.Information or LogLevel.Warning)
+        {
+            builder
+                .Services.AddOptions<LoggerFilterOptions>()
+                .Configure<TimeProvider>(
+                    (filters, clock) => HideFirstConnectionAttempts(filters, phase, options.LogLevel, clock)
+                );
+        }
+
+        logging.AddSimpleConsole(console =>
+        {
+            console.SingleLine = true;
+            console.UseUtcTimestamp = true;
+            console.TimestampFormat = "yyyy-MM-ddTHH:mm:ss.fffZ ";
+            console.ColorBehavior = LoggerColorBehavior.Disabled;
+        });
+
+        // Standard output is reserved for messages to people and scripts.
+        builder.Services.Configure<ConsoleLoggerOptions>(console =>
+            console.LogToStandardErrorThreshold = LogLevel.Trace
+        );
+        builder.Services.AddSingleton<ILoggerFactory>(services => new LimitedLoggerFactory(
+            new LoggerFactory(
+                services.GetServices<ILoggerProvider>(),
+                services.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>(),
+                services.GetRequiredService<IOptions<LoggerFactoryOptions>>()
+            ),
+            services.GetRequiredService<TimeProvider>()
+        ));
+    }
+
+    /// <summary>A gateway is up before its silos, and Orleans logs a stack trace for each attempt to reach them.</summary>
+    private static void HideFirstConnectionAttempts(
+        LoggerFilterOptions filters,
+        ServerLifecycleState phase,
+        LogLevel lowest,
+        TimeProvider clock
+    )
+    {
+        var began = clock.GetTimestamp();
+        filters.AddFilter("Orleans.Runtime.Messaging.ConnectionManager", level =>
+        {
+            var expectsSilos = phase.IsServing || clock.GetElapsedTime(began) > usualStartOfSilos;
+            return expectsSilos && !phase.IsStopping && level >= lowest;
+        });
+    }
+}
+
+/// <summary>How far the server is between its start and its stop.</summary>
+internal sealed class ServerLifecycleState
+{
+    private volatile bool _hasStarted;
+    private volatile bool _isStopping;
+
+    public bool IsServing => _hasStarted && !_isStopping;
+
+    public bool IsStopping => _isStopping;
+
+    public void MarkStarted() => _hasStarted = true;
+
+    public void MarkStopping() => _isStopping = true;
+}

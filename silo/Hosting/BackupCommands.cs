@@ -1,0 +1,159 @@
+using System.Data.Common;
+using Microsoft.Extensions.Logging.Abstractions;
+using NetworkBackend.Journals;
+using NetworkBackend.Silo.Backups;
+using NetworkBackend.Silo.Moves;
+using NetworkBackend.Silo.Storage;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Hosting;
+
+/// <summary>Backup, restore, and migration to another database, without starting a silo.</summary>
+public static class BackupCommands
+{
+    /// <summary>Makes a backup, also while servers run on the database.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <param name="folder">The folder of the backup, which must not exist.</param>
+    /// <param name="withSecrets">True to include the secrets.</param>
+    /// <param name="say">Called with each line of output.</param>
+    /// <exception cref="SiloRefusedException">The backup failed.</exception>
+    public static Task CreateBackup(SiloSettings settings, string folder, bool withSecrets, Action<string> say) =>
+        RunAndTranslateErrors("The backup failed", async () =>
+        {
+            await BackupFor(settings).Create(folder, withSecrets, say, CancellationToken.None);
+            await DiskSpaceFor(settings, say).ForecastAfterSingleBackup(new(folder), CancellationToken.None);
+        });
+
+    /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <param name="folder">The folder of all backups.</param>
+    /// <param name="kept">The number of backups to keep.</param>
+    /// <param name="withSecrets">True to include the secrets.</param>
+    /// <param name="say">Called with each line of output.</param>
+    /// <exception cref="SiloRefusedException">The backup failed. The newest whole one is still there.</exception>
+    public static Task CreateRegularBackup(
+        SiloSettings settings,
+        string folder,
+        int kept,
+        bool withSecrets,
+        Action<string> say
+    ) =>
+        RunAndTranslateErrors("The backup failed", () =>
+            new RegularBackups(BackupFor(settings), DiskSpaceFor(settings, say), ProcessClock.Current).Add(
+                folder,
+                kept,
+                withSecrets,
+                say,
+                CancellationToken.None
+            )
+        );
+
+    /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>
+    /// <param name="settings">The target.</param>
+    /// <param name="backup">The backup's folder.</param>
+    /// <param name="isKeyLost">True if the journal key is lost, and will be replaced afterwards.</param>
+    /// <param name="say">Called with each line of output.</param>
+    /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
+    public static Task Restore(SiloSettings settings, string backup, bool isKeyLost, Action<string> say) =>
+        RunAndTranslateErrors("The restore failed", () =>
+            new Restoration(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings)).Run(
+                backup,
+                isKeyLost,
+                say,
+                CancellationToken.None
+            )
+        );
+
+    /// <summary>Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.</summary>
+    /// <param name="settings">The installation.</param>
+    /// <param name="folder">A backup, or a folder of regular backups, of which the newest is tried.</param>
+    /// <param name="scratchDatabase">For PostgreSQL: an empty database, by its name or a connection string.</param>
+    /// <param name="say">Called with each line of output.</param>
+    /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
+    public static Task RunTrialRestore(
+        SiloSettings settings,
+        string folder,
+        string? scratchDatabase,
+        Action<string> say,
+        CancellationToken cancellation
+    ) =>
+        RunAndTranslateErrors("The trial restore failed", () =>
+            new TrialRestore(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings), ProcessClock.Current, say).RestoreAndVerify(
+                folder,
+                scratchDatabase,
+                cancellation
+            )
+        );
+
+    /// <summary>Migrates an installation from SQLite to PostgreSQL, or continues an interrupted migration. No server may run on either.</summary>
+    /// <param name="settings">The data folder of the source, and the target database.</param>
+    /// <param name="folder">The new data folder.</param>
+    /// <param name="say">Called with each line of output.</param>
+    /// <param name="progress">Called with the number of copied rows, and of all rows.</param>
+    /// <exception cref="SiloRefusedException">The migration failed, and can be continued.</exception>
+    public static Task MoveToPostgres(SiloSettings settings, string folder, Action<string> say, Action<long, long> progress) =>
+        RunAndTranslateErrors("The migration was interrupted; run it again to continue", () =>
+            new DatabaseMove(settings.Storage, SecretsFor(settings), say, progress).Run(folder, CancellationToken.None)
+        );
+
+    /// <summary>
+    /// Makes an installation usable again after its migration. If the migration was complete, its next start begins an epoch, because the other one may have
+    /// continued.
+    /// </summary>
+    /// <param name="settings">The data folder of the source and, to prevent further starts on it, the target database.</param>
+    /// <returns>True if the migration was complete.</returns>
+    /// <exception cref="SiloRefusedException">The installation was not migrated.</exception>
+    public static async Task<bool> UndoMove(SiloSettings settings)
+    {
+        var wasWhole = false;
+        await RunAndTranslateErrors("The installation could not be made usable again", async () =>
+        {
+            await using var source = await Moves.DatabaseMove.OpenSource(settings.DataFolder, CancellationToken.None);
+            if (settings.PostgresConnectionString is not null)
+            {
+                await DisableMoveTarget(settings, source);
+            }
+
+            wasWhole = await MoveSource.UndoMove(source, settings.DataFolder, CancellationToken.None);
+        });
+        return wasWhole;
+    }
+
+    private static async Task DisableMoveTarget(SiloSettings settings, SqliteDatabase source)
+    {
+        if (await MoveSource.ReadMoveState(source, CancellationToken.None) is null)
+        {
+            throw new StartRefusedException("This installation was not migrated, so --take-back has nothing to do.");
+        }
+
+        await using var moved = new PostgresDatabase(settings.Storage, NullLogger<PostgresDatabase>.Instance);
+        await moved.Open(CancellationToken.None);
+        await new MoveTarget(moved).BlockStarts(source, CancellationToken.None);
+    }
+
+    private static Backup BackupFor(SiloSettings settings) =>
+        new(settings.Storage, DatabaseCopyFor(settings), SecretsFor(settings), ProcessClock.Current);
+
+    private static BackupDiskSpace DiskSpaceFor(SiloSettings settings, Action<string> say) => new(DatabaseCopyFor(settings), DiskSpace.Measure, say);
+
+    private static IDatabaseCopy DatabaseCopyFor(SiloSettings settings) =>
+        settings.PostgresConnectionString is null
+            ? new SqliteCopy(settings.Storage, SecretsFor(settings))
+            : new PostgresCopy(settings.Storage);
+
+    private static Secrets SecretsFor(SiloSettings settings) =>
+        new(settings.DataFolder, settings.JournalKey, settings.KeysSecret);
+
+    private static async Task RunAndTranslateErrors(string failed, Func<Task> work)
+    {
+        try
+        {
+            await work();
+        }
+        catch (Exception error)
+            when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
+        {
+            throw new SiloRefusedException($"{failed}: {error.Message.ReplaceLineEndings(" ")}", error);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Globalization;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage.Chain;
+
+/// <summary>
+/// Detects at the start that the database was replaced by an older copy. Followers of changes may have seen events that no longer exist, so a new epoch has to
+/// begin, which makes them resync (docs/design/storage.md#restores).
+/// </summary>
+internal sealed class RestoreDetector(
+    StorageOptions options,
+    IDatabase database,
+    DatabaseClaim claim,
+    RestoreDueFile due,
+    RestoreErasures erasures,
+    MissedErasures missed,
+    RestoreRecord record,
+    TimeProvider clock
+)
+{
+    /// <inheritdoc cref="RestoreDueFile.DemandNoInterruptedRestore"/>
+    public void DemandNoInterruptedRestore() => due.DemandNoInterruptedRestore();
+
+    /// <summary>
+    /// After a declared restore, erases again what was erased since the copy was made, and begins a new epoch. Otherwise checks that the event log is the
+    /// known one.
+    /// </summary>
+    /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
+    public async Task BeginEpochOrVerify(CancellationToken cancellation)
+    {
+        if (await due.IsFirstStartAfterRestore(cancellation) || options.WasRestored)
+        {
+            // The files are written last. If the process dies before that, the next start repeats these steps.
+            await erasures.EraseAgain(cancellation);
+            if (options.WasRestored || !due.IsOnlyNewKey)
+            {
+                await record.RecordLossAndDueRemovals(cancellation);
+            }
+            else if (await CommitLoss.IsMarked(database, cancellation))
+            {
+                throw new StartRefusedException(CommitLoss.Sentence);
+            }
+
+            var epoch = await RaiseEpoch();
+            FailurePoint.TriggerIfSelected("restore-raised");
+            await claim.KnownJournalState.AcceptAfterRestore(epoch, cancellation);
+            due.Delete();
+        }
+        else
+        {
+            await due.DemandEpochBegun(cancellation);
+            await missed.DemandNone(cancellation);
+            await claim.KnownJournalState.VerifyAtStart(cancellation);
+        }
+
+        await record.LoadLastRestore(cancellation);
+    }
+
+    /// <summary>The same before <c>--prepare</c>. It leaves the new epoch to the start, because each declared restore begins one.</summary>
+    /// <exception cref="StartRefusedException">The event log differs, and no restore was declared.</exception>
+    public async Task CheckBeforePreparation(CancellationToken cancellation)
+    {
+        if (!await due.IsFirstStartAfterRestore(cancellation) && !options.WasRestored)
+        {
+            await BeginEpochOrVerify(cancellation);
+        }
+    }
+
+    /// <summary>
+    /// An epoch is the second in which it began. A counter could repeat: the copy may be older than another restore, whose epoch it does not know.
+    /// </summary>
+    private Task<long> RaiseEpoch() =>
+        database.RunInTransaction(async session =>
+        {
+            var rows = await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row =>
+                row.Text("value")
+            );
+            var known = rows[0];
+            var epoch = Math.Max(
+                long.Parse(known, CultureInfo.InvariantCulture) + 1,
+                clock.GetUtcNow().ToUnixTimeSeconds()
+            );
+            await session.Execute(
+                $"UPDATE installation SET value = {epoch.ToString(CultureInfo.InvariantCulture)} WHERE name = {"epoch"}"
+            );
+            await session.Execute([RestoreDueFile.MarkBegunStatement, CommitLoss.ClearMarkStatement(claim.HolderName)]);
+            await session.Commit();
+            return epoch;
+        });
+}

@@ -1,0 +1,45 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Hosting;
+using NetworkBackend.Silo.Storage.Databases;
+
+namespace NetworkBackend.Silo.Storage;
+
+/// <summary>
+/// Removes erased data from the files of SQLite. Retries until no reader needs the old data, and runs after each start, in case a crash prevented it.
+/// <see cref="PostgresErasurePurger"/> does it on PostgreSQL.
+/// </summary>
+internal sealed class SqliteErasurePurger(
+    StorageStart start,
+    IDatabase database,
+    ErasureLog log,
+    PostgresErasurePurger tables,
+    TimeProvider clock
+) : BackgroundService
+{
+    private static readonly TimeSpan retryDelay = TimeSpan.FromMilliseconds(200);
+    private readonly Channel<bool> purgeRequests = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
+
+    /// <summary>Called after something was erased.</summary>
+    public void RequestPurge()
+    {
+        log.RequestWrite();
+        tables.RequestPurge();
+        purgeRequests.Writer.TryWrite(true);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await start.Ready.WaitAsync(stoppingToken);
+        RequestPurge();
+        while (await purgeRequests.Reader.ReadAsync(stoppingToken))
+        {
+            while (!await database.TryPurgeErased())
+            {
+                // Nothing signals when a reader has finished.
+                await Task.Delay(retryDelay, clock, stoppingToken);
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using NetworkBackend.Callers;
+using NetworkBackend.Files;
+using NetworkBackend.Members;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Silo.WordPress;
+
+/// <summary>Imports the documents that texts link to, as files of their updates. Thread-safe.</summary>
+internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
+{
+    /// <summary>The maximum number of files of an update.</summary>
+    private const int MostInPost = 20;
+
+    private readonly ConcurrentDictionary<FileId, Lazy<Task<(AttachedFile? File, string? Why)>>> _stored = [];
+    private int _added;
+
+    /// <summary>The number of documents that were not here before.</summary>
+    public int AddedCount => _added;
+
+    /// <summary>True for documents of a type that updates can have.</summary>
+    public static bool IsDocument(WordPressItem upload) =>
+        FileKind.Of(Uploads.ComparablePath(upload.Upload!.Url)) is not null;
+
+    /// <summary>Takes the documents that a text links to, and reports those that cannot be taken.</summary>
+    /// <param name="text">The text, or an upload itself.</param>
+    /// <param name="owner">Its centre.</param>
+    /// <param name="uploads">Its files.</param>
+    /// <param name="left">What stays behind.</param>
+    /// <param name="mayStore">False to find only what an earlier import has stored.</param>
+    public async Task<ImmutableArray<AttachedFile>> ImportLinked(
+        ImportedText text,
+        OrganisationId owner,
+        ImportedSite site,
+        Uploads uploads,
+        SkippedItems left,
+        bool mayStore,
+        CancellationToken cancellation
+    )
+    {
+        var taken = ImmutableArray.CreateBuilder<AttachedFile>();
+        var linked = text.Item.Upload is null ? uploads.LinkedIn(text.RenderedText, text.BaseUrl) : [text.Item];
+        foreach (var document in linked.Where(it => !Uploads.IsPicture(it)))
+        {
+            var against = uploads.RestrictionReason(document)
+                ?? (taken.Count == MostInPost ? "a post can have 20 files here" : null);
+            if (!IsDocument(document) || against is not null)
+            {
+                left.AddSkippedUpload(document, text.Item, text.Title, against);
+                continue;
+            }
+
+            FileId id = new($"fil-{site.UniqueHashOf(document, owner.Value)}");
+            var (file, why) = mayStore
+                ? await _stored.GetOrAdd(id, _ => new(() => FindOrStore(id, document, owner, uploads, cancellation))).Value
+                : ((await grains.FileQueries.OfOwner(owner, [id], cancellation)).FirstOrDefault(), null);
+            if (file is null)
+            {
+                left.AddSkippedUpload(document, text.Item, text.Title, why);
+                continue;
+            }
+
+            uploads.MarkImported(
+                document,
+                $"/filer/{file.Address}/{Path.GetFileName(new Uri(document.Upload!.Url).AbsolutePath)}"
+            );
+            taken.Add(file);
+        }
+
+        return taken.ToImmutable();
+    }
+
+    private async Task<(AttachedFile? File, string? Why)> FindOrStore(
+        FileId id,
+        WordPressItem document,
+        OrganisationId owner,
+        Uploads uploads,
+        CancellationToken cancellation
+    )
+    {
+        if (await grains.FileQueries.OfOwner(owner, [id], cancellation) is [var known])
+        {
+            return (known, null);
+        }
+
+        if (uploads.FindLocalFile(document.Upload!) is not { } path)
+        {
+            return (null, uploads.HasLocalFolder ? "the file is missing in the uploads folder" : null);
+        }
+
+        await using var content = File.OpenRead(path);
+        var received = await intake.Receive(
+            Path.GetFileName(path),
+            (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
+            cancellation
+        );
+        if (received.Fault is { } fault)
+        {
+            return (
+                null,
+                fault switch
+                {
+                    FileFault.Empty => "the file is empty",
+                    FileFault.TooLarge => "the file is larger than 100 MiB",
+                    _ => "the file is not what its name says",
+                }
+            );
+        }
+
+        var stored = await grains
+            .File(id)
+            .Store(
+                new(Caller.System, $"{ImportHistory.Prefix}file:{id}", ""),
+                received.ToDraft(owner, null),
+                cancellation
+            );
+        await intake.Discard(received.Parts!); // unless the file has them
+        Interlocked.Add(ref _added, stored.Succeeded ? 1 : 0);
+        return stored.Succeeded
+            ? (stored.Value.File, null)
+            : (null, stored.Refusal.Kind == RefusalKind.NotFound ? "it was deleted here" : stored.Refusal.Detail);
+    }
+}

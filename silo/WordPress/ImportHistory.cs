@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Intake;
+using NetworkBackend.Members;
+using NetworkBackend.Pages;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
+using NetworkBackend.Versions;
+
+namespace NetworkBackend.Silo.WordPress;
+
+/// <summary>Distinguishes texts that are as an import wrote them from those that somebody has changed since.</summary>
+internal sealed class ImportHistory(IReadModel readModel, IEnumerable<IConcept> concepts, PostMatcher posts)
+{
+    /// <summary>The beginning of the ids of an import's commands.</summary>
+    public const string Prefix = PostHistory.ExportCommands;
+
+    /// <param name="concept">The grain type.</param>
+    public async Task<bool> IsUnchangedSinceImport(string concept, string id, CancellationToken cancellation)
+    {
+        var written = concepts.Single(it => it.ResourceType == concept);
+        var last = await readModel.Query(
+            TextHistory.SelectEvents("command", written.StreamOf(id), [.. written.EventTypesOfEdits], long.MaxValue, 1),
+            row => row.TextOrNull("command"),
+            cancellation
+        );
+        return last.SingleOrDefault()?.StartsWith(Prefix, StringComparison.Ordinal) == true;
+    }
+
+    /// <inheritdoc cref="PostMatcher.CopiesByDerivedId"/>
+    public Task<List<PostCopy>> FindCopiesOfPost(OrganisationId owner, UpdateId derived, CancellationToken cancellation) =>
+        posts.CopiesByDerivedId(owner, derived, cancellation);
+
+    /// <summary>True if the post came and was removed after a backup that has been restored.</summary>
+    public Task<bool> WasRemovedAfterBackup(OriginalPost post, CancellationToken cancellation) =>
+        posts.WasRemovedBeforeRestore(post, [.. UpdateRemovals.EndingSteps, UpdateRemovals.WithdrawnAtSource], cancellation);
+
+    /// <summary>The ids in WordPress that earlier imports of a site have redirected, each with the path here.</summary>
+    /// <param name="host">The host of the site.</param>
+    /// <param name="folder">Its path, if it shares its host with others.</param>
+    public async Task<ImmutableArray<(long Id, string There)>> ListRedirectedItems(
+        string host,
+        string folder,
+        CancellationToken cancellation
+    )
+    {
+        var begin = $"{OldAddresses.NormalisePath(folder)}?p=";
+        var known = await readModel.Query(
+            $"SELECT path, target FROM old_address WHERE host = {OldAddresses.NormaliseHost(host)} AND path LIKE {$"{begin}%"}",
+            row => (Path: row.Text("path"), There: row.Text("target")),
+            cancellation
+        );
+        return
+        [
+            .. known
+                .Where(it => it.Path.StartsWith(begin, StringComparison.Ordinal))
+                .Select(it => (long.Parse(it.Path[begin.Length..], CultureInfo.InvariantCulture), it.There)),
+        ];
+    }
+}

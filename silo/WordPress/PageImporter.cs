@@ -1,0 +1,147 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Outcomes;
+using NetworkBackend.Pages;
+using NetworkBackend.Shared.Journals;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Silo.WordPress;
+
+/// <summary>Imports the pages of a site, one after the other.</summary>
+internal sealed class PageImporter(
+    IGrainFactory grains,
+    IEventStore store,
+    ImportHistory written,
+    SiteRedirects redirects,
+    ImportedSite site,
+    SkippedItems left
+)
+{
+    private const string Stream = "page/g:";
+
+    /// <summary>The number of pages that were not here before.</summary>
+    public int AddedCount { get; private set; }
+
+    /// <summary>The number of pages that an earlier import had brought.</summary>
+    public int AlreadyImportedCount { get; private set; }
+
+    /// <summary>Returns where the content of a page is now; null if it could not be taken.</summary>
+    public async Task<string?> Import(ImportedText text, CancellationToken cancellation)
+    {
+        if (text.CleanedText.WithPictureDescriptions(text.Title) is not { Length: > 0 } body)
+        {
+            var instead = site.OwningCentre switch
+            {
+                null => "/nyheter",
+                { } centre when text.RenderedText.UnsupportedNames.IsEmpty => $"/nyheter?senter={centre}",
+                { } centre => $"/sentre/{centre}",
+            };
+            left.Add(text, $"it has no text of its own; its URL leads to {instead}");
+            return instead;
+        }
+
+        ImmutableArray<UpdateText> texts = [new(text.Language, text.Title, body)];
+        if (await FindImportedId(text.Item, cancellation) is not { } id)
+        {
+            return await Add(text, texts, cancellation);
+        }
+
+        AlreadyImportedCount++;
+        await UpdateFromWordPress(id, text, texts, cancellation);
+        return id.Path;
+    }
+
+    /// <summary>Returns where an earlier import published a page; null if it is not there.</summary>
+    public async Task<string?> FindPublishedPath(WordPressItem page, CancellationToken cancellation) =>
+        await FindImportedId(page, cancellation) is { } id && (await grains.Page(id).Get(cancellation)).Succeeded
+            ? id.Path
+            : null;
+
+    private async Task<string?> Add(ImportedText text, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
+    {
+        Refusal? refusal = null;
+        foreach (var id in PageIds.Candidates(text.Item, site.NamingPathOf(text.Item), site.OwningCentre, site.UniqueHashOf(text.Item)))
+        {
+            if ((await grains.Page(id).Get(cancellation)).Succeeded)
+            {
+                continue;
+            }
+
+            var outcome = await grains
+                .Page(id)
+                .Bring(site.CommandFor("page", text.Item) with { Expected = 0 }, site.OwningCentre, texts, cancellation);
+            if (outcome.Succeeded)
+            {
+                AddedCount++;
+                return id.Path;
+            }
+
+            refusal = outcome.Refusal;
+        }
+
+        left.Add(text, refusal?.Detail ?? "pages with all its possible names exist");
+        return null;
+    }
+
+    /// <summary>The page that an earlier import made of an item; null if there was none.</summary>
+    private async Task<PageId?> FindImportedId(WordPressItem item, CancellationToken cancellation)
+    {
+        foreach (var isOld in site.BasePath.Length > 0 ? new[] { false, true } : [false])
+        {
+            var stream = (await store.FindCommand(site.CommandFor("page", item, isOld).Id, cancellation))?.Stream;
+            if (
+                stream?.StartsWith(Stream, StringComparison.Ordinal) == true
+                && PageId.TryFrom(stream[Stream.Length..], out var id)
+                && (!isOld || await redirects.WasRedirectedTo(item, id.Path, cancellation))
+            )
+            {
+                return id;
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>
+    /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know. A page that was deleted here stays so.
+    /// </summary>
+    private async Task UpdateFromWordPress(
+        PageId id,
+        ImportedText text,
+        ImmutableArray<UpdateText> texts,
+        CancellationToken cancellation
+    )
+    {
+        if ((await grains.Page(id).Get(cancellation)).Value is not { } page)
+        {
+            return;
+        }
+
+        var isOurs = await written.IsUnchangedSinceImport("page", id.Value, cancellation);
+        if (PageId.Fixed.Contains(id))
+        {
+            if (isOurs)
+            {
+                left.Add(
+                    text,
+                    $"an earlier import made it the page {id.Path} of the whole network; write that page anew if this is wrong"
+                );
+            }
+
+            return;
+        }
+
+        var wanted = isOurs ? texts : page.Texts;
+        if (!wanted.SequenceEqual(page.Texts) || (page.Centre is null && site.OwningCentre is not null))
+        {
+            var command = site.CommandFor(
+                string.Create(CultureInfo.InvariantCulture, $"page-{page.Version}"),
+                text.Item
+            ) with
+            {
+                Expected = page.Version,
+            };
+            left.AcceptOrReport(await grains.Page(id).Bring(command, page.Centre ?? site.OwningCentre, wanted, cancellation), text);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+using System.Globalization;
+using NetworkBackend.Callers;
+using NetworkBackend.Intake;
+using NetworkBackend.Updates;
+
+namespace NetworkBackend.Silo.WordPress;
+
+/// <summary>Imports the posts of a site as updates, and also documents that only pages link to, because pages have no files. Thread-safe.</summary>
+internal sealed class PostImporter(
+    IGrainFactory grains,
+    ImportHistory written,
+    PictureImporter pictures,
+    DocumentImporter documents,
+    SiteRedirects redirects,
+    ImportedSite site,
+    Uploads uploads,
+    WrongPictures wrongPictures,
+    SkippedItems left
+)
+{
+    private int added,
+        known;
+
+    /// <summary>The number of posts that were not here before.</summary>
+    public int AddedCount => added;
+
+    /// <summary>The number of posts that an earlier import had brought.</summary>
+    public int AlreadyImportedCount => known;
+
+    /// <summary>Returns where the content of a post is now; null if it could not be taken.</summary>
+    public async Task<string?> Import(ImportedText text, CancellationToken cancellation)
+    {
+        if (site.OwnerOf(text.Item) is not { } centre)
+        {
+            left.Add(text, "none of its categories is a centre; name the owner with --import-owner");
+            return null;
+        }
+
+        var (tags, others) = site.PartitionTags(text.Item);
+        if (others.Length > 0)
+        {
+            left.Add(text, $"these tags are too long or too many: {string.Join(", ", others)}");
+        }
+
+        var id = await ResolveUpdateId(text.Item, cancellation);
+        OriginalPost original = new(id, text.Item.Url, text.Title, text.Item.PublishedAt)
+        {
+            Texts = [new(text.Language, text.Title, text.CleanedText.Markdown)],
+        };
+        var kept = await grains.Intake(centre).ReconcileExport(original, cancellation);
+        var updates = await written.FindCopiesOfPost(centre, id, cancellation);
+        var update = updates.LastOrDefault();
+        if (update is null && await written.WasRemovedAfterBackup(original, cancellation))
+        {
+            left.Add(text, "it was withdrawn or erased here after the backup that was restored");
+            return null;
+        }
+
+        var wrong = await wrongPictures.FindAndRemember(text, updates.FirstOrDefault(), cancellation);
+        var isOurs = update is null || update.History.CanBeOverwrittenByExport;
+        if (kept != id && !isOurs)
+        {
+            left.Add(
+                text,
+                $"it was written, changed or removed here, and its URL leads to that update: {PublicPathOf(kept)}"
+            );
+            return PublicPathOf(kept);
+        }
+
+        var takesLead = update?.Writer != PostWriter.Mirror;
+        var (gallery, figures) = await pictures.ImportForPost(
+            text,
+            centre,
+            site,
+            uploads,
+            left,
+            mayStore: isOurs,
+            takesLead,
+            cancellation
+        );
+        var files = await documents.ImportLinked(text, centre, site, uploads, left, mayStore: isOurs, cancellation);
+        if (text.Item.Upload is not null && files.IsEmpty)
+        {
+            return null;
+        }
+
+        gallery =
+            gallery.Count > 0
+                ? gallery
+                : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
+        var body = gallery.Count == 0 ? text.CleanedText.WithPictureDescriptions(text.Title) : text.MarkdownWithoutCaptions(figures);
+        var content = new UpdateContent([new(text.Language, text.Title, body)], Topics: [], tags, Networks: [])
+        {
+            Files = files,
+        }.WithPictures(gallery);
+        if (update is not null)
+        {
+            Interlocked.Add(ref known, text.Item.Upload is null ? 1 : 0);
+            return isOurs && !await UpdateFromWordPress(update.View, text, content, cancellation) ? null : PublicPathOf(kept);
+        }
+
+        UpdateDraft draft = new(centre, content, [], text.Item.PublishedAt)
+        {
+            Files = [.. content.Files.Select(file => file.Id)],
+        };
+        if (
+            !left.AcceptOrReport(await grains.Update(id).Draft(site.CommandFor("draft", text.Item), draft, cancellation), text)
+            || !left.AcceptOrReport(await grains.Update(id).Publish(site.CommandFor("publish", text.Item), cancellation), text)
+        )
+        {
+            return null;
+        }
+
+        await grains.Intake(centre).ReconcileExport(original, cancellation);
+        Interlocked.Add(ref added, text.Item.Upload is null ? 1 : 0);
+        return PublicPathOf(id);
+    }
+
+    /// <summary>Returns where an earlier import published a post; null if it is not there.</summary>
+    public async Task<string?> FindPublishedPath(WordPressItem post, CancellationToken cancellation)
+    {
+        var id = await ResolveUpdateId(post, cancellation);
+        if (site.OwnerOf(post) is { } owner && await written.FindCopiesOfPost(owner, id, cancellation) is [.., var update])
+        {
+            id = update.Id;
+        }
+
+        return (await grains.Update(id).Get(Caller.Public, cancellation)).Succeeded ? PublicPathOf(id) : null;
+    }
+
+    private static string PublicPathOf(UpdateId id) => $"/nyheter/{id}";
+
+    /// <summary>Brings along what the update lacks of the post, and publishes a draft.</summary>
+    private async Task<bool> UpdateFromWordPress(
+        UpdateView update,
+        ImportedText text,
+        UpdateContent content,
+        CancellationToken cancellation
+    )
+    {
+        var command = site.CommandFor(
+            string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"),
+            text.Item
+        );
+        UpdateChange change = new(content.Texts, Topics: null, content.Tags, Networks: null, Invite: null)
+        {
+            Kind = UpdateChangeKind.Automatic,
+            Pictures = content.Pictures,
+            Files = [.. content.Files.Select(file => file.Id)],
+            Then = Publication.Now,
+        };
+        return left.AcceptOrReport(await grains.Update(update.Id).FollowExport(command, change, cancellation), text);
+    }
+
+    /// <summary>The id of a post here: as release 0.3.0 derived it, if that has imported this post.</summary>
+    private async Task<UpdateId> ResolveUpdateId(WordPressItem post, CancellationToken cancellation)
+    {
+        UpdateId old = new($"upd-{site.UniqueHashOf(post, isOld: true)}");
+        return site.BasePath.Length == 0 || await redirects.WasRedirectedTo(post, PublicPathOf(old), cancellation)
+            ? old
+            : new($"upd-{site.UniqueHashOf(post)}");
+    }
+}

@@ -1,0 +1,189 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Globalization;
+using NetworkBackend.Outcomes;
+
+namespace NetworkBackend.Silo.WordPress;
+
+/// <summary>Collects what an import does not take, each thing by name and with the reason. Thread-safe.</summary>
+internal sealed class SkippedItems
+{
+    private static readonly string[] order = ["post", "page"];
+
+    // csharpier-ignore
+    /// <summary>Types of items with which WordPress stores its own settings.</summary>
+    private static readonly string[] settings =
+    [
+        "nav_menu_item", "revision", "custom_css", "customize_changeset", "oembed_cache", "user_request", "wp_global_styles", "wp_navigation", "wp_template",
+        "wp_template_part", "wp_font_family", "wp_font_face",
+    ];
+
+    private readonly ConcurrentBag<(int Place, string Type, long Id, string Line)> _all = [];
+    private readonly ConcurrentDictionary<
+        string,
+        (WordPressItem Upload, string? Why, ImmutableSortedSet<string> Users)
+    > _uploads = new(StringComparer.Ordinal);
+
+    /// <summary>One line for each thing: first what is public here and not there, then posts, pages, and the rest.</summary>
+    /// <param name="uploads">The files, of which some were imported in the end.</param>
+    public ImmutableArray<string> ReportLines(Uploads uploads)
+    {
+        var uploadLines =
+            from file in _uploads.Values
+            let isPicture = Uploads.IsPicture(file.Upload)
+            where uploads.ImportedPathOf(file.Upload) is null || (isPicture && !file.Users.IsEmpty)
+            let users = file.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", file.Users)}"
+            let why = file.Why ?? SkipReason(file.Upload, uploads.HasLocalFolder, !file.Users.IsEmpty)
+            let caption = ImportedSite.ToPlainText(file.Upload.Excerpt) is { Length: > 0 } text
+                ? $"; its caption: {text}"
+                : ""
+            select SortableLine(
+                isPicture ? "picture" : "file",
+                file.Upload.Id,
+                $"{file.Upload.Upload!.Url}: {(why is null ? "" : $"{why}; ")}{users}{caption}"
+            );
+        return
+        [
+            .. _all.Concat(uploadLines)
+                .OrderBy(it => it.Place)
+                .ThenBy(it => it.Type, StringComparer.Ordinal)
+                .ThenBy(it => it.Id)
+                .ThenBy(it => it.Line, StringComparer.Ordinal)
+                .Select(it => it.Line),
+        ];
+    }
+
+    public static bool IsSiteSetting(WordPressItem item) => settings.Contains(item.Type);
+
+    /// <summary>How many texts are public here, and not there.</summary>
+    public int StillPublicCount => _all.Count(it => it.Place == -1);
+
+    /// <summary>How many pictures an earlier import should not have taken.</summary>
+    public int WrongPictureCount => _all.Count(it => it.Place == -2);
+
+    /// <summary>These come before everything else.</summary>
+    public void AddWrongPicture(ImportedText post, string finding) =>
+        _all.Add(SortableLine(post.Item.Type, post.Item.Id, $"{DescribeItem(post.Item, post.Title)}: {finding}") with { Place = -2 });
+
+    public void Add(WordPressItem item, string title, string why) =>
+        _all.Add(SortableLine(item.Type, item.Id, $"{DescribeItem(item, title)}: {why}"));
+
+    /// <summary>Adds something that WordPress stores in several items.</summary>
+    public void Add(string type, string name, string why) => _all.Add(SortableLine(type, 0, $"{type} '{name}': {why}"));
+
+    /// <summary>Adds a text that is public here, because an earlier import published it, and not there. These are listed first.</summary>
+    public void AddStillPublic(string type, long id, string title, string why, string there) =>
+        _all.Add(
+            SortableLine(type, id, $"{DescribeItem(type, id, title)}: {why}, but an earlier import published it at {there}") with
+            {
+                Place = -1,
+            }
+        );
+
+    public void Add(ImportedText text, string why) => Add(text.Item, text.Title, why);
+
+    /// <summary>Adds a text that was refused. True if it was not.</summary>
+    public bool AcceptOrReport<T>(Outcome<T> outcome, ImportedText text)
+    {
+        if (!outcome.Succeeded)
+        {
+            Add(text, outcome.Refusal.Detail);
+        }
+
+        return outcome.Succeeded;
+    }
+
+    /// <summary>Adds what an imported text had and the site cannot show.</summary>
+    public void AddUnsupportedParts(ImportedText text, Uploads uploads)
+    {
+        var lacksLead = text.Item.FeaturedPictureId is { } lead && uploads.Find(lead) is null;
+        var missing = string.Join(", ", text.RenderedText.PictureIds.Where(it => uploads.Find(it) is null));
+        foreach (
+            var (isThere, why) in new[]
+            {
+                (text.Item.CommentCount > 0, $"its comments are not taken ({text.Item.CommentCount})"),
+                (
+                    !text.RenderedText.UnsupportedNames.IsEmpty,
+                    $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.RenderedText.UnsupportedNames)}"
+                ),
+                (!text.Item.CustomFieldNames.IsEmpty, $"its custom fields are not taken: {string.Join(", ", text.Item.CustomFieldNames)}"),
+                (lacksLead, $"its leading picture (attachment {text.Item.FeaturedPictureId}) is not in the export"),
+                (missing.Length > 0, $"these attachments of its galleries are not in the export: {missing}"),
+                (text.CleanedText.IsTruncated, "its text is too long, and the end is not taken"),
+            }
+        )
+        {
+            if (isThere)
+            {
+                Add(text, why);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Adds all uploads that a page shows or links to, because pages have none, and returns the documents among them. Those may be taken later.
+    /// </summary>
+    public IEnumerable<WordPressItem> AddUploadsOfPage(ImportedText page, Uploads uploads)
+    {
+        WordPressItem[] files = [.. uploads.LinkedIn(page.RenderedText, page.BaseUrl).Where(it => !Uploads.IsPicture(it))];
+        foreach (var upload in files.Concat(PostPicture.AllShownInPost(page, uploads).Select(it => it.Upload)))
+        {
+            AddSkippedUpload(upload, page.Item, page.Title);
+        }
+
+        return files.Where(DocumentImporter.IsDocument);
+    }
+
+    /// <summary>Adds a file that stays behind.</summary>
+    /// <param name="upload">The file.</param>
+    /// <param name="user">A text that shows it or links to it; null if there is none.</param>
+    /// <param name="title">The title of that text.</param>
+    /// <param name="why">Why it could not be taken; null for the usual reason.</param>
+    public void AddSkippedUpload(WordPressItem upload, WordPressItem? user = null, string title = "", string? why = null) =>
+        _uploads.AddOrUpdate(
+            upload.Upload!.Url,
+            _ => (upload, why, user is null ? [] : [DescribeItem(user, title)]),
+            (_, known) =>
+                known with
+                {
+                    Why = known.Why ?? why,
+                    Users = user is null ? known.Users : known.Users.Add(DescribeItem(user, title)),
+                }
+        );
+
+    private static string? SkipReason(WordPressItem upload, bool hasFiles, bool isUsed)
+    {
+        var isPicture = Uploads.IsPicture(upload);
+        if (!isPicture && !DocumentImporter.IsDocument(upload))
+        {
+            return "files of this type are not taken";
+        }
+
+        if (!hasFiles)
+        {
+            return "there is no uploads folder; import again with --import-uploads";
+        }
+
+        if (!isUsed)
+        {
+            return null;
+        }
+
+        return isPicture
+            ? "pages have no pictures here"
+            : "pages have no files; name the centre of the site with --import-owner";
+    }
+
+    private static string DescribeItem(WordPressItem item, string title) => DescribeItem(item.Type, item.Id, title);
+
+    private static string DescribeItem(string type, long id, string title) =>
+        string.Create(CultureInfo.InvariantCulture, $"{type} {id} '{title}'");
+
+    private static (int Place, string Type, long Id, string Line) SortableLine(string type, long id, string text) =>
+        (
+            Array.IndexOf(order, type) is >= 0 and var place ? place : order.Length,
+            type,
+            id,
+            text.StartsWith(type, StringComparison.Ordinal) ? text : $"{type} {text}"
+        );
+}
