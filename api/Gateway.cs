@@ -63,7 +63,7 @@ internal static class Gateway
             .AddSingleton<PictureEncoding>(
                 async (picture, cancellation) => (await PictureEncoder.EncodeOneAtATime(picture, cancellation)).Files
             )
-            .AddWeb();
+            .AddSiteAndDesk();
         services
             .AddSingleton<FileTextReading>(it => it.GetRequiredService<FileTextReader>().Read)
             .AddSingleton<FileIntake>();
@@ -143,7 +143,7 @@ internal static class Gateway
             return;
         }
 
-        ApiConcepts.MapAllEndpoints(new(AddEndpointFilters(MapOperationGroup(app, "/v1")), AddEndpointFilters(MapOperationGroup(app, "")), MapOperationGroup(app, "")));
+        ApiConcepts.MapAllEndpoints(new ApiRoutes(AddEndpointFilters(MapOperationGroup(app, "/v1")), AddEndpointFilters(MapOperationGroup(app, "")), MapOperationGroup(app, "")));
         app.MapProblemPages();
         app.MapSite();
         app.MapDesk();

@@ -11,14 +11,14 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     private readonly ImmutableArray<ISiteSection> sections = [.. sections];
 
     /// <summary>The first path segments of all pages, without the language prefix.</summary>
-    public IEnumerable<string> Roots => sections.SelectMany(it => it.Roots);
+    public IEnumerable<string> RootSegments => sections.SelectMany(it => it.RootSegments);
 
     /// <summary>Renders the page at a path.</summary>
     /// <param name="path">The path, with the language prefix.</param>
     /// <param name="query">The parsed query string.</param>
     /// <param name="host">The public scheme and host.</param>
     /// <returns>The page, a redirect, or the reason why there is none.</returns>
-    public async Task<Outcome<SitePage>> Page(
+    public async Task<Outcome<SitePage>> RenderPage(
         string path,
         PageQuery query,
         string host,
@@ -26,11 +26,11 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
         CancellationToken cancellation
     )
     {
-        var (words, here) = Split(path);
-        var at = await directory.WithNames(new(words, host, here, now) { Chosen = query.Chosen }, cancellation);
+        var (words, here) = SplitLanguagePrefix(path);
+        var at = await directory.WithCentresAndNetworks(new SiteContext(words, host, here, now) { FilterQuery = query.Chosen }, cancellation);
         var parts = here[1..].Split('/');
         return
-            sections.Select(it => it.Page(parts, at, query, cancellation)).FirstOrDefault(it => it is not null)
+            sections.Select(it => it.RenderPage(parts, at, query, cancellation)).FirstOrDefault(it => it is not null)
                 is { } page
             ? await page
             : SiteRefusals.NoSuchPage;
@@ -39,14 +39,14 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     /// <summary>True if the page at a path can have many megabytes.</summary>
     public bool CanBeLarge(string path)
     {
-        var parts = Split(path).Path[1..].Split('/');
+        var parts = SplitLanguagePrefix(path).Path[1..].Split('/');
         return sections.Any(it => it.CanBeLarge(parts));
     }
 
     /// <summary>The language that a path selects, and the path without its prefix.</summary>
-    public static (SiteWords Words, string Path) Split(string path)
+    public static (SiteWords Words, string Path) SplitLanguagePrefix(string path)
     {
-        var words = SiteWords.OfPrefix(path) ?? SiteWords.Bokmal;
+        var words = SiteWords.FromPathPrefix(path) ?? SiteWords.Bokmal;
         return (words, path[words.Prefix.Length..] is { Length: > 0 } rest ? rest : "/");
     }
 }

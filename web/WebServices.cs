@@ -11,14 +11,14 @@ namespace NetworkBackend.Web;
 /// <summary>Registers the site and the desk. Their sections are found by type.</summary>
 internal static partial class WebServices
 {
-    public static IServiceCollection AddWeb(this IServiceCollection services)
+    public static IServiceCollection AddSiteAndDesk(this IServiceCollection services)
     {
         services.TryAddSingleton(new SiteMode(IsSandbox: false));
         services.TryAddSingleton(new DashboardMode(IsOn: false));
         AddSingletons(services);
         AddSiteSections(services);
         AddDeskSections(services);
-        AddWrittenTogether(services);
+        AddVersionedTextKinds(services);
         return services;
     }
 
@@ -31,8 +31,8 @@ internal static partial class WebServices
     [ForEachImplementation(typeof(IDeskSection), nameof(AddDeskSection))]
     private static partial void AddDeskSections(IServiceCollection services);
 
-    [ForEachImplementation(typeof(IWrittenTogether), nameof(AddWritten))]
-    private static partial void AddWrittenTogether(IServiceCollection services);
+    [ForEachImplementation(typeof(IVersionedTextKind), nameof(AddWritten))]
+    private static partial void AddVersionedTextKinds(IServiceCollection services);
 
     private static void AddSingleton<T>(IServiceCollection services)
         where T : class => services.AddSingleton<T>();
@@ -44,5 +44,5 @@ internal static partial class WebServices
         where T : class, IDeskSection => services.AddSingleton<IDeskSection>(it => it.GetRequiredService<T>());
 
     private static void AddWritten<T>(IServiceCollection services)
-        where T : class, IWrittenTogether => services.AddSingleton<IWrittenTogether>(it => it.GetRequiredService<T>());
+        where T : class, IVersionedTextKind => services.AddSingleton<IVersionedTextKind>(it => it.GetRequiredService<T>());
 }

@@ -37,8 +37,8 @@ internal static partial class DeskEndpoints
         {
             routes
                 .MapMethods(
-                    page.Pattern,
-                    page.Method == HttpMethods.Get ? [HttpMethods.Get, HttpMethods.Head] : [page.Method],
+                    page.RoutePattern,
+                    page.HttpMethodName == HttpMethods.Get ? [HttpMethods.Get, HttpMethods.Head] : [page.HttpMethodName],
                     (HttpContext http) => ServePage(http, page)
                 )
                 .ExcludeFromDescription()
@@ -48,7 +48,7 @@ internal static partial class DeskEndpoints
 
     private static async Task ServePage(HttpContext http, DeskPage page)
     {
-        SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasCode);
+        SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasSecretCode);
         var request = http.Request;
         var (form, problem) = HttpMethods.IsPost(request.Method)
             ? await ReadPostedForm(http, page)
@@ -71,11 +71,11 @@ internal static partial class DeskEndpoints
         var cancellation = HttpMethods.IsPost(request.Method) ? CancellationToken.None : http.RequestAborted;
         var answer = await services
             .GetRequiredService<DeskPages>()
-            .Answer(page, language, $"{request.Scheme}://{request.Host}", now, RequestOf, cancellation);
-        if (wait > 0 && answer.Page is not null)
+            .Respond(page, language, $"{request.Scheme}://{request.Host}", now, RequestOf, cancellation);
+        if (wait > 0 && answer.PageContent is not null)
         {
             http.Response.Headers.RetryAfter = wait.ToString(CultureInfo.InvariantCulture);
-            answer = answer with { Status = StatusCodes.Status429TooManyRequests };
+            answer = answer with { StatusCode = StatusCodes.Status429TooManyRequests };
         }
 
         await WriteResponse(http, answer);
@@ -84,10 +84,10 @@ internal static partial class DeskEndpoints
         {
             DeskContext context = new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationInPath(request))
             {
-                Done = words.DoneOf(request.Query[DeskResponse.DoneParameter].ToString()),
-                Form = form,
-                ChosenLanguage = language.Chosen,
-                Address = LanguageCookie.UrlWithoutLanguage(request),
+                SuccessMessage = words.SuccessMessageFor(request.Query[DeskResponse.DoneParameter].ToString()),
+                SubmittedFields = form,
+                LanguageInUrl = language.LanguageInUrl,
+                PageUrl = LanguageCookie.UrlWithoutLanguage(request),
             };
             return new(
                 context,
@@ -98,8 +98,8 @@ internal static partial class DeskEndpoints
                 SessionCookies.ReadSessions(request)
             )
             {
-                HasOpened = request.Cookies.ContainsKey(OpenedCookie),
-                IsOverLimit = wait > 0,
+                HasOpenedPage = request.Cookies.ContainsKey(OpenedCookie),
+                IsOverSignUpLimit = wait > 0,
             };
         }
     }
@@ -109,7 +109,7 @@ internal static partial class DeskEndpoints
     {
         var request = http.Request;
         var isMultipart = request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true;
-        if (page.TakesFiles && isMultipart && DeskSessionMiddleware.OrganisationInPath(request) is { } organisation)
+        if (page.AcceptsFileUploads && isMultipart && DeskSessionMiddleware.OrganisationInPath(request) is { } organisation)
         {
             var caller = CallerOf(http);
             if (caller.MayEditFor(organisation))
@@ -118,7 +118,7 @@ internal static partial class DeskEndpoints
             }
         }
 
-        return await ReadForm(http, page.Least == Role.None ? BodyReader.Largest : LargestForm);
+        return await ReadForm(http, page.MinimumRole == Role.None ? BodyReader.Largest : LargestForm);
     }
 
     /// <summary>The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on the role only.</summary>
@@ -147,7 +147,7 @@ internal static partial class DeskEndpoints
         {
             return (
                 problem is null && http.Request.HasFormContentType
-                    ? await http.Request.ReadFormAsync(new() { ValueCountLimit = MostFields }, http.RequestAborted)
+                    ? await http.Request.ReadFormAsync(new FormOptions() { ValueCountLimit = MostFields }, http.RequestAborted)
                     : FormCollection.Empty,
                 problem
             );
@@ -170,23 +170,23 @@ internal static partial class DeskEndpoints
             return;
         }
 
-        foreach (var session in answer.SignedIn is { } first ? answer.AlsoSignedIn.Add(first) : [])
+        foreach (var session in answer.NewSession is { } first ? answer.AdditionalSessions.Add(first) : [])
         {
-            SessionCookies.SetSessionCookie(http, session, answer.IsShared);
+            SessionCookies.SetSessionCookie(http, session, answer.IsSharedDevice);
         }
 
-        foreach (var ended in answer.Ended)
+        foreach (var ended in answer.EndedSessions)
         {
             SessionCookies.DeleteSessionCookie(http, ended.Organisation);
         }
 
         LanguageCookie.RememberChoiceIfSignedIn(http);
-        if (answer.OpensPage)
+        if (answer.MarksPageOpened)
         {
             response.Cookies.Append(
                 OpenedCookie,
                 "1",
-                new()
+                new CookieOptions()
                 {
                     HttpOnly = true,
                     Secure = http.Request.IsHttps,
@@ -204,13 +204,13 @@ internal static partial class DeskEndpoints
             return;
         }
 
-        if (answer.Attached is { } attached)
+        if (answer.StreamedFile is { } attached)
         {
             await new FileDownload(attached, http.RequestServices.GetRequiredService<IGrainFactory>()).Send(http);
             return;
         }
 
-        if (answer.File is not null && answer.MediaType.StartsWith("text/html", StringComparison.Ordinal))
+        if (answer.FileContent is not null && answer.MediaType.StartsWith("text/html", StringComparison.Ordinal))
         {
             SecurityHeaders.WriteForDocument(http);
         }
@@ -222,8 +222,8 @@ internal static partial class DeskEndpoints
             response.Headers.ContentDisposition = disposition.ToString();
         }
 
-        var body = answer.File is { } file ? [.. file] : CompressIfSameOrigin(http, Encoding.UTF8.GetBytes(answer.Page!));
-        response.StatusCode = answer.Status;
+        var body = answer.FileContent is { } file ? [.. file] : CompressIfSameOrigin(http, Encoding.UTF8.GetBytes(answer.PageContent!));
+        response.StatusCode = answer.StatusCode;
         response.ContentType = answer.MediaType;
         response.ContentLength = body.Length;
         if (!HttpMethods.IsHead(http.Request.Method))

@@ -52,14 +52,14 @@ internal static class FormWithFiles
                 }
 
                 var field = HeaderUtilities.RemoveQuotes(disposition.Name).ToString();
-                if (disposition.IsFileDisposition() && FileUploads.IsOne(field))
+                if (disposition.IsFileDisposition() && FileUploads.IsUploadField(field))
                 {
                     if (FileNameOf(disposition) is { Length: > 0 } name)
                     {
-                        var stored = await uploads.Take(
+                        var stored = await uploads.ReceiveFile(
                             by,
                             organisation,
-                            new(field, name, part.Body),
+                            new UploadedFormFile(field, name, part.Body),
                             time,
                             http.RequestAborted
                         );

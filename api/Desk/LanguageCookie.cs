@@ -21,7 +21,7 @@ internal static class LanguageCookie
             http.Response.Cookies.Append(
                 Name,
                 language,
-                new()
+                new CookieOptions()
                 {
                     HttpOnly = true,
                     Secure = http.Request.IsHttps,
@@ -46,7 +46,7 @@ internal static class LanguageCookie
             && !parts[0].Contains($"{Name}=", StringComparison.Ordinal)
         )
         {
-            parts[0] = DeskLanguage.AddTo(parts[0], LanguageInQuery(request));
+            parts[0] = DeskLanguage.AddToUrl(parts[0], LanguageInQuery(request));
         }
 
         return string.Join('#', parts);

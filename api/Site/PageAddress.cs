@@ -14,7 +14,7 @@ internal sealed record PageAddress(string Host, string Path, PageQuery Query)
     {
         path ??= request.Path.Value!;
         var query = PageQuery.From(name => request.Query[name] is [{ } value, ..] ? value : null);
-        if (SharePages.IsAt(path))
+        if (SharePages.IsSharePagePath(path))
         {
             // Only this page reads a selection from the whole query string.
             query = query with { Whole = request.QueryString.Value };

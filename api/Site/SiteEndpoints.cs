@@ -18,7 +18,7 @@ internal static class SiteEndpoints
         foreach (var prefix in SiteWords.All.Select(it => it.Prefix))
         {
             routes.MapMethods(prefix.Length == 0 ? "/" : prefix, read, ServePage).ExcludeFromDescription();
-            foreach (var root in site.Roots)
+            foreach (var root in site.RootSegments)
             {
                 routes.MapMethods($"{prefix}/{root}", read, ServePage).ExcludeFromDescription();
                 routes.MapMethods($"{prefix}/{root}/{{page}}", read, ServePage).ExcludeFromDescription();

@@ -51,7 +51,7 @@ internal sealed class SitePages(
         }
 
         var now = clock.GetUtcNow();
-        var answer = await site.Page(address.Path, address.Query, address.Host, now, cancellation);
+        var answer = await site.RenderPage(address.Path, address.Query, address.Host, now, cancellation);
         if (!answer.Succeeded)
         {
             return answer.Refusal.Kind == RefusalKind.NotFound
@@ -59,7 +59,7 @@ internal sealed class SitePages(
                 : answer.Refusal.ToProblem();
         }
 
-        if (answer.Value.MovedTo is { } there)
+        if (answer.Value.RedirectPath is { } there)
         {
             return new RedirectResult(there);
         }
@@ -68,7 +68,7 @@ internal sealed class SitePages(
         return PreparedResponse.Of(Encoding.UTF8.GetBytes(page.Content!), page.MediaType) with
         {
             WritePolicy = SecurityHeaders.WriteForSite,
-            Expires = page.RightUntil is { } until && until < ResponseStore.StartOfNextMinute(now) ? until : null,
+            Expires = page.ValidUntil is { } until && until < ResponseStore.StartOfNextMinute(now) ? until : null,
         };
     }
 

@@ -97,8 +97,8 @@ internal sealed partial class StartupBanner(
                 $"""
 
                 Try the desk as the leader of the example centres. Choose one link: it works once, within a day.
-                In English        {BrowserUrl()}{DemoSignInPages.LinkFor(codes, "en")}
-                In Norwegian      {BrowserUrl()}{DemoSignInPages.LinkFor(codes, "nb")}
+                In English        {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "en")}
+                In Norwegian      {BrowserUrl()}{DemoSignInPages.SignInPathFor(codes, "nb")}
 
                 Or manage the installation as its operator.
                 """

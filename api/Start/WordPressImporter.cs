@@ -1,3 +1,4 @@
+using NetworkBackend.Silo.WordPress;
 using NetworkBackend.Api.Start.Options;
 using NetworkBackend.Silo.Hosting;
 using NetworkBackend.Silo.Storage;
@@ -21,7 +22,7 @@ internal sealed class WordPressImporter(
             ProgressBar bar = new("posts and pages");
             var report = await NetworkSilo.ImportWordPress(
                 services,
-                new(options.ImportWordpress!, options.ImportUploads, options.ImportOwner, options.PublicAddress),
+                new WordPressSite(options.ImportWordpress!, options.ImportUploads, options.ImportOwner, options.PublicAddress),
                 bar.Show,
                 stoppingToken
             );

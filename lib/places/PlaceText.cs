@@ -121,13 +121,13 @@ internal sealed class PlaceText
         }
         else if (PlaceVocabulary.FillerWords.Contains(word))
         {
-            Add(new(word, PlaceTermKind.Filler, [], IsCapitalised: false));
+            Add(new PlaceTerm(word, PlaceTermKind.Filler, [], IsCapitalised: false));
         }
         else
         {
             var places = PlacesNamedBeforeEnding(word);
             Add(
-                new(
+                new PlaceTerm(
                     word,
                     places.IsEmpty ? PlaceTermKind.Other : PlaceTermKind.Name,
                     places,

@@ -206,7 +206,7 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         CancellationToken cancellation
     )
     {
-        var found = (await database.Read(new($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
+        var found = (await database.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
         var isIntact = found == manifest.Journal;
         if (isIntact && arrival.JournalKey is { } key)
         {

@@ -51,7 +51,7 @@ internal sealed partial class RegularBackups(Backup backup, BackupDiskSpace room
         }
 
         var toCome = kept + 1 - FoldersMatching(folder, CompleteNamePattern()).Length;
-        await room.ForecastShortfall(new(path), toCome, cancellation);
+        await room.ForecastShortfall(new DirectoryInfo(path), toCome, cancellation);
     }
 
     /// <summary>The path of the newest backup in a folder, also if its files are damaged; null if there is none.</summary>

@@ -98,7 +98,7 @@ internal sealed class RestoreTarget
             new ErasureFile(Path.Combine(_backup, DataFiles.Erased)).CopyTo(ErasureLogPath);
         }
 
-        RestoreDueFile.Write(_folder, name, ApplicableAnchorsLength(new(TargetAnchorsPath)));
+        RestoreDueFile.Write(_folder, name, ApplicableAnchorsLength(new AnchorFile(TargetAnchorsPath)));
         DurableFiles.SyncToDisk(_folder);
     }
 

@@ -43,7 +43,7 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         }
 
         await using var copied = CreateDatabaseClient(options with { IsReadOnly = true, DataFolder = folder });
-        return (await copied.Read(new($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
+        return (await copied.Read(new Statement($"SELECT {JournalState.Columns}", []), JournalState.FromRow, cancellation))[0];
     }
 
     public Task VerifyCopy(string folder, Action<string> say, CancellationToken cancellation) =>

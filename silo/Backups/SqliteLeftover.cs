@@ -1,3 +1,4 @@
+using NetworkBackend.Shared.Journals;
 using Microsoft.Extensions.Logging.Abstractions;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Databases;
@@ -32,7 +33,7 @@ internal static class SqliteLeftover
         }
 
         var positions = await database.Read(
-            new("SELECT position FROM journal LIMIT 1", []),
+            new Statement("SELECT position FROM journal LIMIT 1", []),
             row => row.Long("position"),
             cancellation
         );

@@ -145,7 +145,7 @@ internal sealed class TrialRestore(
         if (scratchDatabase.Contains('=', StringComparison.Ordinal))
         {
             // Refuses a malformed one without showing its password.
-            _ = DatabaseNames.Describe(new() { DataFolder = options.DataFolder, PostgresConnectionString = scratchDatabase });
+            _ = DatabaseNames.Describe(new SiloSettings() { DataFolder = options.DataFolder, PostgresConnectionString = scratchDatabase });
             return scratchDatabase;
         }
 

@@ -219,7 +219,7 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             Topics: [.. activity.Topics ?? []],
             Partners:
             [
-                .. (activity.Partners ?? []).Select(partner => new ActivityPartner(new(partner.Id), partner.Role)),
+                .. (activity.Partners ?? []).Select(partner => new ActivityPartner(new OrganisationId(partner.Id), partner.Role)),
             ],
             Location: activity.Place is null ? null : Location.Elsewhere,
             Access: OfferingAccess.SignUp

@@ -19,7 +19,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         DemoSteps.ThrowIfRefused(
             await grain.Submit(
                 DemoSteps.CommandFor("submit", hearing.Id),
-                new(
+                new NewSubmission(
                     ResponseFormat.Docx,
                     hearing.Channel ?? hearing.Issuer,
                     Receipt: null,
@@ -54,7 +54,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         DemoSteps.ThrowIfRefused(
             await grain.Discover(
                 DemoSteps.CommandFor("discover", hearing.Id),
-                new(lead, profile, DeadlineOf(hearing), PlanRule.Usual),
+                new NewConsultation(lead, profile, DeadlineOf(hearing), PlanRule.Usual),
                 cancellation
             )
         );
@@ -63,7 +63,7 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
             lead,
             centres,
             "nb",
-            new(hearing.Deadline is null ? 2 : centres.Length, [lead], IfMissed.SubmitForSigners),
+            new Quorum(hearing.Deadline is null ? 2 : centres.Length, [lead], IfMissed.SubmitForSigners),
             false,
             [.. hearing.Sections.Select(it => new SectionText(it.Title, it.Text, null))]
         )

@@ -35,12 +35,12 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
 
         var person = grains.Person(LeaderId);
         DemoSteps.ThrowIfRefused(
-            await person.Register(DemoSteps.CommandFor("person", LeaderId.Value), new(label, null), cancellation)
+            await person.Register(DemoSteps.CommandFor("person", LeaderId.Value), new PersonDetails(label, null), cancellation)
         );
         foreach (var centre in demo.Examples)
         {
             DemoSteps.ThrowIfRefused(
-                await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new(centre), Role.Leader, cancellation)
+                await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new OrganisationId(centre), Role.Leader, cancellation)
             );
         }
     }

@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Globalization;
 using NetworkBackend.Centres;
 using NetworkBackend.Networks;
@@ -101,13 +102,13 @@ internal sealed class DemoNetwork(
             Contact: centre.Contact
         );
         DemoSteps.ThrowIfRefused(
-            await grains.Centre(new(centre.Id)).Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
+            await grains.Centre(new OrganisationId(centre.Id)).Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
         );
-        if (await pictures.StorePicture(new(centre.Id), centre.Picture, folder, cancellation) is { } picture)
+        if (await pictures.StorePicture(new OrganisationId(centre.Id), centre.Picture, folder, cancellation) is { } picture)
         {
             DemoSteps.ThrowIfRefused(
                 await grains
-                    .Centre(new(centre.Id))
+                    .Centre(new OrganisationId(centre.Id))
                     .Put(
                         DemoSteps.CommandFor("centre-picture", centre.Id),
                         profile with
@@ -132,7 +133,7 @@ internal sealed class DemoNetwork(
                 StepFree = hours.StepFree,
             };
             DemoSteps.ThrowIfRefused(
-                await grains.Hours(new(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
+                await grains.Hours(new OrganisationId(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
             );
         }
     }
@@ -140,10 +141,10 @@ internal sealed class DemoNetwork(
     private async Task Load(DemoFile.Organisation organisation, CancellationToken cancellation) =>
         DemoSteps.ThrowIfRefused(
             await grains
-                .Member(new(organisation.Id))
+                .Member(new OrganisationId(organisation.Id))
                 .Put(
                     DemoSteps.CommandFor("member", organisation.Id),
-                    new(
+                    new MemberProfile(
                         organisation.Kind,
                         organisation.Name,
                         OrganisationNumber: null,
@@ -164,7 +165,7 @@ internal sealed class DemoNetwork(
                 .Network(id)
                 .Put(
                     DemoSteps.CommandFor("network", network.Id),
-                    new(
+                    new NetworkProfile(
                         network.Kind,
                         network.Name,
                         [.. network.Goals ?? []],
@@ -180,7 +181,7 @@ internal sealed class DemoNetwork(
         await Task.WhenAll(
             network.Members.Select(async member =>
             {
-                var membership = grains.Membership(id, new(member.Id));
+                var membership = grains.Membership(id, new OrganisationId(member.Id));
                 DemoSteps.ThrowIfRefused(
                     await membership.Invite(
                         DemoSteps.CommandFor("invite", $"{network.Id}/{member.Id}"),

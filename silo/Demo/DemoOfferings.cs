@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using NetworkBackend.Agendas;
 using NetworkBackend.Offerings;
 using NetworkBackend.Shared.Texts;
@@ -14,7 +15,7 @@ internal sealed class DemoOfferings(IGrainFactory grains)
     private async Task CreateOfferings(DemoFile demo, DemoFile.Offering offering, CancellationToken cancellation)
     {
         var location = offering is { Town: not null, Venue: not null, Address: null }
-            ? Location.At(new(offering.Centre))
+            ? Location.At(new OrganisationId(offering.Centre))
             : null;
         OfferingFacts facts = new(
             offering.Kind,
@@ -31,7 +32,7 @@ internal sealed class DemoOfferings(IGrainFactory grains)
                 ],
             },
             offering.Access,
-            new(offering.Town, offering.Venue, offering.Address, [.. offering.Facilities ?? []], location),
+            new OfferingPlace(offering.Town, offering.Venue, offering.Address, [.. offering.Facilities ?? []], location),
             offering.FirstTime
         );
         facts = offering.Tags is null ? facts : facts with { Tags = [.. offering.Tags] };
@@ -40,7 +41,7 @@ internal sealed class DemoOfferings(IGrainFactory grains)
                 .Offering(new($"off-{Digest.Of(offering.Id, 20)}"))
                 .Create(
                     DemoSteps.CommandFor("offering", offering.Id),
-                    new(offering.Centre),
+                    new OrganisationId(offering.Centre),
                     facts,
                     publish: true,
                     cancellation

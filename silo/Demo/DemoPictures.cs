@@ -40,7 +40,7 @@ internal sealed class DemoPictures(IGrainFactory grains)
                 .Store(
                     DemoSteps.CommandFor("picture", id.Value),
                     owner,
-                    new(picture.Alt, picture.FocusX, picture.FocusY),
+                    new PictureCaption(picture.Alt, picture.FocusX, picture.FocusY),
                     files.ToImmutable(),
                     cancellation
                 )

@@ -21,7 +21,7 @@ public static class BackupCommands
         RunAndTranslateErrors("The backup failed", async () =>
         {
             await BackupFor(settings).Create(folder, withSecrets, say, CancellationToken.None);
-            await DiskSpaceFor(settings, say).ForecastAfterSingleBackup(new(folder), CancellationToken.None);
+            await DiskSpaceFor(settings, say).ForecastAfterSingleBackup(new DirectoryInfo(folder), CancellationToken.None);
         });
 
     /// <summary>Makes a backup in a folder with earlier ones, and deletes all but the newest.</summary>

@@ -49,7 +49,7 @@ internal sealed class FirstOperatorKey(
             .ApiKey(id)
             .Issue(
                 command,
-                new(
+                new KeyRequest(
                     id == First ? "First operator" : "Operator, issued by a start",
                     Organisation: null,
                     Role.Operator,
@@ -82,7 +82,7 @@ internal sealed class FirstOperatorKey(
         {
             Purpose = KeyPurpose.SignInLink,
         };
-        var issued = await grains.ApiKey(id).Issue(new(Caller.System, $"sign-in-link:{id}", ""), request, cancellation);
+        var issued = await grains.ApiKey(id).Issue(new Command(Caller.System, $"sign-in-link:{id}", ""), request, cancellation);
         return issued.Succeeded
             ? issued.Value.Secret!
             : throw new SiloRefusedException(

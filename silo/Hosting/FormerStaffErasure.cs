@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -47,7 +48,7 @@ internal sealed partial class FormerStaffErasure(
             {
                 await grains
                     .Person(person)
-                    .Erase(new(Caller.System, $"unneeded/{person}", "") { IsExpiry = true }, cancellation);
+                    .Erase(new Command(Caller.System, $"unneeded/{person}", "") { IsExpiry = true }, cancellation);
             }
             catch (Exception error) when (IsOutage(error))
             {
@@ -94,7 +95,7 @@ internal sealed partial class FormerStaffErasure(
         foreach (var (person, centre) in roles)
         {
             Command command = new(Caller.System, $"closed/{centre}/{person}/{now:O}", "") { IsExpiry = true };
-            await grains.Person(new(person)).Revoke(command, new(centre), cancellation);
+            await grains.Person(new(person)).Revoke(command, new OrganisationId(centre), cancellation);
         }
     }
 

@@ -41,7 +41,7 @@ public readonly record struct SiloHostAndPort(string Host, int GatewayPort)
                 return null;
             }
 
-            names.Add(new(one[..colon].Trim('[', ']'), port));
+            names.Add(new SiloHostAndPort(one[..colon].Trim('[', ']'), port));
         }
 
         return names.ToImmutable();

@@ -190,7 +190,7 @@ public static class NetworkSilo
         var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 
         // Orleans' services must not exist yet: a silo that has not joined five minutes after that is declared dead.
-        await PrepareStorage(host.Services, new(say, progress), stopping);
+        await PrepareStorage(host.Services, new PreparationProgress(say, progress), stopping);
         try
         {
             await StartAndWaitForShutdown(host);

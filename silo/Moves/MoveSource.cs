@@ -1,3 +1,4 @@
+using NetworkBackend.Shared.Journals;
 using NetworkBackend.Silo.Storage;
 using NetworkBackend.Silo.Storage.Chain;
 using NetworkBackend.Silo.Storage.Databases;
@@ -38,7 +39,7 @@ internal static class MoveSource
         }
 
         var rows = await source.Read(
-            new($"SELECT name, whole FROM {StartObstacle.Moved}", []),
+            new Statement($"SELECT name, whole FROM {StartObstacle.Moved}", []),
             row => (row.Text("name"), row.Bool("whole")),
             cancellation
         );

@@ -1,3 +1,4 @@
+using NetworkBackend.Shared.Journals;
 using System.Collections.Immutable;
 using System.Data.Common;
 using NetworkBackend.Silo.Storage;
@@ -21,7 +22,7 @@ internal sealed class MoveTarget(IDatabase database)
     {
         var tables = await Tables.ListNames(database, cancellation);
         var known = tables.Contains(Table)
-            ? await database.Read(new($"SELECT source FROM {Table}", []), row => row.Text("source"), cancellation)
+            ? await database.Read(new Statement($"SELECT source FROM {Table}", []), row => row.Text("source"), cancellation)
             : [];
         var sentence = known switch
         {
@@ -76,7 +77,7 @@ internal sealed class MoveTarget(IDatabase database)
     public async Task<(string? Table, string? Key, long Done)> ReadProgress(CancellationToken cancellation)
     {
         var rows = await database.Read(
-            new($"SELECT at, key, done FROM {Table}", []),
+            new Statement($"SELECT at, key, done FROM {Table}", []),
             row => (row.TextOrNull("at"), row.TextOrNull("key"), row.Long("done")),
             cancellation
         );
@@ -146,7 +147,7 @@ internal sealed class MoveTarget(IDatabase database)
     /// <summary>Identifies an installation by the check value of its journal key, which a migration keeps.</summary>
     private static async Task<ImmutableArray<string>> ReadKeyCheckValue(IDatabase database, CancellationToken cancellation) =>
         await database.Read(
-            new("SELECT value FROM installation WHERE name = 'journal-key-check'", []),
+            new Statement("SELECT value FROM installation WHERE name = 'journal-key-check'", []),
             row => row.Text("value"),
             cancellation
         );

@@ -35,7 +35,7 @@ internal sealed record MovedTable(string Name, ImmutableArray<MovedColumn> Colum
     {
         var where = after.IsEmpty ? "" : $"WHERE ({KeyColumnList}) > ({Placeholders(KeyColumns.Length)}) ";
         return await database.Read(
-            new($"SELECT {ColumnList} FROM {Name} {where}ORDER BY {KeyColumnList} LIMIT {PageSize}", after),
+            new Statement($"SELECT {ColumnList} FROM {Name} {where}ORDER BY {KeyColumnList} LIMIT {PageSize}", after),
             row => new MovedRow([.. row.Values().Select((value, place) => MovedValue.Normalise(value, Columns[place].PostgresType))]),
             cancellation
         );
@@ -49,7 +49,7 @@ internal sealed record MovedTable(string Name, ImmutableArray<MovedColumn> Colum
     public async Task<long> Count(IDatabase database, CancellationToken cancellation)
     {
         var counts = await database.Read(
-            new($"SELECT count(*) AS number FROM {Name}", []),
+            new Statement($"SELECT count(*) AS number FROM {Name}", []),
             row => row.Long("number"),
             cancellation
         );

@@ -54,7 +54,7 @@ internal static class ErasureProgress
         });
 
     public static ValueTask<ImmutableArray<TableFile>> ReadTableFiles(IDatabase database, CancellationToken cancellation) =>
-        database.Read(new($"{Current} ORDER BY t.name", [tables]), TableFile.Of, cancellation);
+        database.Read(new Statement($"{Current} ORDER BY t.name", [tables]), TableFile.Of, cancellation);
 
     /// <summary>It goes by the database's clock, as the numbers do.</summary>
     public static async Task<ErasureBacklog> ReadBacklog(IDatabase database, CancellationToken cancellation)

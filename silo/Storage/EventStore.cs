@@ -29,7 +29,7 @@ internal sealed class EventStore(
         long after,
         int limit,
         CancellationToken cancellation
-    ) => await database.Read(new(page, [stream, after, limit]), ToEvent, cancellation);
+    ) => await database.Read(new Statement(page, [stream, after, limit]), ToEvent, cancellation);
 
     public async Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation)
     {

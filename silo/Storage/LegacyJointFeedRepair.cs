@@ -1,3 +1,4 @@
+using NetworkBackend.Updates;
 using NetworkBackend.Callers;
 using NetworkBackend.Feeds;
 using NetworkBackend.Shared.Journals;
@@ -20,7 +21,7 @@ internal sealed class LegacyJointFeedRepair(CommitQueue queue, IReadModel readMo
             SELECT e.update_id AS update_id, u.version AS version FROM feed_entry e JOIN update_row u ON u.id = e.update_id
             WHERE e.feed = {FeedId.Joint.Value} AND NOT e.gone AND u.others NOT LIKE '%"consent":"accepted"%' ORDER BY e.place
             """,
-            row => new EntryLeft(new(row.Text("update_id")), row.Long("version")),
+            row => new EntryLeft(new UpdateId(row.Text("update_id")), row.Long("version")),
             cancellation
         );
         foreach (var change in alone)

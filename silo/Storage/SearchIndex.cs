@@ -116,7 +116,7 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
             ];
             var fits = ToPostgresCondition(match, values);
             var rows = await database.Read(
-                new(
+                new Statement(
                     $"""
                     WITH candidate AS MATERIALIZED (SELECT number FROM search_find(CAST(@p0 AS tsquery), @p1, @p2, @p3) AS i (number))
                     SELECT s.candidates AS candidates, s.lowest AS lowest, f.* FROM (SELECT count(*) AS candidates, min(number) AS lowest FROM candidate) s

@@ -111,7 +111,7 @@ internal sealed class DocumentImporter(IGrainFactory grains, FileIntake intake)
         var stored = await grains
             .File(id)
             .Store(
-                new(Caller.System, $"{ImportHistory.Prefix}file:{id}", ""),
+                new Command(Caller.System, $"{ImportHistory.Prefix}file:{id}", ""),
                 received.ToDraft(owner, null),
                 cancellation
             );

@@ -87,7 +87,7 @@ internal sealed class PictureImporter(IGrainFactory grains, PictureEncoding enco
                 left.Add(post, $"the end of this long caption is not taken: {picture.Caption}");
             }
 
-            taken.Add(new(id, caption));
+            taken.Add(new UpdatePicture(id, caption));
             figures.AddRange(picture.FiguresWithSameCaption);
             uploads.MarkImported(
                 picture.Upload,

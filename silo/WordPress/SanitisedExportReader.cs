@@ -22,7 +22,7 @@ internal sealed partial class SanitisedExportReader : TextReader
     {
         _file = new(file, Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new Windows1252Fallback()));
         _end = _file.ReadBlock(_begun);
-        _next = DocumentStartPattern().Match(new(_begun, 0, _end)) is { Success: true } match ? match.Index : 0;
+        _next = DocumentStartPattern().Match(new string(_begun, 0, _end)) is { Success: true } match ? match.Index : 0;
     }
 
     public override int Read(char[] buffer, int index, int count)

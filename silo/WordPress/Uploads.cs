@@ -217,7 +217,7 @@ internal sealed partial class Uploads
                 HasPassword: false,
                 0,
                 FeaturedPictureId: null,
-                new(address, PathInUploadsFolder: null, AltText: null),
+                new WordPressUpload(address, PathInUploadsFolder: null, AltText: null),
                 CustomFieldNames: []
             );
     }

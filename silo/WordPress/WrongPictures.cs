@@ -35,8 +35,8 @@ internal sealed class WrongPictures(IGrainFactory grains, ImportedSite site, Upl
         HashSet<PictureId> shownByThisPost = [];
         foreach (var picture in PostPicture.AllShownInPost(post, uploads).Where(it => uploads.RestrictionReason(it.Upload) is null))
         {
-            shownByThisPost.Add(new($"pic-{site.UniqueHashOf(picture.Upload, owner.Value)}"));
-            shownByThisPost.Add(new($"pic-{site.UniqueHashOf(picture.Upload, owner.Value, isOld: true)}"));
+            shownByThisPost.Add(new PictureId($"pic-{site.UniqueHashOf(picture.Upload, owner.Value)}"));
+            shownByThisPost.Add(new PictureId($"pic-{site.UniqueHashOf(picture.Upload, owner.Value, isOld: true)}"));
         }
 
         foreach (var picture in shownByThisPost)

@@ -17,32 +17,32 @@ namespace NetworkBackend.Web.Activities;
 /// <summary>The model of the list of activities.</summary>
 /// <param name="Query">The parsed query string.</param>
 /// <param name="Centres">All centres, for the filter.</param>
-/// <param name="Near">The place that somebody asked for; null without one, or for an unknown one.</param>
-/// <param name="Months">The first days of the months in the filter.</param>
-/// <param name="From">The first day of the list; what began earlier stands under it.</param>
-/// <param name="Activities">The activities or their days, in display order.</param>
-/// <param name="More">The URL of the next page, if there is one.</param>
-/// <param name="IsLater">True for a page after the first.</param>
+/// <param name="NearPlace">The place that somebody asked for; null without one, or for an unknown one.</param>
+/// <param name="FilterMonths">The first days of the months in the filter.</param>
+/// <param name="FirstDay">The first day of the list; what began earlier stands under it.</param>
+/// <param name="Occurrences">The activities or their days, in display order.</param>
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
+/// <param name="IsLaterPage">True for a page after the first.</param>
 public sealed record ShownActivities(
     PageQuery Query,
     ImmutableArray<CentreView> Centres,
-    DoorsFromPlace? Near,
-    ImmutableArray<DateTime> Months,
-    DateOnly From,
-    ImmutableArray<Occurrence> Activities,
-    string? More,
-    bool IsLater
+    DoorsFromPlace? NearPlace,
+    ImmutableArray<DateTime> FilterMonths,
+    DateOnly FirstDay,
+    ImmutableArray<Occurrence> Occurrences,
+    string? NextPageUrl,
+    bool IsLaterPage
 );
 
 /// <summary>The model of an activity's page.</summary>
-/// <param name="Next">Its next day, or its last one.</param>
+/// <param name="NextOccurrence">Its next day, or its last one.</param>
 /// <param name="Days">All its days.</param>
-/// <param name="Doors">The doors of its organisers.</param>
+/// <param name="OrganiserHours">The doors of its organisers.</param>
 /// <param name="Offering">The offering of which it is one date.</param>
 public sealed record ShownActivity(
-    Occurrence Next,
+    Occurrence NextOccurrence,
     ImmutableArray<Occurrence> Days,
-    ImmutableArray<Door> Doors,
+    ImmutableArray<Door> OrganiserHours,
     ShownPicture? Picture,
     OfferingView? Offering
 )
@@ -57,9 +57,9 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
     private const int PageSize = 30;
     private const int MonthsAhead = 12;
 
-    public ImmutableArray<string> Roots => ["aktiviteter"];
+    public ImmutableArray<string> RootSegments => ["aktiviteter"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -67,8 +67,8 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
     ) =>
         path switch
         {
-            ["aktiviteter"] => List(at, query, cancellation),
-            ["aktiviteter", var activity] when SiteLinks.IdIn<ActivityId>(activity, "act") is { } id => One(
+            ["aktiviteter"] => RenderList(at, query, cancellation),
+            ["aktiviteter", var activity] when SiteLinks.ExtractId<ActivityId>(activity, "act") is { } id => RenderActivity(
                 at,
                 id,
                 cancellation
@@ -76,30 +76,30 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             _ => null,
         };
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
-            .All<ActivityView>(
+            .ReadAll<ActivityView>(
                 (last, most) =>
                     grains.ActivityQueries.List(
                         Caller.Public,
-                        new(Centre: null, Network: null, Kind: null, State: null, From: null, To: null),
+                        new ActivityFilter(Centre: null, Network: null, Kind: null, State: null, From: null, To: null),
                         last is null ? null : new(last.Dated, last.Id),
                         most,
                         cancellation
                     ),
-                it => it.State == ActivityState.Reported ? null : new(at.Links.Of(it.Id, it.Profile.Title), it.Changed)
+                it => it.State == ActivityState.Reported ? null : new(at.Links.PathOf(it.Id, it.Profile.Title), it.Changed)
             )
-            .Prepend(new(at.Links.Activities));
+            .Prepend(new SitemapEntry(at.Links.Activities));
 
-    private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var near = query.Place is { } typed ? await grains.DoorQueries.Near(typed, at.Now, cancellation) : null;
-        if (await grains.HelpInstead(at, query.Place, near, cancellation) is { } help)
+        if (await grains.RedirectIfSeekingHelp(at, query.Place, near, cancellation) is { } help)
         {
             return help;
         }
 
-        var days = query.Month is { } month ? WholeMonth(month) : AgendaSelection.Coming(at.Today);
+        var days = query.Month is { } month ? SelectWholeMonth(month) : AgendaSelection.Coming(at.Today);
         var selection = days with
         {
             Part = AgendaPart.Activities,
@@ -130,7 +130,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         [
             .. Enumerable.Range(0, MonthsAhead).Select(first.AddMonths).Append(query.Month ?? first).Distinct().Order(),
         ];
-        return await renderer.Render<ActivitiesPage>(
+        return await renderer.RenderSitePage<ActivitiesPage>(
             at,
             new ShownActivities(
                 query,
@@ -145,7 +145,7 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         );
     }
 
-    private async Task<Outcome<SitePage>> One(SiteContext at, ActivityId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderActivity(SiteContext at, ActivityId id, CancellationToken cancellation)
     {
         var days = await grains.AgendaQueries.OfActivity(id, cancellation);
         if (!days.Succeeded)
@@ -169,21 +169,21 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
             shown = shown with { Minutes = minutes.Value };
         }
 
-        var rendered = await renderer.Render<ActivityPage>(at, shown);
-        var page = rendered.RightUntilChange(doors.AsSpan());
+        var rendered = await renderer.RenderSitePage<ActivityPage>(at, shown);
+        var page = rendered.ValidUntilStatusChanges(doors.AsSpan());
 
         // Never cached: a fast answer would show that somebody else has just opened the link.
         if (activity.IsUnlisted)
         {
-            return page with { RightUntil = DateTimeOffset.MinValue };
+            return page with { ValidUntil = DateTimeOffset.MinValue };
         }
 
         var closes = activity.SignUpCloses;
-        var closesFirst = closes > at.Now && (page.RightUntil is null || closes < page.RightUntil);
-        return closesFirst ? page with { RightUntil = closes } : page;
+        var closesFirst = closes > at.Now && (page.ValidUntil is null || closes < page.ValidUntil);
+        return closesFirst ? page with { ValidUntil = closes } : page;
     }
 
-    private static AgendaSelection WholeMonth(DateTime month)
+    private static AgendaSelection SelectWholeMonth(DateTime month)
     {
         var first = DateOnly.FromDateTime(month);
         var last = first.AddMonths(1).AddDays(-1);

@@ -27,7 +27,7 @@ internal static class CalendarWords
         public string AnyQuestions => words["Lurer du på noe? Ring.", "Lurer du på noko? Ring.", "Any questions? Ring us."];
         public string ThisIsOver => words["Dette er over", "Dette er over", "This is over"];
         public string HowItWent => words["Slik gikk det", "Slik gjekk det", "How it went"];
-        public string PeopleCounted(int people) => words[
+        public string AttendanceCountText(int people) => words[
             $"Vi talte {people} deltakere.", $"Vi talde {people} deltakarar.", $"We counted {people} participants."];
         public string FromTheInvitation => words["Fra invitasjonen", "Frå invitasjonen", "From the invitation"];
         public string WereYouSignedUp => words["Var du påmeldt?", "Var du påmeld?", "Did you sign up?"];
@@ -95,7 +95,7 @@ internal static class CalendarWords
         public string Show => words["Vis", "Vis", "Show"];
         public string Later => words["Senere", "Seinare", "Later"];
 
-        public string Of(ActivityKind kind) => kind switch
+        public string DisplayName(ActivityKind kind) => kind switch
         {
             ActivityKind.Gathering => words["Treff", "Treff", "Gathering"],
             ActivityKind.Conference => words["Konferanse", "Konferanse", "Conference"],
@@ -106,7 +106,7 @@ internal static class CalendarWords
         };
 
         /// <summary>Returns the display name of an activity's state; null for states that readers need not know.</summary>
-        public string? Of(ActivityState state) => state switch
+        public string? DisplayName(ActivityState state) => state switch
         {
             ActivityState.Open => words["Åpen for påmelding", "Open for påmelding", "Open for sign-up"],
             ActivityState.Full => words[

@@ -14,32 +14,32 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Centres;
 
 /// <summary>The model of a centre's page.</summary>
-/// <param name="Doors">What it says about visits.</param>
-/// <param name="News">The newest updates that it publishes or co-publishes.</param>
-/// <param name="Soon">What is on there this week, its next activities, and what it offers without dates.</param>
+/// <param name="VisitingDetails">What it says about visits.</param>
+/// <param name="LatestNews">The newest updates that it publishes or co-publishes.</param>
+/// <param name="UpcomingAgenda">What is on there this week, its next activities, and what it offers without dates.</param>
 /// <param name="Pages">Its own pages.</param>
 public sealed record ShownCentre(
     CentreView Centre,
-    CentreDoors Doors,
-    ImmutableArray<FeedEntry> News,
-    AgendaPage Soon,
+    CentreDoors VisitingDetails,
+    ImmutableArray<FeedEntry> LatestNews,
+    AgendaPage UpcomingAgenda,
     ShownPicture? Picture,
     ImmutableArray<PageSummary> Pages
 );
 
 /// <summary>The model of a closed centre's page.</summary>
-/// <param name="Open">A centre that is open now and has a telephone.</param>
-/// <param name="News">The newest updates that it published.</param>
-public sealed record ClosedCentre(CentreView Centre, OtherTelephone? Open, ImmutableArray<FeedEntry> News);
+/// <param name="OpenCentreToCall">A centre that is open now and has a telephone.</param>
+/// <param name="LatestNews">The newest updates that it published.</param>
+public sealed record ShownClosedCentre(CentreView Centre, OtherTelephone? OpenCentreToCall, ImmutableArray<FeedEntry> LatestNews);
 
 /// <summary>The model of the list of centres.</summary>
-/// <param name="Place">The place that somebody asked for, as typed.</param>
-/// <param name="Near">The doors from there; null without a place, or for an unknown one.</param>
-/// <param name="Doors">All doors: nearest first from a place, else open ones first.</param>
-public sealed record ShownCentres(string? Place, DoorsFromPlace? Near, ImmutableArray<Door> Doors)
+/// <param name="TypedPlace">The place that somebody asked for, as typed.</param>
+/// <param name="NearPlace">The doors from there; null without a place, or for an unknown one.</param>
+/// <param name="OpeningStatuses">All doors: nearest first from a place, else open ones first.</param>
+public sealed record ShownCentres(string? TypedPlace, DoorsFromPlace? NearPlace, ImmutableArray<Door> OpeningStatuses)
 {
-    /// <summary>True to show the help numbers before the doors.</summary>
-    public bool HasHelpFirst { get; init; }
+    /// <summary>True to show the help numbers before the centres.</summary>
+    public bool ShowsHelpFirst { get; init; }
 }
 
 /// <summary>Renders the pages of centres.</summary>
@@ -53,9 +53,9 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
     public static SiteMenuEntry Menu { get; } = new(1, it => it.Centres, it => it.FindACentre);
 
-    public ImmutableArray<string> Roots => ["sentre"];
+    public ImmutableArray<string> RootSegments => ["sentre"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -63,32 +63,32 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
     ) =>
         path switch
         {
-            ["sentre"] => All(at, query, cancellation),
-            ["sentre", var centre] when OrganisationId.TryFrom(centre, out var id) => One(at, id, cancellation),
+            ["sentre"] => RenderList(at, query, cancellation),
+            ["sentre", var centre] when OrganisationId.TryFrom(centre, out var id) => RenderCentre(at, id, cancellation),
             _ => null,
         };
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         at
-            .Centres.Select(it => new SitemapEntry(at.Links.Of(it.Id)))
-            .Prepend(new(at.Links.Centres))
+            .Centres.Select(it => new SitemapEntry(at.Links.PathOf(it.Id)))
+            .Prepend(new SitemapEntry(at.Links.Centres))
             .ToAsyncEnumerable();
 
-    private async Task<Outcome<SitePage>> All(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var near = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
-        if (await grains.HelpInstead(at, query.Place, near, cancellation) is { } help)
+        if (await grains.RedirectIfSeekingHelp(at, query.Place, near, cancellation) is { } help)
         {
             return help;
         }
 
         var doors = near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
-        return (await renderer.Render<CentresPage>(at, new ShownCentres(query.Place, near, doors))).RightUntilChange(
+        return (await renderer.RenderSitePage<CentresPage>(at, new ShownCentres(query.Place, near, doors))).ValidUntilStatusChanges(
             doors.AsSpan()
         );
     }
 
-    private async Task<Outcome<SitePage>> One(SiteContext at, OrganisationId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderCentre(SiteContext at, OrganisationId id, CancellationToken cancellation)
     {
         var centre = await grains.Centre(id).Get(cancellation);
         if (!centre.Succeeded)
@@ -98,10 +98,10 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
         if (centre.Value.Closing is not null)
         {
-            var open = DoorsOnPages.AnsweringNow(await grains.DoorQueries.Now(at.Now, cancellation));
-            return await renderer.Render<ClosedCentrePage>(
+            var open = OpenCentresOnPages.FirstOpenTelephone(await grains.DoorQueries.Now(at.Now, cancellation));
+            return await renderer.RenderSitePage<ClosedCentrePage>(
                 at,
-                new ClosedCentre(centre.Value, open, await News(id, cancellation))
+                new ShownClosedCentre(centre.Value, open, await ReadLatestNews(id, cancellation))
             );
         }
 
@@ -116,7 +116,7 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         };
         var soon = grains.AgendaQueries.Read(week, null, MostDates, cancellation);
         var pages = grains.PageQueries.OfCentre(id, MostPages, cancellation);
-        var news = await News(id, cancellation);
+        var news = await ReadLatestNews(id, cancellation);
         var pictures = centre.Value.Profile.Picture is { } picture
             ? await grains.PictureQueries.Find([picture], cancellation)
             : [];
@@ -126,14 +126,14 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
             return SiteRefusals.NoSuchPage;
         }
 
-        var page = await renderer.Render<CentrePage>(
+        var page = await renderer.RenderSitePage<CentrePage>(
             at,
             new ShownCentre(centre.Value, doors, news, await soon, pictures.FirstOrDefault(), await pages)
         );
-        return page.RightUntilChange(doors.Door);
+        return page.ValidUntilStatusChanges(doors.Door);
     }
 
-    private async Task<ImmutableArray<FeedEntry>> News(OrganisationId id, CancellationToken cancellation)
+    private async Task<ImmutableArray<FeedEntry>> ReadLatestNews(OrganisationId id, CancellationToken cancellation)
     {
         FeedQuery newest = new(FeedId.OfCentre(id), Selection.All, After: null, NewsShown) { WithoutActivities = true };
         return (await grains.FeedQueries.Read(newest, cancellation)).Entries;

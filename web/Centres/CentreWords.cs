@@ -75,15 +75,15 @@ internal static class CentreWords
             "It is free, and you do not need a referral."];
         public string Entrance => words["Inngang", "Inngang", "Entrance"];
 
-        public string Of(StepFreeEntrance answer) => answer switch
+        public string DisplayName(StepFreeEntrance answer) => answer switch
         {
             StepFreeEntrance.Yes => words["Trinnfri", "Trinnfri", "Step-free"],
             StepFreeEntrance.No => words["Har trinn", "Har trinn", "Has steps"],
             _ => words["Ikke oppgitt om den er trinnfri", "Ikkje oppgitt om han er trinnfri", "Not stated whether it is step-free"],
         };
 
-        /// <summary>A sentence about the entrance; null if the centre has not said.</summary>
-        public string? AboutEntrance(StepFreeEntrance answer) => answer switch
+        /// <summary>A sentence about the entrance; null if the centre has not answered.</summary>
+        public string? EntranceSentence(StepFreeEntrance answer) => answer switch
         {
             StepFreeEntrance.Yes => words["Inngangen er trinnfri.", "Inngangen er trinnfri.", "The entrance is step-free."],
             StepFreeEntrance.No => words["Inngangen har trinn.", "Inngangen har trinn.", "The entrance has steps."],
@@ -92,7 +92,7 @@ internal static class CentreWords
 
         /// <summary>What holds at every centre, for one that has not written anything about the first visit.</summary>
         /// <param name="canRing">True if the page has its telephone number.</param>
-        public ImmutableArray<string> AnyFirstVisit(bool canRing) =>
+        public ImmutableArray<string> DefaultFirstVisitLines(bool canRing) =>
         [
             words.FreeWithoutReferral,
             .. canRing ? [words[

@@ -11,27 +11,27 @@ namespace NetworkBackend.Web.Consultations;
 
 /// <summary>A consultation in a list.</summary>
 /// <param name="Submission">The submitted response, if there is one.</param>
-public sealed record SignedConsultation(ConsultationView Consultation, SubmissionView? Submission);
+public sealed record ListedConsultation(ConsultationView Consultation, SubmissionView? Submission);
 
 /// <summary>The model of the list of consultations.</summary>
 /// <param name="Consultations">The consultations, latest deadline first.</param>
-/// <param name="More">The URL of the next page, if there is one.</param>
-/// <param name="IsLater">True for a page after the first.</param>
-public sealed record ShownResponses(ImmutableArray<SignedConsultation> Consultations, string? More, bool IsLater);
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
+/// <param name="IsLaterPage">True for a page after the first.</param>
+public sealed record ShownResponses(ImmutableArray<ListedConsultation> Consultations, string? NextPageUrl, bool IsLaterPage);
 
 /// <summary>The model of a consultation's page.</summary>
 /// <param name="Submission">The submitted response, if there is one.</param>
-/// <param name="Text">The text of the submitted response, as sanitised HTML without its title.</param>
-/// <param name="Language">The language of the text.</param>
+/// <param name="TextHtml">The text of the submitted response, as sanitised HTML without its title.</param>
+/// <param name="TextLanguage">The language of the text.</param>
 public sealed record ShownResponse(
     ConsultationView Consultation,
     SubmissionView? Submission,
-    string? Text,
-    string Language
+    string? TextHtml,
+    string TextLanguage
 )
 {
     /// <summary>The section of the text that says it in short, as sanitised HTML; null if the centres wrote none.</summary>
-    public string? InShort { get; init; }
+    public string? SummaryHtml { get; init; }
 }
 
 /// <summary>Renders the pages of consultations and responses.</summary>
@@ -41,9 +41,9 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
 
     public static SiteMenuEntry Menu { get; } = new(4, it => it.Responses, it => it.Responses);
 
-    public ImmutableArray<string> Roots => ["horingssvar"];
+    public ImmutableArray<string> RootSegments => ["horingssvar"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -51,8 +51,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
     ) =>
         path switch
         {
-            ["horingssvar"] => List(at, query, cancellation),
-            ["horingssvar", var hearing] when SiteLinks.IdIn<ConsultationId>(hearing, "con") is { } id => One(
+            ["horingssvar"] => RenderList(at, query, cancellation),
+            ["horingssvar", var hearing] when SiteLinks.ExtractId<ConsultationId>(hearing, "con") is { } id => RenderConsultation(
                 at,
                 id,
                 cancellation
@@ -62,9 +62,9 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
 
     public bool CanBeLarge(string[] path) => path is ["horingssvar", _];
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
-            .All<ConsultationView>(
+            .ReadAll<ConsultationView>(
                 (last, most) =>
                     grains.ConsultationQueries.List(
                         Caller.Public,
@@ -74,11 +74,11 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
                         most,
                         cancellation
                     ),
-                it => new(at.Links.Of(it.Id, it.Profile.Title))
+                it => new(at.Links.PathOf(it.Id, it.Profile.Title))
             )
-            .Prepend(new(at.Links.Responses));
+            .Prepend(new SitemapEntry(at.Links.Responses));
 
-    private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var before = query.BeforeConsultation is { } place ? new ConsultationCursor(place.Deadline, place.Id) : null;
         var found = await grains.ConsultationQueries.List(
@@ -92,14 +92,14 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         var shown = found[..Math.Min(PageSize, found.Length)];
         var more =
             found.Length > PageSize ? $"{at.Links.Responses}?for={shown[^1].Deadline.UtcTicks}_{shown[^1].Id}" : null;
-        return await renderer.Render<ResponsesPage>(
+        return await renderer.RenderSitePage<ResponsesPage>(
             at,
-            new ShownResponses(await Signed(grains, shown, cancellation), more, before is not null)
+            new ShownResponses(await WithSubmissions(grains, shown, cancellation), more, before is not null)
         );
     }
 
     /// <summary>Returns the consultations with the latest deadlines that the centres have answered, or still can.</summary>
-    public static async Task<ImmutableArray<SignedConsultation>> Newest(
+    public static async Task<ImmutableArray<ListedConsultation>> ReadLatest(
         IGrainFactory grains,
         int number,
         CancellationToken cancellation
@@ -113,7 +113,7 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             PageSize,
             cancellation
         );
-        return await Signed(
+        return await WithSubmissions(
             grains,
             [
                 .. found
@@ -124,14 +124,14 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         );
     }
 
-    private static async Task<ImmutableArray<SignedConsultation>> Signed(
+    private static async Task<ImmutableArray<ListedConsultation>> WithSubmissions(
         IGrainFactory grains,
         ImmutableArray<ConsultationView> consultations,
         CancellationToken cancellation
     ) =>
         [
             .. await Task.WhenAll(
-                consultations.Select(async consultation => new SignedConsultation(
+                consultations.Select(async consultation => new ListedConsultation(
                     consultation,
                     consultation.Response == ResponseState.Submitted
                         ? (await grains.Consultation(consultation.Id).Submission(Caller.Public, cancellation)).Value
@@ -140,7 +140,7 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             ),
         ];
 
-    private async Task<Outcome<SitePage>> One(SiteContext at, ConsultationId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderConsultation(SiteContext at, ConsultationId id, CancellationToken cancellation)
     {
         var consultation = await grains.Consultation(id).Get(Caller.Public, cancellation);
         if (!consultation.Succeeded)
@@ -156,9 +156,9 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             ? await grains.Update(submission.Value.Update).Get(Caller.Public, cancellation)
             : null;
         var whole = text?.Value is { } file
-            ? FirstTitle().Replace(Encoding.UTF8.GetString(file.Content.AsSpan()), "", 1)
+            ? LeadingTitlePattern().Replace(Encoding.UTF8.GetString(file.Content.AsSpan()), "", 1)
             : null;
-        return await renderer.Render<ResponsePage>(
+        return await renderer.RenderSitePage<ResponsePage>(
             at,
             new ShownResponse(
                 consultation.Value,
@@ -167,8 +167,8 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
                 announced?.Value?.Content.Texts.FirstOrDefault()?.Language ?? "nb"
             )
             {
-                InShort =
-                    whole is not null && Summary().Match(whole) is { Success: true } match
+                SummaryHtml =
+                    whole is not null && SummarySectionPattern().Match(whole) is { Success: true } match
                         ? HtmlSanitizer.RenderMarkdown(match.Groups[1].Value)
                         : null,
             }
@@ -181,9 +181,9 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
             + @"[ \r]*\n(.+?)(?=^(?:##?|\k<level>) |\z)",
         RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.Singleline
     )]
-    private static partial Regex Summary();
+    private static partial Regex SummarySectionPattern();
 
     /// <summary>Matches the title at the top of the text, which the page shows already.</summary>
     [GeneratedRegex(@"\A# .*\n+", RegexOptions.CultureInvariant)]
-    private static partial Regex FirstTitle();
+    private static partial Regex LeadingTitlePattern();
 }

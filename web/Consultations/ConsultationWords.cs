@@ -51,37 +51,37 @@ internal static class ConsultationWords
         public string HaveNotSigned => words["Har ikke skrevet under", "Har ikkje skrive under", "Not signed by"];
 
         /// <summary>How many have signed, e.g. "5 sentre har skrevet under".</summary>
-        public string Signed(int number) => number == 1 ? words[
+        public string SignatureCountText(int number) => number == 1 ? words[
             "Ett senter har skrevet under", "Eitt senter har skrive under", "One centre has signed"]
             : $"{number} {words["sentre har skrevet under", "senter har skrive under", "centres have signed"]}";
 
         /// <summary>A municipality that has signed is not counted as a centre.</summary>
-        public string Signed(SubmissionView sent, SiteContext at) => at.Partners.IntersectBy(sent.Signatories.Select(it => it.Centre), it => it.Id).Any()
-            ? $"{Signatures(sent)} {words["har skrevet under", "har skrive under", "signed"]}"
-            : words.Signed(Signatures(sent));
+        public string SignatureCountText(SubmissionView sent, SiteContext at) => at.MemberOrganisations.IntersectBy(sent.Signatories.Select(it => it.Centre), it => it.Id).Any()
+            ? $"{CountSignatures(sent)} {words["har skrevet under", "har skrive under", "signed"]}"
+            : words.SignatureCountText(CountSignatures(sent));
 
         /// <summary>Where the response stands, in one line.</summary>
-        public string Briefly(SignedConsultation consultation, SiteContext at) => consultation switch
+        public string StatusLine(ListedConsultation consultation, SiteContext at) => consultation switch
         {
-            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DatesOf(consultation.Consultation, at),
+            { Consultation.Profile.Kind: not JointTextKind.Response, Submission: null } => words.DescribeDates(consultation.Consultation, at),
             { Consultation.Profile.Kind: not JointTextKind.Response, Submission: { } agreed } =>
-                $"{words.Signed(agreed, at)}. {words.DatesOf(consultation.Consultation, at)}",
-            { Submission: { IsUnsent: true } made } => $"{words.Signed(made, at)}. {words.IsReady}",
-            { Submission: { } sent } => $"{words.Signed(sent, at)}. {words.AnsweredAt} {NorwegianDates.Day(sent.SentAt, words, at.Now)}",
-            _ => words.WhereItStands(consultation.Consultation, at),
+                $"{words.SignatureCountText(agreed, at)}. {words.DescribeDates(consultation.Consultation, at)}",
+            { Submission: { IsUnsent: true } made } => $"{words.SignatureCountText(made, at)}. {words.IsReady}",
+            { Submission: { } sent } => $"{words.SignatureCountText(sent, at)}. {words.AnsweredAt} {NorwegianDates.FormatDate(sent.SentAt, words, at.Now)}",
+            _ => words.UnsentResponseStatus(consultation.Consultation, at),
         };
 
         /// <summary>Where a response stands that has not been sent.</summary>
-        public string WhereItStands(ConsultationView consultation, SiteContext at) => consultation switch
+        public string UnsentResponseStatus(ConsultationView consultation, SiteContext at) => consultation switch
         {
             { Profile.IsCancelled: true } => words.HearingIsCancelled,
             { State: ConsultationState.Closed } => words.NotAnswered,
             { Response: ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready } =>
-                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.Deadline(consultation.Deadline, words, at.Now)}",
-            _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.Deadline(consultation.Deadline, words, at.Now)}",
+                $"{words["Vi skriver på svaret nå.", "Vi skriv på svaret no.", "We are writing the response now."]} {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
+            _ => $"{words.NotYetAnswered}. {words.Deadline} {NorwegianDates.FormatDeadline(consultation.Deadline, words, at.Now)}",
         };
 
-        public string Of(Verdict verdict, bool exceptsSections, bool printsAbstentionAsNo) => verdict switch
+        public string DisplayName(Verdict verdict, bool exceptsSections, bool printsAbstentionAsNo) => verdict switch
         {
             Verdict.SignExcept when !exceptsSections => words[
                 "Signert med forbehold", "Signert med atterhald", "Signed with a reservation"],
@@ -94,7 +94,7 @@ internal static class ConsultationWords
             _ => "",
         };
 
-        public string Of(OutcomeOfPoint outcome) => outcome switch
+        public string DisplayName(OutcomeOfPoint outcome) => outcome switch
         {
             OutcomeOfPoint.Adopted => words["Fulgt", "Følgt", "Adopted"],
             OutcomeOfPoint.Partly => words["Delvis fulgt", "Delvis følgt", "Partly adopted"],
@@ -103,7 +103,7 @@ internal static class ConsultationWords
         };
 
         /// <summary>Returns the display name of the state of a consultation's response.</summary>
-        public string StateOf(ConsultationView consultation) => consultation switch
+        public string ResponseStateName(ConsultationView consultation) => consultation switch
         {
             { Response: ResponseState.Submitted } => words["Besvart", "Svara på", "Responded"],
             { State: ConsultationState.Closed } => words.NotAnswered,
@@ -114,5 +114,5 @@ internal static class ConsultationWords
     /// <summary>Centres that disagree or abstain are named in the response, but have not signed it.</summary>
     public static bool HasSigned(Signatory party) => party.Verdict is Verdict.Sign or Verdict.SignExcept;
 
-    public static int Signatures(SubmissionView sent) => sent.Signatories.Count(HasSigned);
+    public static int CountSignatures(SubmissionView sent) => sent.Signatories.Count(HasSigned);
 }

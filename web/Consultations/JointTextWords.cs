@@ -27,7 +27,7 @@ internal static class JointTextWords
             "Frist for å be om å delta",
             "Deadline for asking to take part"];
 
-        public string Of(JointTextKind kind) => kind switch
+        public string DisplayName(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words["Kronikk", "Kronikk", "Op-ed"],
             JointTextKind.OralHearing => words["Muntlig høring", "Munnleg høyring", "Oral hearing"],
@@ -41,21 +41,21 @@ internal static class JointTextWords
             _ => words.ResponseText,
         };
 
-        public string ReadText(JointTextKind kind) => kind switch
+        public string ReadLinkLabel(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words["Les kronikken", "Les kronikken", "Read the op-ed"],
             JointTextKind.OralHearing => words["Les notatet", "Les notatet", "Read the notes"],
             _ => words.ReadResponse,
         };
 
-        public string DownloadText(JointTextKind kind) => kind switch
+        public string DownloadLinkLabel(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words["Last ned kronikken", "Last ned kronikken", "Download the op-ed"],
             JointTextKind.OralHearing => words["Last ned notatet", "Last ned notatet", "Download the notes"],
             _ => words.DownloadAnswer,
         };
 
-        public string TextAtIssuer(JointTextKind kind) => kind switch
+        public string IssuerLinkLabel(JointTextKind kind) => kind switch
         {
             JointTextKind.OpEd => words[
                 "Les kronikken i avisen",
@@ -65,7 +65,7 @@ internal static class JointTextWords
             _ => words.PublishedByIssuer,
         };
 
-        public string WhoWroteText(JointTextKind kind, string names, string issuer) => kind switch
+        public string AuthorsSentence(JointTextKind kind, string names, string issuer) => kind switch
         {
             JointTextKind.OpEd => words[
                 $"{names} har skrevet en kronikk i {issuer}.",
@@ -75,18 +75,18 @@ internal static class JointTextWords
                 $"{names} står bak et notat til muntlig høring hos {issuer}.",
                 $"{names} står bak eit notat til munnleg høyring hos {issuer}.",
                 $"{names} agreed on notes for an oral hearing at {issuer}."],
-            _ => words.HaveAnswered(names, issuer),
+            _ => words.CentresHaveResponded(names, issuer),
         };
 
-        public string DeadlineOf(JointTextKind kind) => kind == JointTextKind.OralHearing ? words.DeadlineToTakePart : words.Deadline;
+        public string DeadlineLabel(JointTextKind kind) => kind == JointTextKind.OralHearing ? words.DeadlineToTakePart : words.Deadline;
 
         /// <summary>The deadline, and the time of an oral hearing, without a final full stop.</summary>
-        public string DatesOf(ConsultationView text, SiteContext at)
+        public string DescribeDates(ConsultationView text, SiteContext at)
         {
-            var kindName = words.Of(text.Profile.Kind);
-            var deadline = NorwegianDates.Deadline(text.Deadline, words, at.Now);
-            var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {NorwegianDates.Deadline(due, words, at.Now)}" : "";
-            var kindAndTime = text.Profile.HeldAt is { } time ? $"{kindName} {NorwegianDates.DayAndTime(time, words, at.Now)}" : kindName;
+            var kindName = words.DisplayName(text.Profile.Kind);
+            var deadline = NorwegianDates.FormatDeadline(text.Deadline, words, at.Now);
+            var notes = text.Profile.NotesDue is { } due ? $". {words.DeadlineForNotes}: {NorwegianDates.FormatDeadline(due, words, at.Now)}" : "";
+            var kindAndTime = text.Profile.HeldAt is { } time ? $"{kindName} {NorwegianDates.FormatDateAndTime(time, words, at.Now)}" : kindName;
             var isSubmitted = text.Response == ResponseState.Submitted;
             return text.Profile.Kind switch
             {

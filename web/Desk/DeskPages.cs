@@ -37,7 +37,7 @@ internal sealed class DeskPages(
     /// <param name="language">What the request says about the language of the interface.</param>
     /// <param name="host">The public scheme and host.</param>
     /// <param name="request">Creates the request from the site's context and the desk's texts.</param>
-    public async Task<DeskResponse> Answer(
+    public async Task<DeskResponse> Respond(
         DeskPage page,
         DeskLanguage language,
         string host,
@@ -46,20 +46,20 @@ internal sealed class DeskPages(
         CancellationToken cancellation
     )
     {
-        SiteContext Bare(string tag) => new(SiteWords.In(tag), host, DeskLinks.Choice, now);
-        var bare = request(Bare(language.OfRequest), DeskWords.In(language.OfRequest));
+        SiteContext Bare(string tag) => new(SiteWords.ForLanguage(tag), host, DeskLinks.Choice, now);
+        var bare = request(Bare(language.RequestLanguage), DeskWords.ForLanguage(language.RequestLanguage));
         try
         {
-            var isOfStaff = page.Least != Role.None && bare.By is { Person: not null, Organisation: not null };
-            var tag = isOfStaff ? await language.Resolve(bare.By, grains, cancellation) : language.OfRequest;
-            return await Admit(
+            var isOfStaff = page.MinimumRole != Role.None && bare.By is { Person: not null, Organisation: not null };
+            var tag = isOfStaff ? await language.ResolveAndSaveChoice(bare.By, grains, cancellation) : language.RequestLanguage;
+            return await AuthoriseAndDispatch(
                 page,
-                request(await directory.WithNames(Bare(tag), cancellation), DeskWords.In(tag)),
+                request(await directory.WithCentresAndNetworks(Bare(tag), cancellation), DeskWords.ForLanguage(tag)),
                 cancellation
             );
         }
         catch (Exception e)
-            when (page.InOutage is { } instead
+            when (page.OutageHandler is { } instead
                 && e is StorageException or TimeoutException or OrleansException
                 && bare.By.IsOperator
             )
@@ -69,112 +69,112 @@ internal sealed class DeskPages(
     }
 
     /// <summary>Many forms are sent to a path that has no page, so the language links of their responses lead to the start page.</summary>
-    private string AddressOf(DeskPage page, DeskContext at) =>
-        All.Any(it => it.Method == "GET" && it.Pattern == page.Pattern)
-            ? at.Address
+    private string LanguageLinkAddress(DeskPage page, DeskContext at) =>
+        All.Any(it => it.HttpMethodName == "GET" && it.RoutePattern == page.RoutePattern)
+            ? at.PageUrl
             : $"{DeskLinks.Choice}/{at.Organisation}".TrimEnd('/');
 
-    private async Task<DeskResponse> Admit(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> AuthoriseAndDispatch(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        var context = request.At with
+        var context = request.Context with
         {
-            WorksForSeveral = request.Sessions.Count > 1,
+            HasSeveralSessions = request.BrowserSessions.Count > 1,
             Grains = grains,
-            Address = AddressOf(page, request.At),
-            ForgetsForm = page.HasPersonalData,
+            PageUrl = LanguageLinkAddress(page, request.Context),
+            DropsFormFromHistory = page.HasPersonalData,
         };
-        request = request with { At = context };
+        request = request with { Context = context };
         if (!HasRequiredRole(page, request) || !HasValidOrganisation(page, request))
         {
-            return await Refuse(page, request);
+            return await DenyAccess(page, request);
         }
 
         // Only staff have editors, and converting their texts is much work.
-        var form = page.Least == Role.None ? request.Form : EditedTexts.Applied(request.Form);
+        var form = page.MinimumRole == Role.None ? request.SubmittedFields : EditedTexts.ApplyEditsToForm(request.SubmittedFields);
         if (form is null)
         {
-            return await NotSaved(request.With(request.At.Words.TooLong(new(EditedTexts.Limit))), cancellation);
+            return await KeepTextAndShowFailure(request.WithError(request.Context.Words.FieldTooLongMessage(new FieldTooLongException(EditedTexts.Limit))), cancellation);
         }
 
-        request = request with { At = request.At with { Form = form } };
+        request = request with { Context = request.Context with { SubmittedFields = form } };
         if (!page.NeedsRecentSignIn || !request.By.IsOldSession)
         {
-            return await Do(page, request, cancellation);
+            return await DispatchOnce(page, request, cancellation);
         }
 
-        await unsaved.Keep(request, cancellation);
-        return await signIn.Confirm(page, request, cancellation) with { Status = StatusCodes.Status401Unauthorized };
+        await unsaved.KeepText(request, cancellation);
+        return await signIn.AskToConfirmIdentity(page, request, cancellation) with { StatusCode = StatusCodes.Status401Unauthorized };
     }
 
     private static bool HasRequiredRole(DeskPage page, DeskRequest request)
     {
-        if (page.Least == Role.None)
+        if (page.MinimumRole == Role.None)
         {
             return true;
         }
 
-        return request.At.Organisation is { } organisation
-            ? request.By.IsOperator || (request.By.Organisation == organisation && request.By.Role >= page.Least)
-            : request.By.Role >= page.Least;
+        return request.Context.Organisation is { } organisation
+            ? request.By.IsOperator || (request.By.Organisation == organisation && request.By.Role >= page.MinimumRole)
+            : request.By.Role >= page.MinimumRole;
     }
 
     private static bool HasValidOrganisation(DeskPage page, DeskRequest request) =>
-        request.At.Organisation is { } named ? request.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation;
+        request.Context.Organisation is { } named ? request.Context.Site.OrganisationNames.ContainsKey(named) : !page.BelongsToOrganisation;
 
-    private async Task<DeskResponse> Refuse(DeskPage page, DeskRequest request)
+    private async Task<DeskResponse> DenyAccess(DeskPage page, DeskRequest request)
     {
         var by = request.By;
-        var organisation = request.At.Organisation;
+        var organisation = request.Context.Organisation;
         if (by.Role != Role.None && (by.Organisation == organisation || by.IsOperator))
         {
-            return await renderer.Desk<NoAccessPage>(request.At) with { Status = StatusCodes.Status403Forbidden };
+            return await renderer.RenderDeskPage<NoAccessPage>(request.Context) with { StatusCode = StatusCodes.Status403Forbidden };
         }
 
         // An expired session must not take precedence over an operator's valid one.
         ImmutableArray<BrowserSession> ended =
             by.Role == Role.None && organisation is not null
-                ? [.. request.Sessions.Where(it => it.Organisation == organisation)]
+                ? [.. request.BrowserSessions.Where(it => it.Organisation == organisation)]
                 : [];
         var next =
-            !ended.IsEmpty && request.Sessions.Any(it => it.Organisation is null)
+            !ended.IsEmpty && request.BrowserSessions.Any(it => it.Organisation is null)
                 ? request.Path
                 : $"{DeskLinks.SignIn}?til={request.Path}";
-        if (page.Method == "GET")
+        if (page.HttpMethodName == "GET")
         {
-            return DeskResponse.To(next) with { Ended = ended };
+            return DeskResponse.Redirect(next) with { EndedSessions = ended };
         }
 
-        return await renderer.Desk<SessionExpiredPage>(request.At, request) with
+        return await renderer.RenderDeskPage<SessionExpiredPage>(request.Context, request) with
         {
-            Status = StatusCodes.Status401Unauthorized,
-            Ended = ended,
+            StatusCode = StatusCodes.Status401Unauthorized,
+            EndedSessions = ended,
         };
     }
 
     /// <summary>Handles a form. A duplicate that arrives while the first is being processed, e.g. after a double click, gets the same response.</summary>
-    private async Task<DeskResponse> Do(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> DispatchOnce(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        if (page.Method == "GET")
+        if (page.HttpMethodName == "GET")
         {
-            return await unsaved.Open(request, page.Answer, cancellation);
+            return await unsaved.OpenWithUnsavedText(request, page.Handler, cancellation);
         }
 
-        var form = request.Digest();
+        var form = request.SubmissionDigest();
         try
         {
-            return !page.KnowsButtonIn(request.Form)
-                ? await NotSaved(request.With(request.At.Words.UnknownButton), cancellation)
-                : await underWay.GetOrAdd(form, _ => new(() => Submit(page, request, cancellation))).Value;
+            return !page.HasOnlyDeclaredButtons(request.SubmittedFields)
+                ? await KeepTextAndShowFailure(request.WithError(request.Context.Words.UnknownButton), cancellation)
+                : await underWay.GetOrAdd(form, _ => new(() => SubmitForm(page, request, cancellation))).Value;
         }
         catch (FieldTooLongException e)
         {
-            return await NotSaved(request.With(request.At.Words.TooLong(e)), cancellation);
+            return await KeepTextAndShowFailure(request.WithError(request.Context.Words.FieldTooLongMessage(e)), cancellation);
         }
         catch (StorageException e) when (e.IsFull && request.By.Role != Role.None)
         {
-            return (await renderer.Desk<ServerFullPage>(request.At, request)) with
+            return (await renderer.RenderDeskPage<ServerFullPage>(request.Context, request)) with
             {
-                Status = StatusCodes.Status507InsufficientStorage,
+                StatusCode = StatusCodes.Status507InsufficientStorage,
             };
         }
         finally
@@ -183,39 +183,39 @@ internal sealed class DeskPages(
         }
     }
 
-    private async Task<DeskResponse> Submit(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SubmitForm(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        if (page.KeepsNothing)
+        if (page.KeepsNoUnsavedText)
         {
-            return await page.Answer(request, cancellation);
+            return await page.Handler(request, cancellation);
         }
 
         // A form has its page at the same path or at the one above.
-        var above = page.Pattern[..page.Pattern.LastIndexOf('/')];
-        var shown = All.Where(it => it.Method == "GET" && (it.Pattern == page.Pattern || it.Pattern == above))
-            .MaxBy(it => it.Pattern.Length);
-        if (page.Publishes is not null && request.Has(PersonalDataQuestion.Correct))
+        var above = page.RoutePattern[..page.RoutePattern.LastIndexOf('/')];
+        var shown = All.Where(it => it.HttpMethodName == "GET" && (it.RoutePattern == page.RoutePattern || it.RoutePattern == above))
+            .MaxBy(it => it.RoutePattern.Length);
+        if (page.FindPublicTexts is not null && request.HasField(PersonalDataQuestion.Correct))
         {
-            return await unsaved.Reopen(request, shown!.Answer, cancellation) with
+            return await unsaved.ReopenSubmittedForm(request, shown!.Handler, cancellation) with
             {
-                Status = StatusCodes.Status422UnprocessableEntity,
+                StatusCode = StatusCodes.Status422UnprocessableEntity,
             };
         }
 
-        request = UnsavedForms.Receive(
-            await pictures.Store(request, cancellation),
-            isPage: shown?.Pattern == page.Pattern
+        request = UnsavedForms.PrepareSubmittedForm(
+            await pictures.StoreUploads(request, cancellation),
+            isPage: shown?.RoutePattern == page.RoutePattern
         );
-        var texts = page.Publishes is null ? null : await page.Publishes(request, cancellation);
-        var question = texts is null ? null : await gate.Ask(request, texts, cancellation);
-        var response = question ?? await page.Answer(request, cancellation);
-        await unsaved.After(request, response, cancellation);
+        var texts = page.FindPublicTexts is null ? null : await page.FindPublicTexts(request, cancellation);
+        var question = texts is null ? null : await gate.AskAboutFindings(request, texts, cancellation);
+        var response = question ?? await page.Handler(request, cancellation);
+        await unsaved.KeepOrForgetText(request, response, cancellation);
         return response;
     }
 
-    private async Task<DeskResponse> NotSaved(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> KeepTextAndShowFailure(DeskRequest request, CancellationToken cancellation)
     {
-        await unsaved.Keep(request, cancellation);
-        return await renderer.Desk<NotSavedPage>(request.At);
+        await unsaved.KeepText(request, cancellation);
+        return await renderer.RenderDeskPage<NotSavedPage>(request.Context);
     }
 }

@@ -7,13 +7,13 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Front;
 
 /// <summary>A regional centre on the front page.</summary>
-/// <param name="Newest">Its newest item that the page does not show above; null if it has none.</param>
-public sealed record RegionalNews(CentreView Centre, FeedEntry? Newest);
+/// <param name="NewestUnshownItem">Its newest item that the page does not show above; null if it has none.</param>
+public sealed record RegionalNews(CentreView Centre, FeedEntry? NewestUnshownItem);
 
 /// <summary>The news on the front page, each item once.</summary>
 /// <param name="Stories">The joint items, and other news if there is room. The first one is shown large; the rest are ordered by date.</param>
-/// <param name="Regional">The regional centres, whether or not they take visits.</param>
-internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArray<RegionalNews> Regional)
+/// <param name="RegionalCentreNews">The regional centres, whether or not they take visits.</param>
+internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArray<RegionalNews> RegionalCentreNews)
 {
     private const int MostStories = 6;
     private const int MostJoint = 4;
@@ -28,7 +28,7 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     private static readonly TimeSpan stillNew = TimeSpan.FromDays(45);
 
     /// <summary>The entries to choose from.</summary>
-    public static Task<ImmutableArray<FeedEntry>> ReadNewest(
+    public static Task<ImmutableArray<FeedEntry>> ReadNewestEntries(
         IGrainFactory grains,
         SiteContext at,
         CancellationToken cancellation
@@ -39,14 +39,14 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
         return grains.FeedQueries.NewestWithoutActivities(feeds, LookedThrough, cancellation);
     }
 
-    /// <param name="newest">The result of <see cref="ReadNewest"/>.</param>
+    /// <param name="newest">The result of <see cref="ReadNewestEntries"/>.</param>
     /// <param name="at">The context of the page.</param>
     /// <param name="elsewhere">Updates that other parts of the page stand for.</param>
-    public static FrontNews Choose(ImmutableArray<FeedEntry> newest, SiteContext at, IEnumerable<UpdateId> elsewhere)
+    public static FrontNews ChooseStories(ImmutableArray<FeedEntry> newest, SiteContext at, IEnumerable<UpdateId> elsewhere)
     {
         HashSet<UpdateId> shown = [.. elsewhere];
         var joint = newest
-            .Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMember(id)) > 1)
+            .Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMemberOrganisation(id)) > 1)
             .Take(MostJoint)
             .ToArray();
         shown.UnionWith(joint.Select(it => it.Update));
@@ -56,7 +56,7 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
         {
             var entry = newest.FirstOrDefault(it => IsNew(it) && it.Owner == centre.Id)
                 ?? newest.FirstOrDefault(it => IsNew(it) && it.Centres.Contains(centre.Id));
-            regional.Add(new(centre, entry));
+            regional.Add(new RegionalNews(centre, entry));
             shown.UnionWith(entry is null ? [] : [entry.Update]);
         }
 

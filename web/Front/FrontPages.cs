@@ -11,21 +11,21 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Front;
 
 /// <summary>The model of the front page. Each item is in it once.</summary>
-/// <param name="Doors">The doors that people can go to, open ones first.</param>
-/// <param name="Soon">What is on today and tomorrow, and the next activities.</param>
-/// <param name="First">The large story, if there is any news.</param>
-/// <param name="Others">Smaller stories.</param>
+/// <param name="CentresToVisit">The doors that people can go to, open ones first.</param>
+/// <param name="Upcoming">What is on today and tomorrow, and the next activities.</param>
+/// <param name="LeadStory">The large story, if there is any news.</param>
+/// <param name="OtherStories">Smaller stories.</param>
 /// <param name="Consultations">What the centres answer together.</param>
 public sealed record ShownFront(
-    ImmutableArray<Door> Doors,
-    ImmutableArray<Occurrence> Soon,
-    FeedEntry? First,
-    ImmutableArray<FeedEntry> Others,
-    ImmutableArray<SignedConsultation> Consultations
+    ImmutableArray<Door> CentresToVisit,
+    ImmutableArray<Occurrence> Upcoming,
+    FeedEntry? LeadStory,
+    ImmutableArray<FeedEntry> OtherStories,
+    ImmutableArray<ListedConsultation> Consultations
 )
 {
     /// <summary>The regional centres with their newest items.</summary>
-    public ImmutableArray<RegionalNews> Regional { get; init; } = [];
+    public ImmutableArray<RegionalNews> RegionalCentreNews { get; init; } = [];
 }
 
 /// <summary>Renders the front page.</summary>
@@ -35,9 +35,9 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
     private const int ShownOfADay = 3;
     private const int ConsultationsShown = 2;
 
-    public ImmutableArray<string> Roots => [];
+    public ImmutableArray<string> RootSegments => [];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -45,14 +45,14 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
     ) =>
         path switch
         {
-            [""] => Front(at, cancellation),
+            [""] => RenderFrontPage(at, cancellation),
             _ => null,
         };
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        new[] { new SitemapEntry(at.Links.Front) }.ToAsyncEnumerable();
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
+        new[] { new SitemapEntry(at.Links.FrontPagePath) }.ToAsyncEnumerable();
 
-    private async Task<Outcome<SitePage>> Front(SiteContext at, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderFrontPage(SiteContext at, CancellationToken cancellation)
     {
         var doors = grains.DoorQueries.Now(at.Now, cancellation);
         AgendaSelection glimpse = new(at.Today, at.Today.AddDays(1))
@@ -64,11 +64,11 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
             MostOfADay = ShownOfADay,
         };
         var soon = grains.AgendaQueries.Read(glimpse, null, ActivitiesShown + ShownOfADay, cancellation);
-        var consultations = ConsultationPages.Newest(grains, ConsultationsShown, cancellation);
-        var newest = await FrontNews.ReadNewest(grains, at, cancellation);
+        var consultations = ConsultationPages.ReadLatest(grains, ConsultationsShown, cancellation);
+        var newest = await FrontNews.ReadNewestEntries(grains, at, cancellation);
         var signed = await consultations;
-        var news = FrontNews.Choose(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
-        var toVisit = DoorsOnPages.Split(await doors).ToVisit;
+        var news = FrontNews.ChooseStories(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
+        var toVisit = OpenCentresOnPages.SplitByVisitOrCall(await doors).ToVisit;
         ShownFront front = new(
             toVisit,
             (await soon).Items,
@@ -77,9 +77,9 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
             signed
         )
         {
-            Regional = news.Regional,
+            RegionalCentreNews = news.RegionalCentreNews,
         };
-        var page = await renderer.Render<FrontPage>(at, front);
-        return page.RightUntilChange((await doors).AsSpan());
+        var page = await renderer.RenderSitePage<FrontPage>(at, front);
+        return page.ValidUntilStatusChanges((await doors).AsSpan());
     }
 }

@@ -7,9 +7,9 @@ namespace NetworkBackend.Web.Front;
 /// <summary>A town on the map of the front page. Towns that the map does not know are left out.</summary>
 /// <param name="X">Where it is on the drawing <c>norway.svg</c>, from the left.</param>
 /// <param name="Y">The same from the top.</param>
-/// <param name="IsOpen">True if people can walk into a centre there now.</param>
-/// <param name="HasName">True if there is room for its name.</param>
-internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool HasName)
+/// <param name="HasOpenCentre">True if people can walk into a centre there now.</param>
+/// <param name="HasRoomForName">True if there is room for its name.</param>
+internal sealed record TownOnMap(string Name, int X, int Y, bool HasOpenCentre, bool HasRoomForName)
 {
     /// <summary>How far names must be apart, from line to line.</summary>
     private const int LineHeight = 18;
@@ -51,10 +51,10 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>True if its name stands left of it: in the north there is land on the right.</summary>
-    public bool IsLeft => X > 100;
+    public bool IsNameOnLeft => X > 100;
 
-    /// <summary>The towns of these doors, from north to south. Open ones get their name first.</summary>
-    public static ImmutableArray<TownOnMap> All(ImmutableArray<Door> doors)
+    /// <summary>The towns of these centres, from north to south. Open ones get their name first.</summary>
+    public static ImmutableArray<TownOnMap> FromCentres(ImmutableArray<Door> doors)
     {
         List<TownOnMap> towns = [];
         var candidates = doors
@@ -65,13 +65,13 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
             .ThenByDescending(it => cities.Contains(it.Name));
         foreach (var town in candidates)
         {
-            var hasRoom = !towns.Any(it => it.HasName && Math.Abs(it.Y - town.At.Y) < LineHeight);
-            if (!town.IsOpen && towns.Any(it => it.IsCloseTo(town.At) || it.IsNameOver(town.At)))
+            var hasRoom = !towns.Any(it => it.HasRoomForName && Math.Abs(it.Y - town.At.Y) < LineHeight);
+            if (!town.IsOpen && towns.Any(it => it.IsCloseTo(town.At) || it.NameCoversPoint(town.At)))
             {
                 continue; // its point would cover the name or the light beside it
             }
 
-            towns.Add(new(town.Name, town.At.X, town.At.Y, town.IsOpen, hasRoom));
+            towns.Add(new TownOnMap(town.Name, town.At.X, town.At.Y, town.IsOpen, hasRoom));
         }
 
         return [.. towns.OrderBy(it => it.Y)];
@@ -80,6 +80,6 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     private bool IsCloseTo((int X, int Y) point) => Math.Abs(X - point.X) + Math.Abs(Y - point.Y) < LineHeight * 1.5;
 
     /// <summary>True if its name would stand on this point.</summary>
-    private bool IsNameOver((int X, int Y) point) =>
-        HasName && Math.Abs(Y - point.Y) < LineHeight && (IsLeft ? X - point.X : point.X - X) is > 0 and < NameWidth;
+    private bool NameCoversPoint((int X, int Y) point) =>
+        HasRoomForName && Math.Abs(Y - point.Y) < LineHeight && (IsNameOnLeft ? X - point.X : point.X - X) is > 0 and < NameWidth;
 }

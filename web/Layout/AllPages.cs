@@ -8,7 +8,7 @@ internal static class AllPages
     private const int PageSize = 200;
 
     /// <param name="read">Reads the page after an element (null for the first page), with a maximum number of elements.</param>
-    public static async Task<ImmutableArray<T>> Read<T>(Func<T?, int, Task<ImmutableArray<T>>> read)
+    public static async Task<ImmutableArray<T>> ReadAll<T>(Func<T?, int, Task<ImmutableArray<T>>> read)
         where T : class
     {
         var all = ImmutableArray.CreateBuilder<T>();

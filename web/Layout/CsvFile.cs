@@ -15,35 +15,35 @@ internal static partial class CsvFile
     /// <summary>The file as UTF-8.</summary>
     /// <param name="header">The names of the columns.</param>
     /// <param name="rows">The rows: texts and whole numbers, one for each column.</param>
-    public static byte[] Of(IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows) =>
-        Encoding.UTF8.GetBytes(Write(',', header, rows));
+    public static byte[] ToBytes(IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows) =>
+        Encoding.UTF8.GetBytes(FormatRows(',', header, rows));
 
     /// <summary>The file for Excel with Norwegian settings, which expects semicolons as separators, and needs a byte order mark to recognise UTF-8.</summary>
     /// <param name="header">The names of the columns.</param>
     /// <param name="rows">The rows: texts and whole numbers, one for each column.</param>
-    public static byte[] ForExcel(IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows) =>
-        [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(Write(';', header, rows))];
+    public static byte[] ToExcelBytes(IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows) =>
+        [.. Encoding.UTF8.Preamble, .. Encoding.UTF8.GetBytes(FormatRows(';', header, rows))];
 
-    private static string Write(char separator, IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows)
+    private static string FormatRows(char separator, IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows)
     {
         StringBuilder file = new();
         file.AppendJoin(separator, header).Append("\r\n");
         foreach (var row in rows)
         {
-            file.AppendJoin(separator, row.Select(Cell)).Append("\r\n");
+            file.AppendJoin(separator, row.Select(FormatCell)).Append("\r\n");
         }
 
         return file.ToString();
     }
 
-    private static string Cell(object value) =>
+    private static string FormatCell(object value) =>
         value switch
         {
-            string text => $"\"{Harmless(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
+            string text => $"\"{EscapeFormulas(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
             _ => Convert.ToInt64(value, CultureInfo.InvariantCulture).ToString(CultureInfo.InvariantCulture),
         };
 
-    private static string Harmless(string text) => Beginning().Replace(text, "$0'");
+    private static string EscapeFormulas(string text) => FormulaStart().Replace(text, "$0'");
 
     /// <summary>
     /// The start of a cell, or a position that a program could take for one, followed by the start of a formula. Includes full-width variants and ignores
@@ -53,5 +53,5 @@ internal static partial class CsvFile
         @"(?!\A\+[0-9][0-9 ]{5,}\z)(?:\A|[""',;|\t\r\n\uFF02\uFF07\uFF0C\uFF1B])(?=[\s\p{Cc}\p{Cf}-[\t\r\n]]*[=+\-@\uFF1D\uFF0B\uFF0D\uFF20]|\A[\t\r\n])",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex Beginning();
+    private static partial Regex FormulaStart();
 }

@@ -10,7 +10,7 @@ internal static class FittingText
     private const int LongestCompound = 18;
 
     /// <summary>Returns the CSS class of a title: smaller letters if it has a word that would break, as Norwegian compounds do.</summary>
-    public static string? ClassOf(string title) =>
+    public static string? TitleCssClass(string title) =>
         title.Split(' ', '-').Max(it => it.Length) switch
         {
             > LongestCompound => "longest",
@@ -19,7 +19,7 @@ internal static class FittingText
         };
 
     /// <summary>Shortens a summary after a word, so that a long one does not push the others off the screen.</summary>
-    public static string Short(string text, int letters = 160) =>
+    public static string Shorten(string text, int letters = 160) =>
         text.Length <= letters
             ? text
             : $"{text[..(text.LastIndexOf(' ', letters) is > 0 and var end ? end : letters)]} …";

@@ -8,15 +8,15 @@ internal static partial class HeadingLevels
     private const int Deepest = 6;
 
     /// <summary>Shifts the headings of sanitised HTML, so that the highest comes directly below this level.</summary>
-    public static string Below(int level, string html)
+    public static string ShiftBelow(int level, string html)
     {
-        var highest = Digit().Matches(html).Select(LevelOf).DefaultIfEmpty().Min();
+        var highest = HeadingLevelDigit().Matches(html).Select(LevelOf).DefaultIfEmpty().Min();
         var shift = level + 1 - highest;
-        return Digit().Replace(html, it => $"{Math.Min(LevelOf(it) + shift, Deepest)}");
+        return HeadingLevelDigit().Replace(html, it => $"{Math.Min(LevelOf(it) + shift, Deepest)}");
     }
 
     private static int LevelOf(Match digit) => digit.Value[0] - '0';
 
     [GeneratedRegex("(?<=</?h)[1-6](?=[ >])")]
-    private static partial Regex Digit();
+    private static partial Regex HeadingLevelDigit();
 }

@@ -4,24 +4,24 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Layout;
 
 /// <summary>A telephone number that helps at once.</summary>
-/// <param name="Number">The number as people write it.</param>
-/// <param name="Briefly">When to call it, in two or three words.</param>
-/// <param name="Sentence">The same with more words.</param>
-public sealed record HelpNumber(string Number, string Briefly, string Sentence)
+/// <param name="DisplayNumber">The number as people write it.</param>
+/// <param name="ShortLabel">When to call it, in two or three words.</param>
+/// <param name="LongLabel">The same with more words.</param>
+public sealed record HelpNumber(string DisplayNumber, string ShortLabel, string LongLabel)
 {
     /// <summary>The address that calls it.</summary>
-    public string Link => $"tel:{Number.Replace(" ", "", StringComparison.Ordinal)}";
+    public string TelUri => $"tel:{DisplayNumber.Replace(" ", "", StringComparison.Ordinal)}";
 }
 
 /// <summary>The numbers that stand on every page for visitors.</summary>
 public static class HelpNumbers
 {
-    private static readonly ImmutableArray<HelpNumber> bokmal = In(SiteWords.Bokmal);
-    private static readonly ImmutableArray<HelpNumber> nynorsk = In(SiteWords.Nynorsk);
-    private static readonly ImmutableArray<HelpNumber> english = In(SiteWords.English);
+    private static readonly ImmutableArray<HelpNumber> bokmal = ForLanguage(SiteWords.Bokmal);
+    private static readonly ImmutableArray<HelpNumber> nynorsk = ForLanguage(SiteWords.Nynorsk);
+    private static readonly ImmutableArray<HelpNumber> english = ForLanguage(SiteWords.English);
 
     /// <summary>The numbers, the most urgent first.</summary>
-    public static ImmutableArray<HelpNumber> In(string language) =>
+    public static ImmutableArray<HelpNumber> ForLanguage(string language) =>
         language switch
         {
             "nn" => nynorsk,
@@ -29,7 +29,7 @@ public static class HelpNumbers
             _ => bokmal,
         };
 
-    private static ImmutableArray<HelpNumber> In(SiteWords words) =>
+    private static ImmutableArray<HelpNumber> ForLanguage(SiteWords words) =>
         [
             new(
                 "113",

@@ -7,33 +7,33 @@ namespace NetworkBackend.Web.Layout;
 internal interface ISiteSection : ISingleton
 {
     /// <summary>The first parts of their paths. Everything below them belongs to the section.</summary>
-    ImmutableArray<string> Roots { get; }
+    ImmutableArray<string> RootSegments { get; }
 
     /// <summary>Renders a page; null if the section has none at this path.</summary>
     /// <param name="path">The parts of the path, without the language.</param>
     /// <param name="at">The context.</param>
     /// <param name="query">The parsed query string.</param>
-    Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation);
+    Task<Outcome<SitePage>>? RenderPage(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation);
 
     /// <summary>True if the page at a path can have many megabytes. Few of those are rendered at a time.</summary>
     bool CanBeLarge(string[] path) => false;
 
     /// <summary>The pages that search engines should know.</summary>
-    IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         AsyncEnumerable.Empty<SitemapEntry>();
 }
 
 /// <summary>A page in the sitemap.</summary>
-/// <param name="Address">Its path.</param>
-/// <param name="Changed">When it changed; null if unknown.</param>
-internal sealed record SitemapEntry(string Address, DateTimeOffset? Changed = null)
+/// <param name="PagePath">Its path.</param>
+/// <param name="LastModified">When it changed; null if unknown.</param>
+internal sealed record SitemapEntry(string PagePath, DateTimeOffset? LastModified = null)
 {
     private const int Batch = 500;
 
     /// <summary>Entries for everything that a query returns in several parts.</summary>
     /// <param name="read">Returns at most so many after the last one.</param>
     /// <param name="entryOf">The entry of one; null to leave it out.</param>
-    public static async IAsyncEnumerable<SitemapEntry> All<T>(
+    public static async IAsyncEnumerable<SitemapEntry> ReadAll<T>(
         Func<T?, int, Task<ImmutableArray<T>>> read,
         Func<T, SitemapEntry?> entryOf
     )
@@ -59,7 +59,7 @@ internal sealed record SitemapEntry(string Address, DateTimeOffset? Changed = nu
 }
 
 /// <summary>An entry of the site's menu. Found by type.</summary>
-/// <param name="Place">Entries are in this order.</param>
-/// <param name="Address">Its path.</param>
-/// <param name="Name">Its text.</param>
-internal sealed record SiteMenuEntry(int Place, Func<SiteLinks, string> Address, Func<Words.SiteWords, string> Name);
+/// <param name="SortOrder">Entries are in this order.</param>
+/// <param name="PagePath">Its path.</param>
+/// <param name="Label">Its text.</param>
+internal sealed record SiteMenuEntry(int SortOrder, Func<SiteLinks, string> PagePath, Func<Words.SiteWords, string> Label);

@@ -25,20 +25,20 @@ namespace NetworkBackend.Web.Layout;
 internal static class LanguageLinks
 {
     /// <summary>For people who cannot read the page. It is outside the menu, which they would have to find first.</summary>
-    public static string InHeader(SiteWords words, Func<SiteWords, string> addressIn)
+    public static string HeaderHtml(SiteWords words, Func<SiteWords, string> addressIn)
     {
         var (other, name) = words.IsEnglish ? (SiteWords.Bokmal, "Norsk") : (SiteWords.English, "English");
-        return $"<a class=\"language\" {Attributes(other, addressIn)}>{name}</a>";
+        return $"<a class=\"language\" {LinkAttributes(other, addressIn)}>{name}</a>";
     }
 
     /// <summary>A list item for each other language.</summary>
-    public static string InFooter(SiteWords words, Func<SiteWords, string> addressIn) =>
+    public static string FooterHtml(SiteWords words, Func<SiteWords, string> addressIn) =>
         string.Concat(
             from other in SiteWords.All
             where other != words
-            select $"<li><a {Attributes(other, addressIn)}>{other.OwnName}</a></li>"
+            select $"<li><a {LinkAttributes(other, addressIn)}>{other.OwnName}</a></li>"
         );
 
-    private static string Attributes(SiteWords other, Func<SiteWords, string> addressIn) =>
+    private static string LinkAttributes(SiteWords other, Func<SiteWords, string> addressIn) =>
         $"href=\"{WebUtility.HtmlEncode(addressIn(other))}\" lang=\"{other.Language}\" rel=\"alternate\"";
 }

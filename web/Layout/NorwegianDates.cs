@@ -15,124 +15,124 @@ public static class NorwegianDates
         ["januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];
 
     /// <summary>Converts an instant to local time in Norway.</summary>
-    public static DateTime Local(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, oslo).DateTime;
+    public static DateTime ToLocal(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, oslo).DateTime;
 
     /// <summary>Returns the start of a day in Norway.</summary>
-    public static DateTimeOffset Midnight(DateTime day) => new(day, oslo.GetUtcOffset(day));
+    public static DateTimeOffset StartOfDay(DateTime day) => new(day, oslo.GetUtcOffset(day));
 
     /// <summary>Formats a date, e.g. "4. mars"; with the year if it differs from that of <paramref name="now"/>.</summary>
-    public static string Day(DateTimeOffset at, InterfaceWords words, DateTimeOffset now) =>
-        Day(Local(at), Local(now).Year, words);
+    public static string FormatDate(DateTimeOffset at, InterfaceWords words, DateTimeOffset now) =>
+        FormatDate(ToLocal(at), ToLocal(now).Year, words);
 
     /// <summary>Formats a local date without a year, e.g. "4. mars".</summary>
-    public static string DayAlone(DateTime local, InterfaceWords words) => Day(local, local.Year, words);
+    public static string FormatDateWithoutYear(DateTime local, InterfaceWords words) => FormatDate(local, local.Year, words);
 
     /// <summary>Formats a local date with its weekday, e.g. "Torsdag 4. mars".</summary>
-    public static string DayWithName(DateTime local, SiteWords words, DateOnly today) =>
-        Capital($"{Weekday(local, words)} {Day(local, today.Year, words)}");
+    public static string FormatDateWithWeekday(DateTime local, SiteWords words, DateOnly today) =>
+        Capitalise($"{WeekdayName(local, words)} {FormatDate(local, today.Year, words)}");
 
     /// <summary>Returns the number of a month, by its Norwegian or English name in any case; 0 if it is none.</summary>
-    public static int MonthOf(string name) =>
+    public static int ParseMonthName(string name) =>
         ParseExact($"{name} 2000", "MMMM yyyy") is { } english
             ? english.Month
             : Array.IndexOf(months, name.ToLowerInvariant()) + 1;
 
     /// <summary>Formats a date and time, e.g. "torsdag 4. mars kl. 18" or "torsdag 4. mars kl. 18.30".</summary>
-    public static string DayAndTime(DateTimeOffset at, SiteWords words, DateTimeOffset now) =>
-        $"{Weekday(Local(at), words)} {Day(at, words, now)} {words.AtClock} {Clock(Local(at), words)}";
+    public static string FormatDateAndTime(DateTimeOffset at, SiteWords words, DateTimeOffset now) =>
+        $"{WeekdayName(ToLocal(at), words)} {FormatDate(at, words, now)} {words.AtClock} {FormatTime(ToLocal(at), words)}";
 
     /// <summary>Formats a deadline: "4. mars" for the end of that day, and otherwise "torsdag 4. mars kl. 8".</summary>
-    public static string Deadline(DateTimeOffset at, SiteWords words, DateTimeOffset now)
+    public static string FormatDeadline(DateTimeOffset at, SiteWords words, DateTimeOffset now)
     {
-        var (day, hour) = WrittenDeadline.Of(Local(at));
+        var (day, hour) = WrittenDeadline.Of(ToLocal(at));
         return hour is null
-            ? Day(day.ToDateTime(TimeOnly.MinValue), Local(now).Year, words)
-            : DayAndTime(at, words, now);
+            ? FormatDate(day.ToDateTime(TimeOnly.MinValue), ToLocal(now).Year, words)
+            : FormatDateAndTime(at, words, now);
     }
 
     /// <summary>Formats a time range, e.g. "torsdag 4. mars kl. 18–20.30".</summary>
-    public static string Span(DateTimeOffset from, DateTimeOffset to, SiteWords words, DateTimeOffset now) =>
-        Local(from).Date == Local(to).Date
-            ? $"{DayAndTime(from, words, now)}–{Clock(Local(to), words)}"
-            : $"{DayAndTime(from, words, now)} – {DayAndTime(to, words, now)}";
+    public static string FormatDateTimeRange(DateTimeOffset from, DateTimeOffset to, SiteWords words, DateTimeOffset now) =>
+        ToLocal(from).Date == ToLocal(to).Date
+            ? $"{FormatDateAndTime(from, words, now)}–{FormatTime(ToLocal(to), words)}"
+            : $"{FormatDateAndTime(from, words, now)} – {FormatDateAndTime(to, words, now)}";
 
     /// <summary>Formats an ISO 8601 period: a year, a month, a day, or two days separated by a slash. Other text is returned unchanged.</summary>
-    public static string Period(string period, InterfaceWords words)
+    public static string FormatPeriod(string period, InterfaceWords words)
     {
-        if (period.Split('/') is [var first, var last] && Read(first) is { } from && Read(last) is { } to)
+        if (period.Split('/') is [var first, var last] && ParseIsoDate(first) is { } from && ParseIsoDate(last) is { } to)
         {
             if (from.Year != to.Year)
             {
-                return $"{Day(from, null, words)} – {Day(to, null, words)}";
+                return $"{FormatDate(from, null, words)} – {FormatDate(to, null, words)}";
             }
 
             return from.Month != to.Month
-                ? $"{Ordinal(from, words)} {Month(from, words)} – {Day(to, null, words)}"
-                : $"{Ordinal(from, words)}–{Day(to, null, words)}";
+                ? $"{FormatDayOfMonth(from, words)} {MonthName(from, words)} – {FormatDate(to, null, words)}"
+                : $"{FormatDayOfMonth(from, words)}–{FormatDate(to, null, words)}";
         }
 
-        if (Read(period) is { } day)
+        if (ParseIsoDate(period) is { } day)
         {
-            return Day(day, null, words);
+            return FormatDate(day, null, words);
         }
 
-        return ParseExact(period, "yyyy-MM") is { } month ? MonthAndYear(month, words) : period;
+        return ParseExact(period, "yyyy-MM") is { } month ? FormatMonthAndYear(month, words) : period;
     }
 
     /// <summary>Formats a month, e.g. "mars 2026".</summary>
-    public static string MonthAndYear(DateTime month, InterfaceWords words) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Month(month, words)} {month.Year}");
+    public static string FormatMonthAndYear(DateTime month, InterfaceWords words) =>
+        string.Create(CultureInfo.InvariantCulture, $"{MonthName(month, words)} {month.Year}");
 
     /// <summary>Formats an instant for machines: RFC 3339 in UTC, to the second.</summary>
-    public static string Machine(DateTimeOffset at) =>
+    public static string FormatRfc3339(DateTimeOffset at) =>
         at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>Formats a time of day, e.g. "18" or "18.30"; in English "18:00", as on the signs and timetables around the reader.</summary>
-    public static string Clock(TimeOnly time, InterfaceWords words)
+    public static string FormatTime(TimeOnly time, InterfaceWords words)
     {
         var norwegian = time.Minute == 0 ? "%H" : "H.mm";
         return time.ToString(words.IsEnglish ? "HH:mm" : norwegian, CultureInfo.InvariantCulture);
     }
 
-    /// <inheritdoc cref="Clock(TimeOnly, InterfaceWords)"/>
-    public static string Clock(DateTime local, InterfaceWords words) => Clock(TimeOnly.FromDateTime(local), words);
+    /// <inheritdoc cref="FormatTime(TimeOnly, InterfaceWords)"/>
+    public static string FormatTime(DateTime local, InterfaceWords words) => FormatTime(TimeOnly.FromDateTime(local), words);
 
     /// <summary>Formats a day as people name it today: "i dag", "i morgen", "onsdag" within a week, else "4. januar".</summary>
-    public static string Soon(DateTime day, SiteWords words, DateTimeOffset now) =>
-        (day.Date - Local(now).Date).Days switch
+    public static string FormatRelativeDay(DateTime day, SiteWords words, DateTimeOffset now) =>
+        (day.Date - ToLocal(now).Date).Days switch
         {
             0 => words["i dag", "i dag", "today"],
             1 => words["i morgen", "i morgon", "tomorrow"],
-            > 1 and < 7 => Weekday(day, words),
-            _ => Day(day, Local(now).Year, words),
+            > 1 and < 7 => WeekdayName(day, words),
+            _ => FormatDate(day, ToLocal(now).Year, words),
         };
 
     /// <summary>Formats a day as the heading of what happens then: "I dag, mandag" or "Onsdag 23. desember".</summary>
-    public static string Heading(DateTime day, SiteWords words, DateTimeOffset now)
+    public static string FormatDayHeading(DateTime day, SiteWords words, DateTimeOffset now)
     {
-        var heading = (day.Date - Local(now).Date).Days is 0 or 1
-            ? $"{Soon(day, words, now)}, {Weekday(day, words)}"
-            : $"{Weekday(day, words)} {Day(day, Local(now).Year, words)}";
-        return Capital(heading);
+        var heading = (day.Date - ToLocal(now).Date).Days is 0 or 1
+            ? $"{FormatRelativeDay(day, words, now)}, {WeekdayName(day, words)}"
+            : $"{WeekdayName(day, words)} {FormatDate(day, ToLocal(now).Year, words)}";
+        return Capitalise(heading);
     }
 
     /// <summary>Formats the date of today, e.g. "Mandag 21. desember".</summary>
-    public static string Today(SiteWords words, DateTimeOffset now) =>
-        Capital($"{Weekday(Local(now), words)} {Day(now, words, now)}");
+    public static string FormatToday(SiteWords words, DateTimeOffset now) =>
+        Capitalise($"{WeekdayName(ToLocal(now), words)} {FormatDate(now, words, now)}");
 
     /// <summary>Formats one or more days, e.g. "24.–26. desember"; with a year that is not that of today.</summary>
-    public static string Days(DateOnly first, DateOnly last, InterfaceWords words, DateOnly? today = null)
+    public static string FormatDateRange(DateOnly first, DateOnly last, InterfaceWords words, DateOnly? today = null)
     {
         var from = first.ToDateTime(default);
         var to = last.ToDateTime(default);
-        var end = Day(to, today?.Year ?? to.Year, words);
+        var end = FormatDate(to, today?.Year ?? to.Year, words);
         if (first == last)
         {
             return end;
         }
 
         var isSameMonth = from.Year == to.Year && from.Month == to.Month;
-        return isSameMonth ? $"{Ordinal(from, words)}–{end}" : $"{Day(from, from.Year, words)} – {end}";
+        return isSameMonth ? $"{FormatDayOfMonth(from, words)}–{end}" : $"{FormatDate(from, from.Year, words)} – {end}";
     }
 
     /// <summary>Parses a date in the invariant culture; null if it has another format.</summary>
@@ -142,34 +142,34 @@ public static class NorwegianDates
             : null;
 
     /// <summary>Formats a time range within a day, e.g. "8–15.30".</summary>
-    public static string Clocks(DateTimeOffset from, DateTimeOffset to, InterfaceWords words) =>
-        from == to ? Clock(Local(from), words) : $"{Clock(Local(from), words)}–{End(to, words)}";
+    public static string FormatTimeRange(DateTimeOffset from, DateTimeOffset to, InterfaceWords words) =>
+        from == to ? FormatTime(ToLocal(from), words) : $"{FormatTime(ToLocal(from), words)}–{FormatEndTime(to, words)}";
 
     /// <summary>Formats the hours of something that returns, e.g. "18–24".</summary>
-    public static string Clocks(TimeOnly from, TimeOnly to, InterfaceWords words) =>
-        $"{Clock(from, words)}–{End(to, words)}";
+    public static string FormatTimeRange(TimeOnly from, TimeOnly to, InterfaceWords words) =>
+        $"{FormatTime(from, words)}–{FormatEndTime(to, words)}";
 
     /// <summary>Formats the time of day at which something ends. Midnight is "24" then.</summary>
-    public static string End(DateTimeOffset at, InterfaceWords words) => End(TimeOnly.FromDateTime(Local(at)), words);
+    public static string FormatEndTime(DateTimeOffset at, InterfaceWords words) => FormatEndTime(TimeOnly.FromDateTime(ToLocal(at)), words);
 
     /// <summary>Returns the text with a capital first letter.</summary>
-    public static string Capital(string text) => text.Length == 0 ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
+    public static string Capitalise(string text) => text.Length == 0 ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
-    private static string Day(DateTime day, int? thisYear, InterfaceWords words) =>
+    private static string FormatDate(DateTime day, int? thisYear, InterfaceWords words) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{Ordinal(day, words)} {Month(day, words)}{(day.Year == thisYear ? "" : $" {day.Year}")}"
+            $"{FormatDayOfMonth(day, words)} {MonthName(day, words)}{(day.Year == thisYear ? "" : $" {day.Year}")}"
         );
 
-    private static string Month(DateTime day, InterfaceWords words) =>
+    private static string MonthName(DateTime day, InterfaceWords words) =>
         words.IsEnglish ? CultureInfo.InvariantCulture.DateTimeFormat.GetMonthName(day.Month) : months[day.Month - 1];
 
-    private static string Ordinal(DateTime day, InterfaceWords words) => $"{day.Day}{words[".", ".", ""]}";
+    private static string FormatDayOfMonth(DateTime day, InterfaceWords words) => $"{day.Day}{words[".", ".", ""]}";
 
-    private static string End(TimeOnly time, InterfaceWords words) =>
-        time == TimeOnly.MinValue ? words["24", "24", "24:00"] : Clock(time, words);
+    private static string FormatEndTime(TimeOnly time, InterfaceWords words) =>
+        time == TimeOnly.MinValue ? words["24", "24", "24:00"] : FormatTime(time, words);
 
-    private static string Weekday(DateTime day, SiteWords words) => words.Of(day.DayOfWeek);
+    private static string WeekdayName(DateTime day, SiteWords words) => words.NameOfWeekday(day.DayOfWeek);
 
-    private static DateTime? Read(string text) => ParseExact(text, "yyyy-MM-dd");
+    private static DateTime? ParseIsoDate(string text) => ParseExact(text, "yyyy-MM-dd");
 }

@@ -6,6 +6,6 @@ namespace NetworkBackend.Web.Layout;
 public static class NorwegianOrder
 {
     /// <summary>The order, without regard to capitals.</summary>
-    public static StringComparer Names { get; } =
+    public static StringComparer NameComparer { get; } =
         StringComparer.Create(CultureInfo.GetCultureInfo("nb-NO"), ignoreCase: true);
 }

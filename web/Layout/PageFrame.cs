@@ -28,16 +28,16 @@ public static partial class PageFrame
         $"""<svg class="unseen" width="0" height="0" aria-hidden="true">{House}{Phone}</svg>""";
 
     /// <summary>The help numbers in one line, to be tapped.</summary>
-    public static string HelpBar(SiteWords words)
+    public static string HelpBarHtml(SiteWords words)
     {
         StringBuilder html = new(
             $"<aside class=\"help-bar\" aria-label=\"{words.HelpNow}\"><div class=\"wrap\"><b>{words.HelpNow}</b>\n"
         );
-        foreach (var number in HelpNumbers.In(words.Language))
+        foreach (var number in HelpNumbers.ForLanguage(words.Language))
         {
             html.Append(
                 CultureInfo.InvariantCulture,
-                $"<a href=\"{number.Link}\"><b>{number.Number}</b> {number.Briefly}</a>\n"
+                $"<a href=\"{number.TelUri}\"><b>{number.DisplayNumber}</b> {number.ShortLabel}</a>\n"
             );
         }
 
@@ -49,11 +49,11 @@ public static partial class PageFrame
     /// <param name="name">The name of the site.</param>
     /// <param name="here">The path of the page, to mark it in the menu.</param>
     /// <param name="addressIn">The same page in a language.</param>
-    public static string Top(SiteWords words, string name, string here, Func<SiteWords, string> addressIn) =>
-        Top(words, name, SiteFiles.Mark, here, addressIn);
+    public static string HeaderHtml(SiteWords words, string name, string here, Func<SiteWords, string> addressIn) =>
+        HeaderHtml(words, name, SiteFiles.Mark, here, addressIn);
 
     /// <summary>The same with the network's own logo, as HTML.</summary>
-    internal static string Top(
+    internal static string HeaderHtml(
         SiteWords words,
         string name,
         string logo,
@@ -61,14 +61,14 @@ public static partial class PageFrame
         Func<SiteWords, string> addressIn
     )
     {
-        var menu = Menu(words, here);
+        var menu = MenuHtml(words, here);
         return $"""
             <a class="skip" href="#innhold">{words.SkipToContent}</a>
             {Icons}
-            {HelpBar(words)}<header class="header"><div class="wrap">
-            <a class="brand" href="{new SiteLinks(words.Prefix).Front}">{logo}{WebUtility.HtmlEncode(name)}</a>
+            {HelpBarHtml(words)}<header class="header"><div class="wrap">
+            <a class="brand" href="{new SiteLinks(words.Prefix).FrontPagePath}">{logo}{WebUtility.HtmlEncode(name)}</a>
             <nav class="menu" aria-label="{words.Menu}">{menu}</nav>
-            {LanguageLinks.InHeader(words, addressIn)}
+            {LanguageLinks.HeaderHtml(words, addressIn)}
             <details><summary>{words.Menu}</summary>{menu}</details>
             </div></header>
 
@@ -78,17 +78,17 @@ public static partial class PageFrame
     /// <summary>Everything after the content.</summary>
     /// <param name="words">The texts of the site.</param>
     /// <param name="addressIn">The same page in a language.</param>
-    public static string Bottom(SiteWords words, Func<SiteWords, string> addressIn)
+    public static string FooterHtml(SiteWords words, Func<SiteWords, string> addressIn)
     {
         SiteLinks links = new(words.Prefix);
         StringBuilder html = new(
             $"<footer class=\"footer\"><div class=\"wrap\">\n<h2>{words.NeedHelpNow}</h2>\n<ul class=\"numbers\">\n"
         );
-        foreach (var number in HelpNumbers.In(words.Language))
+        foreach (var number in HelpNumbers.ForLanguage(words.Language))
         {
             html.Append(
                 CultureInfo.InvariantCulture,
-                $"<li><a href=\"{number.Link}\">{number.Number}</a><p class=\"small\">{number.Sentence}</p></li>\n"
+                $"<li><a href=\"{number.TelUri}\">{number.DisplayNumber}</a><p class=\"small\">{number.LongLabel}</p></li>\n"
             );
         }
 
@@ -103,11 +103,11 @@ public static partial class PageFrame
                 <li><a href="{links.Privacy}">{words.Privacy}</a></li>
                 <li><a href="{links.Accessibility}">{words.Accessibility}</a></li>
                 <li><a href="/feeds.html?lang={words.Language}">{words.GetTheNews}</a></li>
-                <li><a href="{links.Share}">{words.ShowOnYourSite}</a></li>
-                {LanguageLinks.InFooter(words, addressIn)}
-                <li><a href="{links.Easy}" lang="nb">Lettlest</a></li>
-                <li><a href="{links.Sami}" lang="se" hreflang="se">Davvisámegiella</a></li>
-                <li><a href="{DeskIn(words)}" rel="nofollow">{words.ForStaff}</a></li>
+                <li><a href="{links.ShareOnWebsite}">{words.ShowOnYourSite}</a></li>
+                {LanguageLinks.FooterHtml(words, addressIn)}
+                <li><a href="{links.EasyToRead}" lang="nb">Lettlest</a></li>
+                <li><a href="{links.SamiLanguagePage}" lang="se" hreflang="se">Davvisámegiella</a></li>
+                <li><a href="{DeskPathFor(words)}" rel="nofollow">{words.ForStaff}</a></li>
                 <li><a href="/docs" hreflang="en">{words.ForDevelopers}</a></li>
                 </ul>
                 </div></footer>
@@ -120,19 +120,19 @@ public static partial class PageFrame
     [AllValues]
     private static partial IEnumerable<SiteMenuEntry> MenuEntries();
 
-    private static string Menu(SiteWords words, string here)
+    private static string MenuHtml(SiteWords words, string here)
     {
         SiteLinks links = new(words.Prefix);
-        var current = IsAt(links.Activities, here) ? links.Offerings : here; // both are views of one list
+        var current = IsCurrentSection(links.Activities, here) ? links.Offerings : here; // both are views of one list
         var entries = MenuEntries()
-            .OrderBy(it => it.Place)
-            .Select(it => (Address: it.Address(links), Name: it.Name(words)));
-        return $"<ul>{string.Concat(entries.Select(it => $"<li><a href=\"{it.Address}\"{(IsAt(it.Address, current) ? " aria-current=\"page\"" : "")}>{it.Name}</a></li>"))}</ul>";
+            .OrderBy(it => it.SortOrder)
+            .Select(it => (Address: it.PagePath(links), Name: it.Label(words)));
+        return $"<ul>{string.Concat(entries.Select(it => $"<li><a href=\"{it.Address}\"{(IsCurrentSection(it.Address, current) ? " aria-current=\"page\"" : "")}>{it.Name}</a></li>"))}</ul>";
     }
 
-    private static bool IsAt(string address, string here) =>
+    private static bool IsCurrentSection(string address, string here) =>
         here == address || here.StartsWith($"{address}/", StringComparison.Ordinal);
 
-    private static string DeskIn(SiteWords words) =>
+    private static string DeskPathFor(SiteWords words) =>
         words.IsEnglish ? $"{DeskLinks.Choice}?sprak=en" : DeskLinks.Choice;
 }

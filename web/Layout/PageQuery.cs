@@ -94,21 +94,21 @@ public sealed record PageQuery
             Network = NetworkId.TryFrom(value("nettverk"), out var network) ? network : null,
             Member = OrganisationId.TryFrom(value("medlem"), out var member) ? member : null,
             Place = value("sted")?.Trim() is { Length: > 0 and <= 200 } place ? place : null,
-            Month = MonthOf(value("maned")),
-            Year = YearOf(value("ar")),
+            Month = ParseMonth(value("maned")),
+            Year = ParseYear(value("ar")),
             Tag = value("merke")?.Trim() is { Length: > 0 and <= 200 } tag ? tag : null,
-            Week = MondayOf(value("uke")),
-            Sought = SoughtWords.Read(value("hva")),
+            Week = ParseWeekStart(value("uke")),
+            Sought = SoughtWords.Parse(value("hva")),
             IsJoint = value("felles") == "ja",
             IsPast = value("tidligere") == "ja",
-            Kind = Word<MaterialKind>(value("slag")),
-            ForWhom = Word<ForWhom>(value("hvem")),
-            BeforeUpdate = Position<UpdateId>(value("for")),
+            Kind = ParseEnum<MaterialKind>(value("slag")),
+            ForWhom = ParseEnum<ForWhom>(value("hvem")),
+            BeforeUpdate = ParseCursor<UpdateId>(value("for")),
             Before = long.TryParse(value("eldre"), NumberStyles.None, CultureInfo.InvariantCulture, out var before)
                 ? before
                 : null,
             After = AgendaCursor.Read(value("etter")),
-            BeforeConsultation = Position<ConsultationId>(value("for")),
+            BeforeConsultation = ParseCursor<ConsultationId>(value("for")),
             AfterFound =
                 value("fra")?.Split('_') is [var tier, var number]
                 && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var rank)
@@ -127,17 +127,17 @@ public sealed record PageQuery
             IsJoint ? "felles=ja&" : "",
             IsPast ? "tidligere=ja&" : "",
             Month is { } month ? $"maned={month:yyyy-MM}&" : "",
-            Kind is { } kind ? $"slag={NameOf(kind)}&" : "",
-            ForWhom is { } people ? $"hvem={NameOf(people)}&" : "",
+            Kind is { } kind ? $"slag={ToQueryValue(kind)}&" : "",
+            ForWhom is { } people ? $"hvem={ToQueryValue(people)}&" : "",
             Year is { } year ? string.Create(CultureInfo.InvariantCulture, $"ar={year}&") : "",
             Tag is { } tag ? $"merke={Uri.EscapeDataString(tag)}&" : ""
         );
 
     /// <summary>Writes a choice as in the query string.</summary>
-    public static string NameOf<T>(T choice)
+    public static string ToQueryValue<T>(T choice)
         where T : struct, Enum => choice.ToString().ToLowerInvariant();
 
-    private static T? Word<T>(string? text)
+    private static T? ParseEnum<T>(string? text)
         where T : struct, Enum =>
         text?.All(char.IsAsciiLetter) == true && Enum.TryParse<T>(text, ignoreCase: true, out var choice)
             ? choice
@@ -149,31 +149,31 @@ public sealed record PageQuery
                 WithoutPosition,
                 Words is { } words ? $"q={Uri.EscapeDataString(words)}&" : "",
                 Place is { } place ? $"sted={Uri.EscapeDataString(place)}&" : "",
-                Week is { } week ? $"uke={NameOf(week)}&" : "",
+                Week is { } week ? $"uke={ToQueryValue(week)}&" : "",
                 Sought is { } sought ? $"hva={sought.Name}&" : ""
             )
             .TrimEnd('&');
 
     /// <summary>Writes the week of a day as in the query string.</summary>
-    public static string NameOf(DateOnly week)
+    public static string ToQueryValue(DateOnly week)
     {
         var day = week.ToDateTime(default);
         return string.Create(CultureInfo.InvariantCulture, $"{ISOWeek.GetYear(day)}-W{ISOWeek.GetWeekOfYear(day):00}");
     }
 
-    private static int? YearOf(string? text)
+    private static int? ParseYear(string? text)
     {
         var isNumber = int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var year);
         return isNumber && year is > 1970 and < 2200 ? year : null;
     }
 
-    private static DateTime? MonthOf(string? text) =>
+    private static DateTime? ParseMonth(string? text) =>
         NorwegianDates.ParseExact(text, "yyyy-MM") is { Year: > 1970 and < 2200 } month ? month : null;
 
     /// <summary>Parses a week such as <c>2027-W03</c>.</summary>
-    private static DateOnly? MondayOf(string? text)
+    private static DateOnly? ParseWeekStart(string? text)
     {
-        if (text?.Split("-W") is not [{ Length: 4 } first, { Length: 2 } second] || YearOf(first) is not { } year)
+        if (text?.Split("-W") is not [{ Length: 4 } first, { Length: 2 } second] || ParseYear(first) is not { } year)
         {
             return null;
         }
@@ -186,7 +186,7 @@ public sealed record PageQuery
     }
 
     /// <summary>Parses a page cursor: a time in ticks, and an id.</summary>
-    internal static (DateTimeOffset At, TId Id)? Position<TId>(string? text)
+    internal static (DateTimeOffset At, TId Id)? ParseCursor<TId>(string? text)
         where TId : struct, IId<TId>
     {
         if (text?.Split('_') is not [var time, var idText] || !TId.TryFrom(idText, out var id))

@@ -36,19 +36,19 @@ internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleto
         .BuildServiceProvider();
 
     /// <summary>Renders a page of the public site.</summary>
-    public async Task<SitePage> Render<TPage>(SiteContext at, object? model = null)
-        where TPage : IComponent => new(await Text<TPage>(at, model));
+    public async Task<SitePage> RenderSitePage<TPage>(SiteContext at, object? model = null)
+        where TPage : IComponent => new(await RenderHtml<TPage>(at, model));
 
     /// <summary>Renders a page of the desk; with status 422 if it shows an error message.</summary>
-    public async Task<DeskResponse> Desk<TPage>(DeskContext at, object? model = null)
+    public async Task<DeskResponse> RenderDeskPage<TPage>(DeskContext at, object? model = null)
         where TPage : DeskComponent =>
         new()
         {
-            Page = await Text<TPage>(at, model),
-            Status = at.Error is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity,
+            PageContent = await RenderHtml<TPage>(at, model),
+            StatusCode = at.ErrorMessage is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity,
         };
 
-    private async Task<string> Text<TPage>(object at, object? model)
+    private async Task<string> RenderHtml<TPage>(object at, object? model)
         where TPage : IComponent
     {
         Dictionary<string, object?> parameters = new() { [nameof(PageOf<object>.At)] = at };
@@ -82,12 +82,12 @@ public abstract class PageOf<TModel> : ComponentBase
     protected SiteLinks Links => At.Links;
 
     /// <summary>Renders sanitised HTML without encoding it.</summary>
-    protected static MarkupString Html(string safe) => new(safe);
+    protected static MarkupString RawHtml(string safe) => new(safe);
 
     /// <summary>Renders a list of links, e.g. "Sagatun, KBT og VÅRRES".</summary>
-    protected MarkupString Together(IEnumerable<(string Address, string Name)> links) =>
-        Html(
-            Words.InARow([
+    protected MarkupString JoinLinks(IEnumerable<(string Address, string Name)> links) =>
+        RawHtml(
+            Words.JoinWithAnd([
                 .. links.Select(it =>
                     $"<a href=\"{WebUtility.HtmlEncode(it.Address)}\">{WebUtility.HtmlEncode(it.Name)}</a>"
                 ),

@@ -15,6 +15,6 @@ internal static class PictureShape
     private const double Banner = 1.9;
 
     /// <summary>Returns the CSS classes of a picture in a list: photographs are cropped around their focal point, posters and logos shown whole.</summary>
-    public static string InFrame(ShownPicture picture) =>
+    public static string CssClassesFor(ShownPicture picture) =>
         (double)picture.Width / picture.Height is < Photograph or > Banner ? "thumb whole" : "thumb";
 }

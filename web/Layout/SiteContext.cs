@@ -9,31 +9,31 @@ namespace NetworkBackend.Web.Layout;
 
 /// <summary>The context for rendering a page of the public site.</summary>
 /// <param name="Words">The site's texts, in the language of the interface.</param>
-/// <param name="Host">The public scheme and host.</param>
-/// <param name="Path">The path without the language prefix, e.g. <c>/nyheter</c>.</param>
+/// <param name="PublicOrigin">The public scheme and host.</param>
+/// <param name="PathWithoutLanguage">The path without the language prefix, e.g. <c>/nyheter</c>.</param>
 /// <param name="Now">The current time.</param>
-public sealed record SiteContext(SiteWords Words, string Host, string Path, DateTimeOffset Now)
+public sealed record SiteContext(SiteWords Words, string PublicOrigin, string PathWithoutLanguage, DateTimeOffset Now)
 {
     /// <summary>The links to the site's pages.</summary>
     public SiteLinks Links { get; } = new(Words.Prefix);
 
     /// <summary>The current date in Norway.</summary>
-    public DateOnly Today => DateOnly.FromDateTime(NorwegianDates.Local(Now));
+    public DateOnly Today => DateOnly.FromDateTime(NorwegianDates.ToLocal(Now));
 
     /// <summary>The query string of filters and search query; empty for none.</summary>
-    public string Chosen { get; init; } = "";
+    public string FilterQuery { get; init; } = "";
 
     /// <summary>The language of texts that a selection asks for; null for that of the interface.</summary>
-    public string? TextLanguage { get; init; }
+    public string? RequestedTextLanguage { get; init; }
 
     /// <summary>True for a place to try, where nothing is real.</summary>
     public bool IsSandbox { get; init; }
 
-    /// <summary>Set if the page comes from the gateway's copy of the doors; null for a real page.</summary>
+    /// <summary>Set if the page comes from the gateway's copy of the opening hours; null for a real page.</summary>
     public SiteOutage? Outage { get; init; }
 
     /// <summary>The names of all organisations.</summary>
-    public ImmutableDictionary<OrganisationId, string> Names { get; init; } =
+    public ImmutableDictionary<OrganisationId, string> OrganisationNames { get; init; } =
         ImmutableDictionary<OrganisationId, string>.Empty;
 
     /// <summary>All centres that are not closed, by id.</summary>
@@ -46,14 +46,14 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     public ImmutableArray<string> FormerRegions { get; init; } = [];
 
     /// <summary>Member organisations, by name. Centres are not included. Empty during an outage.</summary>
-    public IEnumerable<(OrganisationId Id, string Name)> Partners { get; init; } = [];
+    public IEnumerable<(OrganisationId Id, string Name)> MemberOrganisations { get; init; } = [];
 
     /// <summary>The telephone numbers of member organisations.</summary>
     public ImmutableDictionary<OrganisationId, string?> MemberTelephones { get; init; } =
         ImmutableDictionary<OrganisationId, string?>.Empty;
 
     /// <summary>The logos of centres and members. Empty during an outage, when no picture can be served.</summary>
-    public ImmutableDictionary<OrganisationId, ShownPicture> Logos { get; init; } =
+    public ImmutableDictionary<OrganisationId, ShownPicture> OrganisationLogos { get; init; } =
         ImmutableDictionary<OrganisationId, ShownPicture>.Empty;
 
     /// <summary>The same for networks.</summary>
@@ -71,17 +71,17 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
         Networks.FirstOrDefault(it => it is { Profile.Kind: NetworkKind.National, IsClosed: false });
 
     /// <summary>Returns the name of an organisation; its id if it is unknown.</summary>
-    public string NameOf(OrganisationId id) => Names.GetValueOrDefault(id, id.Value);
+    public string NameOf(OrganisationId id) => OrganisationNames.GetValueOrDefault(id, id.Value);
 
     /// <summary>True for an organisation that is not a centre.</summary>
-    public bool IsMember(OrganisationId id) =>
-        Names.ContainsKey(id) && Centres.Concat(ClosedCentres).All(it => it.Id != id);
+    public bool IsMemberOrganisation(OrganisationId id) =>
+        OrganisationNames.ContainsKey(id) && Centres.Concat(ClosedCentres).All(it => it.Id != id);
 
     /// <summary>The path of a centre's or member's page.</summary>
-    public string PageOf(OrganisationId id) => IsMember(id) ? Links.OfMember(id) : Links.Of(id);
+    public string PagePathOf(OrganisationId id) => IsMemberOrganisation(id) ? Links.PathOfMember(id) : Links.PathOf(id);
 
     /// <summary>True for a centre of the demo network that exists only to show the site. Its name begins with "Eksempel", and pages with it say so.</summary>
-    public bool IsExample(OrganisationId centre) => NameOf(centre).StartsWith("Eksempel", StringComparison.Ordinal);
+    public bool IsExampleCentre(OrganisationId centre) => NameOf(centre).StartsWith("Eksempel", StringComparison.Ordinal);
 
     /// <summary>Returns the name of a network; its id if it is unknown.</summary>
     public string NameOf(NetworkId id) => Networks.FirstOrDefault(it => it.Id == id)?.Profile.Name ?? id.Value;
@@ -90,21 +90,21 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     public string SiteName => NationalNetwork?.Profile.Name ?? Words.SiteName;
 
     /// <summary>Formats names for a line in a list: the first one, and the number of others.</summary>
-    public string Briefly(ImmutableArray<OrganisationId> all) =>
-        all.Length < 3 ? Together(all) : $"{NameOf(all[0])} {Words.AndOthers(all.Length - 1)}";
+    public string AbbreviateNames(ImmutableArray<OrganisationId> all) =>
+        all.Length < 3 ? JoinNames(all) : $"{NameOf(all[0])} {Words.AndOthersLabel(all.Length - 1)}";
 
     /// <summary>Formats a list of names, e.g. "Sagatun, KBT og VÅRRES".</summary>
-    public string Together(IEnumerable<OrganisationId> all) => Words.InARow([.. all.Select(NameOf)]);
+    public string JoinNames(IEnumerable<OrganisationId> all) => Words.JoinWithAnd([.. all.Select(NameOf)]);
 
     /// <summary>The URL of the same page in a language.</summary>
-    public string AddressIn(SiteWords words) =>
-        $"{SiteLinks.In(words, Words.Prefix + Path)}{(Chosen.Length > 0 ? $"?{Chosen}" : "")}";
+    public string AddressInLanguage(SiteWords words) =>
+        $"{SiteLinks.PathInLanguage(words, Words.Prefix + PathWithoutLanguage)}{(FilterQuery.Length > 0 ? $"?{FilterQuery}" : "")}";
 }
 
 /// <summary>The age of the data on a page that is shown while the database or the silos are away.</summary>
-/// <param name="Confirmed">When the data was last known to be current.</param>
-/// <param name="IsOld">True if it no longer says what is open.</param>
-public sealed record SiteOutage(DateTimeOffset Confirmed, bool IsOld);
+/// <param name="ConfirmedAt">When the data was last known to be current.</param>
+/// <param name="IsStale">True if it no longer says what is open.</param>
+public sealed record SiteOutage(DateTimeOffset ConfirmedAt, bool IsStale);
 
 /// <summary>The metadata of a page.</summary>
 /// <param name="Title">The title, as plain text.</param>
@@ -114,22 +114,22 @@ public sealed record PageInfo(string Title)
     public string? Description { get; init; }
 
     /// <summary>The path of the canonical URL, if the page has several.</summary>
-    public string? Canonical { get; init; }
+    public string? CanonicalPath { get; init; }
 
     /// <summary>The path of the canonical URL in each language of the interface, if more than the prefix differs.</summary>
-    public Func<SiteWords, string>? CanonicalIn { get; init; }
+    public Func<SiteWords, string>? CanonicalPathInLanguage { get; init; }
 
     /// <summary>Feeds to advertise for autodiscovery, by title.</summary>
     public ImmutableArray<(string Title, string Address)> Feeds { get; init; } = [];
 
     /// <summary>True to exclude the page from search engines.</summary>
-    public bool IsHidden { get; init; }
+    public bool IsNoIndex { get; init; }
 
     /// <summary>The picture for link previews; by default a drawn house.</summary>
-    public ShownPicture? Picture { get; init; }
+    public ShownPicture? PreviewPicture { get; init; }
 
     /// <summary>The publication time, for articles.</summary>
-    public DateTimeOffset? Published { get; init; }
+    public DateTimeOffset? PublishedAt { get; init; }
 
     /// <summary>Structured data (schema.org) as JSON-LD, with <c>&lt;</c> escaped.</summary>
     public string? StructuredData { get; init; }
@@ -137,12 +137,12 @@ public sealed record PageInfo(string Title)
 
 /// <summary>A rendered page or a redirect.</summary>
 /// <param name="Content">The complete document; null for a redirect.</param>
-/// <param name="MovedTo">The path to redirect to.</param>
-public sealed record SitePage(string? Content, string? MovedTo = null)
+/// <param name="RedirectPath">The path to redirect to.</param>
+public sealed record SitePage(string? Content, string? RedirectPath = null)
 {
     /// <summary>The media type of the content.</summary>
     public string MediaType { get; init; } = "text/html; charset=utf-8";
 
-    /// <summary>Until when the page is right, e.g. because it says what is open now; null if time does not change it.</summary>
-    public DateTimeOffset? RightUntil { get; init; }
+    /// <summary>Until when the page is valid, e.g. because it says what is open now; null if time does not change it.</summary>
+    public DateTimeOffset? ValidUntil { get; init; }
 }

@@ -22,58 +22,58 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         "picture.removed",
     ];
 
-    private Names? known;
+    private SiteDirectorySnapshot? known;
 
     /// <summary>The last change of any centre, its hours, a member or a network. It takes one statement.</summary>
-    public Task<long> LastChange(CancellationToken cancellation) => grains.ChangeQueries.LastOf(changes, cancellation);
+    public Task<long> ReadLastChange(CancellationToken cancellation) => grains.ChangeQueries.LastOf(changes, cancellation);
 
     /// <summary>Returns the context with the current centres, networks and names. Called once per page.</summary>
-    public async Task<SiteContext> WithNames(SiteContext at, CancellationToken cancellation)
+    public async Task<SiteContext> WithCentresAndNetworks(SiteContext at, CancellationToken cancellation)
     {
-        var names = await Current(at, cancellation);
-        at = at with { FormerRegions = names.FormerRegions, Logos = names.Logos, NetworkLogos = names.NetworkLogos };
-        at = at with { Partners = names.Partners, MemberTelephones = names.MemberTelephones };
+        var names = await GetCurrentSnapshot(at, cancellation);
+        at = at with { FormerRegions = names.FormerRegions, OrganisationLogos = names.OrganisationLogos, NetworkLogos = names.NetworkLogos };
+        at = at with { MemberOrganisations = names.MemberOrganisations, MemberTelephones = names.MemberTelephones };
         return at with
         {
             IsSandbox = mode.IsSandbox,
             Centres = names.Centres,
-            ClosedCentres = names.Closed,
+            ClosedCentres = names.ClosedCentres,
             Networks = names.Networks,
-            Names = names.All,
+            OrganisationNames = names.OrganisationNames,
         };
     }
 
-    private async Task<Names> Current(SiteContext at, CancellationToken cancellation)
+    private async Task<SiteDirectorySnapshot> GetCurrentSnapshot(SiteContext at, CancellationToken cancellation)
     {
         // Networks and the terms of boards end with a day, without a change.
         var today = at.Today;
         var check = VersionCheck.Begin(at.Now);
         var names = Volatile.Read(ref known);
-        if (names is not null && names.Version.Day == today && check?.IsCoveredBy(names.Check) == true)
+        if (names is not null && names.ChangeAndDay.Day == today && check?.IsCoveredBy(names.LastVersionCheck) == true)
         {
             return names;
         }
 
-        var version = (await LastChange(cancellation), today);
+        var version = (await ReadLastChange(cancellation), today);
         names = Volatile.Read(ref known);
-        if (names is null || names.Version != version)
+        if (names is null || names.ChangeAndDay != version)
         {
-            names = await Read(version, cancellation);
+            names = await ReadSnapshot(version, cancellation);
         }
 
-        Volatile.Write(ref known, names with { Check = check ?? names.Check });
+        Volatile.Write(ref known, names with { LastVersionCheck = check ?? names.LastVersionCheck });
         return names;
     }
 
-    private async Task<Names> Read((long, DateOnly) version, CancellationToken cancellation)
+    private async Task<SiteDirectorySnapshot> ReadSnapshot((long, DateOnly) version, CancellationToken cancellation)
     {
-        var asked = AllPages.Read<CentreView>(
+        var asked = AllPages.ReadAll<CentreView>(
             (last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation)
         );
-        var members = AllPages.Read<MemberView>(
+        var members = AllPages.ReadAll<MemberView>(
             (last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation)
         );
-        var networks = AllPages.Read<NetworkView>(
+        var networks = AllPages.ReadAll<NetworkView>(
             (last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation)
         );
         var centres = await asked;
@@ -87,7 +87,7 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var telephones = (await members).ToImmutableDictionary(it => it.Id, it => it.Profile.Telephone);
         var partners = (await members)
             .Select(it => (it.Id, it.Profile.Name))
-            .OrderBy(it => it.Name, NorwegianOrder.Names);
+            .OrderBy(it => it.Name, NorwegianOrder.NameComparer);
         return new(
             version,
             centres.RemoveAll(it => it.Closing is not null),
@@ -95,15 +95,15 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
             await networks,
             all.ToImmutableDictionary(),
             await grains.CentreQueries.ListFormerRegions(cancellation),
-            await Find(logos, cancellation),
-            await Find(networkLogos, cancellation),
+            await LoadLogos(logos, cancellation),
+            await LoadLogos(networkLogos, cancellation),
             telephones,
             [.. partners]
         );
     }
 
     /// <summary>The logos that are not deleted.</summary>
-    private async Task<ImmutableDictionary<TId, ShownPicture>> Find<TId>(
+    private async Task<ImmutableDictionary<TId, ShownPicture>> LoadLogos<TId>(
         IEnumerable<(TId Id, PictureId? Logo)> owners,
         CancellationToken cancellation
     )
@@ -118,19 +118,19 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
             .ToImmutableDictionary();
     }
 
-    private sealed record Names(
-        (long Change, DateOnly Day) Version,
+    private sealed record SiteDirectorySnapshot(
+        (long Change, DateOnly Day) ChangeAndDay,
         ImmutableArray<CentreView> Centres,
-        ImmutableArray<CentreView> Closed,
+        ImmutableArray<CentreView> ClosedCentres,
         ImmutableArray<NetworkView> Networks,
-        ImmutableDictionary<OrganisationId, string> All,
+        ImmutableDictionary<OrganisationId, string> OrganisationNames,
         ImmutableArray<string> FormerRegions,
-        ImmutableDictionary<OrganisationId, ShownPicture> Logos,
+        ImmutableDictionary<OrganisationId, ShownPicture> OrganisationLogos,
         ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos,
         ImmutableDictionary<OrganisationId, string?> MemberTelephones,
-        ImmutableArray<(OrganisationId Id, string Name)> Partners
+        ImmutableArray<(OrganisationId Id, string Name)> MemberOrganisations
     )
     {
-        public VersionCheck? Check { get; init; }
+        public VersionCheck? LastVersionCheck { get; init; }
     }
 }

@@ -21,7 +21,7 @@ public static partial class SiteFiles
     ];
 
     private static readonly FrozenDictionary<string, (byte[] Content, string MediaType)> files =
-        names.ToFrozenDictionary(it => $"/site/{it.Name}", it => (Read(it.Name), it.MediaType), StringComparer.Ordinal);
+        names.ToFrozenDictionary(it => $"/site/{it.Name}", it => (ReadEmbeddedFile(it.Name), it.MediaType), StringComparer.Ordinal);
 
     private static readonly FrozenDictionary<string, string> addresses = files.ToFrozenDictionary(
         it => it.Key,
@@ -30,10 +30,10 @@ public static partial class SiteFiles
     );
 
     /// <summary>The URL of the style sheet.</summary>
-    public static string Style { get; } = AddressOf("site.css");
+    public static string StyleSheetUrl { get; } = HashedUrlOf("site.css");
 
     /// <summary>Returns the URL of a file. It contains a hash of the content, so that browsers can cache it permanently.</summary>
-    public static string AddressOf(string name) => addresses[$"/site/{name}"];
+    public static string HashedUrlOf(string name) => addresses[$"/site/{name}"];
 
     /// <summary>The network's logo: five points connected to a light in the middle.</summary>
     public const string Mark =
@@ -44,22 +44,22 @@ public static partial class SiteFiles
         files.TryGetValue(path, out var file) ? file : null;
 
     /// <summary>Reads an embedded file. The desk's script is joined from its source files, without comments and indentation.</summary>
-    private static byte[] Read(string name)
+    private static byte[] ReadEmbeddedFile(string name)
     {
         if (name != "desk.js")
         {
-            return Concatenate([$"site/{name}"]);
+            return ConcatenateResources([$"site/{name}"]);
         }
 
         var parts = typeof(SiteFiles)
             .Assembly.GetManifestResourceNames()
             .Where(it => it.StartsWith("site/desk/", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
-        var script = Encoding.UTF8.GetString(Concatenate(parts));
+        var script = Encoding.UTF8.GetString(ConcatenateResources(parts));
         return Encoding.UTF8.GetBytes(CommentsAndIndentation().Replace(script, ""));
     }
 
-    private static byte[] Concatenate(IEnumerable<string> parts)
+    private static byte[] ConcatenateResources(IEnumerable<string> parts)
     {
         var assembly = typeof(SiteFiles).Assembly;
         using MemoryStream all = new();

@@ -18,77 +18,77 @@ namespace NetworkBackend.Web.Layout;
 /// The paths of the site's pages. That of an update, activity or consultation contains its title for readers and ends in its id. Only the id counts, so links
 /// stay valid when the title changes.
 /// </summary>
-/// <param name="Prefix">The language prefix: empty, <c>/nn</c> or <c>/en</c>.</param>
-public sealed record SiteLinks(string Prefix)
+/// <param name="LanguagePrefix">The language prefix: empty, <c>/nn</c> or <c>/en</c>.</param>
+public sealed record SiteLinks(string LanguagePrefix)
 {
     private const int LongestTitle = 60;
 
-    public string Front => Prefix.Length == 0 ? "/" : Prefix;
+    public string FrontPagePath => LanguagePrefix.Length == 0 ? "/" : LanguagePrefix;
 
-    public string News => $"{Prefix}/nyheter";
+    public string News => $"{LanguagePrefix}/nyheter";
 
-    public string Activities => $"{Prefix}/aktiviteter";
+    public string Activities => $"{LanguagePrefix}/aktiviteter";
 
-    public string Materials => $"{Prefix}/ressurser";
+    public string Materials => $"{LanguagePrefix}/ressurser";
 
-    public string Offerings => $"{Prefix}/tilbud";
+    public string Offerings => $"{LanguagePrefix}/tilbud";
 
-    public string Centres => $"{Prefix}/sentre";
+    public string Centres => $"{LanguagePrefix}/sentre";
 
-    public string Networks => $"{Prefix}/nettverk";
+    public string Networks => $"{LanguagePrefix}/nettverk";
 
-    public string Responses => $"{Prefix}/horingssvar";
+    public string Responses => $"{LanguagePrefix}/horingssvar";
 
-    public string Search => $"{Prefix}/sok";
+    public string Search => $"{LanguagePrefix}/sok";
 
-    public string Share => $"{Prefix}/del";
+    public string ShareOnWebsite => $"{LanguagePrefix}/del";
 
-    public string About => $"{Prefix}/om";
+    public string About => $"{LanguagePrefix}/om";
 
-    public string Contact => $"{Prefix}/kontakt";
+    public string Contact => $"{LanguagePrefix}/kontakt";
 
-    public string Privacy => $"{Prefix}/personvern";
+    public string Privacy => $"{LanguagePrefix}/personvern";
 
-    public string Accessibility => $"{Prefix}/tilgjengelighet";
+    public string Accessibility => $"{LanguagePrefix}/tilgjengelighet";
 
-    public string Easy => $"{Prefix}/lettlest";
+    public string EasyToRead => $"{LanguagePrefix}/lettlest";
 
-    public string Sami => $"{Prefix}/davvisamegiella";
+    public string SamiLanguagePage => $"{LanguagePrefix}/davvisamegiella";
 
-    public string Of(UpdateId id, string? title) => $"{News}/{Named(title, id.Value)}";
+    public string PathOf(UpdateId id, string? title) => $"{News}/{SlugWithId(title, id.Value)}";
 
-    public string Of(ActivityId id, string? title) => $"{Activities}/{Named(title, id.Value)}";
+    public string PathOf(ActivityId id, string? title) => $"{Activities}/{SlugWithId(title, id.Value)}";
 
     /// <param name="id">The offering.</param>
     /// <param name="centre">The name of its centre, which stands in the path instead of the title: it must not tell others what somebody needs.</param>
-    public string Of(OfferingId id, string? centre) => $"{Offerings}/{Named(centre, id.Value)}";
+    public string PathOf(OfferingId id, string? centre) => $"{Offerings}/{SlugWithId(centre, id.Value)}";
 
-    public string Of(ConsultationId id, string? title) => $"{Responses}/{Named(title, id.Value)}";
+    public string PathOf(ConsultationId id, string? title) => $"{Responses}/{SlugWithId(title, id.Value)}";
 
     /// <summary>The page of an announcement's source.</summary>
-    public string Of(Announced source) =>
-        source.Activity is { } activity ? Of(activity, title: null) : Of(source.Consultation!.Value, title: null);
+    public string PathOf(Announced source) =>
+        source.Activity is { } activity ? PathOf(activity, title: null) : PathOf(source.Consultation!.Value, title: null);
 
-    public string Of(OrganisationId id) => $"{Centres}/{id}";
+    public string PathOf(OrganisationId id) => $"{Centres}/{id}";
 
     /// <summary>The page of a member organisation.</summary>
-    public string OfMember(OrganisationId id) => $"{Prefix}/organisasjoner/{id}";
+    public string PathOfMember(OrganisationId id) => $"{LanguagePrefix}/organisasjoner/{id}";
 
-    public string Of(NetworkId id) => $"{Networks}/{id}";
+    public string PathOf(NetworkId id) => $"{Networks}/{id}";
 
-    public string Of(PageId id) => $"{Prefix}{id.Path}";
+    public string PathOf(PageId id) => $"{LanguagePrefix}{id.Path}";
 
     /// <summary>Returns the path of the same page in a language.</summary>
     /// <param name="words">The texts of that language.</param>
     /// <param name="path">The path in any language.</param>
-    public static string In(SiteWords words, string path)
+    public static string PathInLanguage(SiteWords words, string path)
     {
-        var bare = Site.Split(path).Path;
-        return bare == "/" ? new SiteLinks(words.Prefix).Front : words.Prefix + bare;
+        var bare = Site.SplitLanguagePrefix(path).Path;
+        return bare == "/" ? new SiteLinks(words.Prefix).FrontPagePath : words.Prefix + bare;
     }
 
     /// <summary>Keeps the reader's language in an address that staff typed, if it is that of a list or of one of its pages.</summary>
-    public string Localised(string address)
+    public string WithLanguagePrefix(string address)
     {
         string[] lists =
         [
@@ -101,20 +101,20 @@ public sealed record SiteLinks(string Prefix)
             Responses,
             About,
             Contact,
-            $"{Prefix}/sider",
+            $"{LanguagePrefix}/sider",
         ];
-        var path = $"{Prefix}{address.Split('?', '#')[0]}/";
-        return lists.Any(it => path.StartsWith($"{it}/", StringComparison.Ordinal)) ? Prefix + address : address;
+        var path = $"{LanguagePrefix}{address.Split('?', '#')[0]}/";
+        return lists.Any(it => path.StartsWith($"{it}/", StringComparison.Ordinal)) ? LanguagePrefix + address : address;
     }
 
     /// <summary>The query string for feeds and calendars, which are in Norwegian without one.</summary>
-    public string LanguageQuery => Prefix == SiteWords.English.Prefix ? "?lang=en" : "";
+    public string LanguageQueryString => LanguagePrefix == SiteWords.English.Prefix ? "?lang=en" : "";
 
     /// <summary>Returns the path of a feed's RSS document.</summary>
-    public string FeedOf(FeedId feed) => $"/feeds/{feed}.rss{LanguageQuery}";
+    public string FeedPathOf(FeedId feed) => $"/feeds/{feed}.rss{LanguageQueryString}";
 
     /// <summary>Returns the id at the end of a path segment; null if there is none.</summary>
-    public static TId? IdIn<TId>(string part, string prefix)
+    public static TId? ExtractId<TId>(string part, string prefix)
         where TId : struct, IId<TId>
     {
         var at = part.LastIndexOf($"{prefix}-", StringComparison.Ordinal);
@@ -122,7 +122,7 @@ public sealed record SiteLinks(string Prefix)
     }
 
     /// <summary>Converts a title to a URL slug: lower-case letters, digits and hyphens, truncated between words.</summary>
-    public static string Slug(string title)
+    public static string Slugify(string title)
     {
         StringBuilder slug = new(LongestTitle + 10);
         foreach (
@@ -159,6 +159,6 @@ public sealed record SiteLinks(string Prefix)
         return whole.Length <= LongestTitle + 20 ? whole : whole[..LongestTitle];
     }
 
-    private static string Named(string? title, string id) =>
-        title is null || Slug(title) is not { Length: > 0 } slug ? id : $"{slug}-{id}";
+    private static string SlugWithId(string? title, string id) =>
+        title is null || Slugify(title) is not { Length: > 0 } slug ? id : $"{slug}-{id}";
 }

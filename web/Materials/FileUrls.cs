@@ -16,14 +16,14 @@ public static class FileUrls
     /// <summary>Returns the path of the newest version.</summary>
     /// <param name="file">Any version.</param>
     /// <param name="desk">The start page of an organisation's desk, for a URL below it; null for the public one.</param>
-    public static string Of(AttachedFile file, string? desk = null)
+    public static string LatestVersionPath(AttachedFile file, string? desk = null)
     {
         var name = Path.GetFileNameWithoutExtension(file.Name);
         var ending = Path.GetExtension(file.Name).ToLowerInvariant();
-        return $"{desk}{Folder}/{file.Address}/{(SiteLinks.Slug(name) is { Length: > 0 } slug ? slug : "fil")}{ending}";
+        return $"{desk}{Folder}/{file.Address}/{(SiteLinks.Slugify(name) is { Length: > 0 } slug ? slug : "fil")}{ending}";
     }
 
     /// <summary>Returns the path of exactly this version.</summary>
-    public static string OfVersion(AttachedFile file, string? desk = null) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Of(file, desk)}?{Version}={file.Number}");
+    public static string ExactVersionPath(AttachedFile file, string? desk = null) =>
+        string.Create(CultureInfo.InvariantCulture, $"{LatestVersionPath(file, desk)}?{Version}={file.Number}");
 }

@@ -11,11 +11,11 @@ namespace NetworkBackend.Web.Materials;
 /// <summary>The model of the list of materials.</summary>
 /// <param name="Query">What was chosen.</param>
 /// <param name="Items">The materials, newest first, with their pictures.</param>
-/// <param name="Older">The URL of the next page, if there is one.</param>
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 public sealed record ShownMaterials(
     PageQuery Query,
     ImmutableArray<(UpdateSummary Update, ShownPicture? Picture)> Items,
-    string? Older
+    string? NextPageUrl
 );
 
 /// <summary>Renders the list of reports, booklets, guides and films, however old they are.</summary>
@@ -23,19 +23,19 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
 {
     private const int PageSize = 20;
 
-    public ImmutableArray<string> Roots => ["ressurser"];
+    public ImmutableArray<string> RootSegments => ["ressurser"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
         CancellationToken cancellation
-    ) => path is ["ressurser"] ? List(at, query, cancellation) : null;
+    ) => path is ["ressurser"] ? RenderMaterialList(at, query, cancellation) : null;
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         new[] { new SitemapEntry(at.Links.Materials) }.ToAsyncEnumerable();
 
-    private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderMaterialList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         UpdateFilter filter = new(
             Owner: null,
@@ -72,6 +72,6 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
         var materials = page.Select(material =>
             (material, material.Update.Content.Picture is { } picture ? picturesById.GetValueOrDefault(picture) : null)
         );
-        return await renderer.Render<MaterialsPage>(at, new ShownMaterials(query, [.. materials], older));
+        return await renderer.RenderSitePage<MaterialsPage>(at, new ShownMaterials(query, [.. materials], older));
     }
 }

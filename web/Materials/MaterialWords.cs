@@ -38,7 +38,7 @@ internal static class MaterialWords
         public string AsText => words["finnes som tekst", "finst som tekst", "with a transcript"];
         public string NotAsText => words["finnes ikke som tekst", "finst ikkje som tekst", "without a transcript"];
 
-        public string Of(MaterialKind kind) => kind switch
+        public string LabelOf(MaterialKind kind) => kind switch
         {
             MaterialKind.Report => words["Rapport", "Rapport", "Report"],
             MaterialKind.Booklet => words["Hefte", "Hefte", "Booklet"],
@@ -49,7 +49,7 @@ internal static class MaterialWords
         };
 
         /// <summary>What to know before following a link, e.g. "12 min, med teksting".</summary>
-        public string About(MediaLink link) => string.Join(
+        public string DescribeMediaLink(MediaLink link) => string.Join(
             ", ",
             new[]
             {
@@ -66,17 +66,17 @@ internal static class MaterialWords
     }
 
     /// <summary>The type and size of a file, e.g. "PDF, 2,4 MB".</summary>
-    public static string SizeOf(AttachedFile file, InterfaceWords words) => string.Create(
+    public static string FormatTypeAndSize(AttachedFile file, InterfaceWords words) => string.Create(
         CultureInfo.GetCultureInfo(words["nb-NO", "nb-NO", "en-GB"]),
         $"{FileKind.NameOf(file.MediaType)}, {Math.Max(0.1, file.Length / Megabyte):0.#} MB");
 
     /// <summary>A length as people write it, e.g. 12:30.</summary>
-    public static string Clock(int seconds) => seconds < Minute * Minute
+    public static string FormatDuration(int seconds) => seconds < Minute * Minute
         ? string.Create(CultureInfo.InvariantCulture, $"{seconds / Minute}:{seconds % Minute:00}")
         : string.Create(CultureInfo.InvariantCulture, $"{seconds / Minute / Minute}:{seconds / Minute % Minute:00}:{seconds % Minute:00}");
 
     /// <summary>Reads a length such as 12:30, 1:02:30 or 12 (minutes); null if it is none.</summary>
-    public static int? Seconds(string text)
+    public static int? ParseDuration(string text)
     {
         List<int> numbers = [];
         foreach (var part in text.Split(' ', 2)[0].Split(':', '.'))

@@ -1,3 +1,4 @@
+using NetworkBackend.Selections;
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
@@ -12,23 +13,23 @@ namespace NetworkBackend.Web.Networks;
 
 /// <summary>The model of a network's page.</summary>
 /// <param name="Members">Its members, coordinators first. After its last day, all that ever took part.</param>
-/// <param name="Items">Its newest items.</param>
+/// <param name="NewestItems">Its newest items.</param>
 /// <param name="Responses">Its joint responses, newest first.</param>
-/// <param name="Recorded">The others that take part, according to a coordinator.</param>
-/// <param name="Past">Its newest activities that are over. After its last day, all of them.</param>
-/// <param name="Report">Its figures; null while it is open.</param>
+/// <param name="RecordedParticipants">The others that take part, according to a coordinator.</param>
+/// <param name="PastActivities">Its newest activities that are over. After its last day, all of them.</param>
+/// <param name="FinalFigures">Its figures; null while it is open.</param>
 public sealed record ShownNetwork(
     NetworkView Network,
     ImmutableArray<Participant> Members,
-    SharedItems Items,
+    NewestPublicItems NewestItems,
     ImmutableArray<SubmittedResponse> Responses,
-    ImmutableArray<Participant> Recorded,
-    ImmutableArray<ActivityView> Past,
-    NetworkFigures? Report
+    ImmutableArray<Participant> RecordedParticipants,
+    ImmutableArray<ActivityView> PastActivities,
+    NetworkFigures? FinalFigures
 );
 
 /// <summary>The model of a member organisation's page, with its active memberships.</summary>
-public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipView> Memberships, SharedItems Items);
+public sealed record ShownMember(MemberView Member, ImmutableArray<MembershipView> Memberships, NewestPublicItems NewestItems);
 
 /// <summary>Renders the pages of networks.</summary>
 internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -40,9 +41,9 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
 
     public static SiteMenuEntry Menu { get; } = new(5, it => it.Networks, it => it.Networks);
 
-    public ImmutableArray<string> Roots => ["nettverk", "organisasjoner"];
+    public ImmutableArray<string> RootSegments => ["nettverk", "organisasjoner"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -50,9 +51,9 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     ) =>
         path switch
         {
-            ["nettverk"] => All(at),
-            ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => One(at, id, cancellation),
-            ["organisasjoner", var member] when OrganisationId.TryFrom(member, out var id) => Member(
+            ["nettverk"] => RenderNetworkList(at),
+            ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => RenderNetwork(at, id, cancellation),
+            ["organisasjoner", var member] when OrganisationId.TryFrom(member, out var id) => RenderMember(
                 at,
                 id,
                 cancellation
@@ -60,17 +61,17 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
             _ => null,
         };
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         at
-            .Networks.Select(it => at.Links.Of(it.Id))
-            .Concat(at.Partners.Where(it => !at.IsExample(it.Id)).Select(it => at.PageOf(it.Id)))
+            .Networks.Select(it => at.Links.PathOf(it.Id))
+            .Concat(at.MemberOrganisations.Where(it => !at.IsExampleCentre(it.Id)).Select(it => at.PagePathOf(it.Id)))
             .Prepend(at.Links.Networks)
             .Select(it => new SitemapEntry(it))
             .ToAsyncEnumerable();
 
-    private async Task<Outcome<SitePage>> All(SiteContext at) => await renderer.Render<NetworksPage>(at, at.Networks);
+    private async Task<Outcome<SitePage>> RenderNetworkList(SiteContext at) => await renderer.RenderSitePage<NetworksPage>(at, at.Networks);
 
-    private async Task<Outcome<SitePage>> One(SiteContext at, NetworkId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderNetwork(SiteContext at, NetworkId id, CancellationToken cancellation)
     {
         var network = await grains.Network(id).Get(cancellation);
         if (!network.Succeeded)
@@ -79,18 +80,18 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var isClosed = network.Value.IsClosed;
-        var participants = await AllPages.Read<Participant>(
+        var participants = await AllPages.ReadAll<Participant>(
             (last, limit) => grains.NetworkQueries.Participants(id, last?.Organisation.Value, limit, cancellation)
         );
         var members = participants
             .Where(it => isClosed || TakesPart(it))
             .OrderBy(it => it.Role != MembershipView.Coordinator)
-            .ThenBy(it => it.Name, NorwegianOrder.Names);
-        var items = await SharedItems.Of(FeedId.OfNetwork(id), grains, at, cancellation);
-        var responses = await AllPages.Read<SubmittedResponse>(
+            .ThenBy(it => it.Name, NorwegianOrder.NameComparer);
+        var items = await NewestPublicItems.Load(FeedId.OfNetwork(id), grains, at, cancellation);
+        var responses = await AllPages.ReadAll<SubmittedResponse>(
             (last, limit) =>
                 grains.ConsultationQueries.Submitted(
-                    new() { Networks = [id] },
+                    new Selection() { Networks = [id] },
                     last is null ? null : new(last.Submitted, last.Consultation),
                     limit,
                     cancellation
@@ -100,10 +101,10 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         var others = recorded
             .Where(it => isClosed || IsOpen(it))
             .ExceptBy(members.Select(it => it.Organisation), it => it.Organisation)
-            .OrderBy(it => it.Name, NorwegianOrder.Names);
-        var past = await Past(network.Value, at.Now, cancellation);
+            .OrderBy(it => it.Name, NorwegianOrder.NameComparer);
+        var past = await LoadPastActivities(network.Value, at.Now, cancellation);
         var report = isClosed ? await grains.NetworkQueries.Figures(id, cancellation) : null;
-        return await renderer.Render<NetworkPage>(
+        return await renderer.RenderSitePage<NetworkPage>(
             at,
             new ShownNetwork(network.Value, [.. members], items, responses, [.. others], past, report)
         );
@@ -114,14 +115,14 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>All listed activities of a network, latest first.</summary>
-    public static Task<ImmutableArray<ActivityView>> ActivitiesOf(
+    public static Task<ImmutableArray<ActivityView>> LoadListedActivities(
         IGrainFactory grains,
         NetworkId id,
         CancellationToken cancellation
     )
     {
         ActivityFilter filter = new(Centre: null, id, Kind: null, State: null, From: null, To: null);
-        return AllPages.Read<ActivityView>(
+        return AllPages.ReadAll<ActivityView>(
             (last, limit) =>
                 grains.ActivityQueries.List(
                     Caller.Public,
@@ -133,7 +134,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         );
     }
 
-    private async Task<ImmutableArray<ActivityView>> Past(
+    private async Task<ImmutableArray<ActivityView>> LoadPastActivities(
         NetworkView network,
         DateTimeOffset now,
         CancellationToken cancellation
@@ -141,7 +142,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
     {
         if (network.IsClosed)
         {
-            var all = await ActivitiesOf(grains, network.Id, cancellation);
+            var all = await LoadListedActivities(grains, network.Id, cancellation);
             return [.. all.Where(it => it.IsOver(now))];
         }
 
@@ -150,7 +151,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
         return [.. begun.Where(it => it.IsOver(now)).Take(PastShown)];
     }
 
-    private async Task<Outcome<SitePage>> Member(SiteContext at, OrganisationId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderMember(SiteContext at, OrganisationId id, CancellationToken cancellation)
     {
         var member = await grains.Member(id).Get(cancellation);
         if (!member.Succeeded)
@@ -160,7 +161,7 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
 
         var memberships = await grains.NetworkQueries.MembershipsOf(id, cancellation);
         var active = memberships.RemoveAll(it => it.State != MembershipState.Active);
-        var items = await SharedItems.Of(FeedId.OfMember(id), grains, at, cancellation);
-        return await renderer.Render<MemberPage>(at, new ShownMember(member.Value, active, items));
+        var items = await NewestPublicItems.Load(FeedId.OfMember(id), grains, at, cancellation);
+        return await renderer.RenderSitePage<MemberPage>(at, new ShownMember(member.Value, active, items));
     }
 }

@@ -19,7 +19,7 @@ internal static class NetworkWords
         public string FormerMembers => words["Hvem var med", "Kven var med", "Who took part"];
         public string AccordingToCoordinator => words[
             "Med ifølge koordinatoren", "Med ifølgje koordinatoren", "Taking part according to the coordinator"];
-        public string OfWhichRecorded(int all, int recorded) => words[
+        public string TotalAndRecorded(int all, int recorded) => words[
             $"{all}, av dem {recorded} ifølge koordinatoren",
             $"{all}, av dei {recorded} ifølgje koordinatoren",
             $"{all}, of which {recorded} according to the coordinator"];
@@ -57,11 +57,11 @@ internal static class NetworkWords
             return network.IsClosed ? $"{sentence} {words.ClosedNetwork}" : sentence;
 
             string Month(string preposition, DateOnly? day) =>
-                day is null ? "" : $" {preposition} {NorwegianDates.MonthAndYear(day.Value.ToDateTime(default), words)}";
+                day is null ? "" : $" {preposition} {NorwegianDates.FormatMonthAndYear(day.Value.ToDateTime(default), words)}";
         }
 
         /// <summary>Returns the display name of a member's role in a network.</summary>
-        public string RoleOf(string member) => member switch
+        public string RoleLabel(string member) => member switch
         {
             "coordinator" => words["koordinator", "koordinator", "coordinator"],
             "member" => words["medlem", "medlem", "member"],

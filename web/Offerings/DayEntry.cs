@@ -7,61 +7,61 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Offerings;
 
 /// <summary>An occurrence in words, for a list by day.</summary>
-/// <param name="Address">The path of its page.</param>
-/// <param name="Language">The language of the title.</param>
-public sealed record DayEntry(string Address, string Title, string Language)
+/// <param name="PagePath">The path of its page.</param>
+/// <param name="TitleLanguage">The language of the title.</param>
+public sealed record DayEntry(string PagePath, string Title, string TitleLanguage)
 {
     /// <summary>When it is, if that is all that is known, e.g. <c>2027-03</c>.</summary>
-    public string? Period { get; init; }
+    public string? ApproximatePeriod { get; init; }
 
     /// <summary>Where to go.</summary>
-    public string? Where { get; init; }
+    public string? LocationText { get; init; }
 
     /// <summary>Why it is cancelled, in doubt or at another time.</summary>
-    public string? Note { get; init; }
+    public string? ChangeReason { get; init; }
 
     /// <summary>How to take part, e.g. "Bare kom".</summary>
-    public string? Say { get; init; }
+    public string? HowToJoin { get; init; }
 
     /// <param name="at">The context.</param>
     /// <param name="here">The centre that the page is about; null for other pages.</param>
     public static DayEntry Of(Occurrence occurrence, SiteContext at, OrganisationId? here = null)
     {
-        var note = at.Words.Why(occurrence);
-        var say = at.Words.Say(occurrence);
+        var note = at.Words.DescribeCause(occurrence);
+        var say = at.Words.DescribeHowToJoin(occurrence);
         if (occurrence.Activity is not { } activity)
         {
             var offering = occurrence.Offering!;
-            var text = offering.Facts.Texts.FirstOrDefault(it => it.Language == at.TextLanguage)
-                ?? offering.TextIn(at.Words);
-            var place = occurrence.Place.IsElsewhere ? AwayFromCentre(occurrence.Place) : offering.WhereIn(at, here);
-            return new(at.AddressOf(offering), text.Title, text.Language)
+            var text = offering.Facts.Texts.FirstOrDefault(it => it.Language == at.RequestedTextLanguage)
+                ?? offering.TextInLanguage(at.Words);
+            var place = occurrence.Place.IsElsewhere ? VenueOutsideCentre(occurrence.Place) : offering.DescribeLocation(at, here);
+            return new(at.OfferingPathOf(offering), text.Title, text.Language)
             {
-                Where = place,
-                Note = note,
-                Say = say,
+                LocationText = place,
+                ChangeReason = note,
+                HowToJoin = say,
             };
         }
 
-        var where = InOneLine(
-            activity.Format == ActivityFormat.Digital ? at.Words.WhereYouAre : TakingPart.PlaceOf(activity, at, here),
+        var where = JoinNonEmpty(
+            activity.Format == ActivityFormat.Digital ? at.Words.WhereYouAre : ParticipationWords.DescribePlace(activity, at, here),
             activity.Format == ActivityFormat.Hybrid ? at.Words.AlsoOnline : null,
             occurrence is { Precision: not TimePrecision.Rough, LastsDays: true }
-                ? $"{at.Words.Until} {NorwegianDates.Day(occurrence.LastMoment, at.Words, at.Now)}"
+                ? $"{at.Words.Until} {NorwegianDates.FormatDate(occurrence.LastMoment, at.Words, at.Now)}"
                 : null
         );
-        return new(at.Links.Of(activity.Id, activity.Profile.Title), activity.Profile.Title, activity.Profile.Language)
+        return new(at.Links.PathOf(activity.Id, activity.Profile.Title), activity.Profile.Title, activity.Profile.Language)
         {
-            Period = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",
-            Where = where,
-            Note = note,
-            Say = say,
+            ApproximatePeriod = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",
+            LocationText = where,
+            ChangeReason = note,
+            HowToJoin = say,
         };
     }
 
     /// <summary>With the name of its centre instead, people would go there.</summary>
-    private static string? AwayFromCentre(OccurrencePlace place) =>
-        InOneLine(
+    private static string? VenueOutsideCentre(OccurrencePlace place) =>
+        JoinNonEmpty(
             place.Venue,
             place.Address,
             place.Town is { } town && place.Address?.Contains(town, StringComparison.OrdinalIgnoreCase) == true
@@ -69,6 +69,6 @@ public sealed record DayEntry(string Address, string Title, string Language)
                 : place.Town
         );
 
-    private static string? InOneLine(params string?[] parts) =>
+    private static string? JoinNonEmpty(params string?[] parts) =>
         string.Join(", ", parts.Where(it => !string.IsNullOrEmpty(it))) is { Length: > 0 } line ? line : null;
 }

@@ -16,52 +16,52 @@ internal static class OccurrenceWords
         public DateTimeOffset LastMoment => occurrence.Ends.AddTicks(-1);
 
         /// <summary>True for an activity that ends on a later day. A date of an offering that passes midnight is one evening.</summary>
-        public bool LastsDays => occurrence.Activity is not null && DateOnly.FromDateTime(NorwegianDates.Local(occurrence.LastMoment)) > occurrence.Day;
+        public bool LastsDays => occurrence.Activity is not null && DateOnly.FromDateTime(NorwegianDates.ToLocal(occurrence.LastMoment)) > occurrence.Day;
     }
 
     extension(SiteWords words)
     {
         /// <summary>How to take part, e.g. "Bare kom", unless the state is more important. Null if there is nothing to say.</summary>
-        public string? Say(Occurrence occurrence) => occurrence switch
+        public string? DescribeHowToJoin(Occurrence occurrence) => occurrence switch
         {
-            { Cause: OccurrenceCause.Postponed } => words.Of(ActivityState.Postponed),
-            { State: OccurrenceState.Cancelled } => words.Of(ActivityState.Cancelled),
+            { Cause: OccurrenceCause.Postponed } => words.DisplayName(ActivityState.Postponed),
+            { State: OccurrenceState.Cancelled } => words.DisplayName(ActivityState.Cancelled),
             { State: OccurrenceState.RingFirst } => words.RingBefore,
-            { Way: WayToJoin.SignUp, Activity: { } activity } when words.SeatsLeft(activity) is { } left => $"{words.SignUpHere}, {left}",
-            { Activity.State: ActivityState.Held or ActivityState.Reported } => words.Of(ActivityState.Held),
-            _ => words.Of(occurrence.Way),
+            { Way: WayToJoin.SignUp, Activity: { } activity } when words.SeatsLeftText(activity) is { } left => $"{words.SignUpHere}, {left}",
+            { Activity.State: ActivityState.Held or ActivityState.Reported } => words.DisplayName(ActivityState.Held),
+            _ => words.LabelOf(occurrence.Way),
         };
 
         /// <summary>
         /// What to know before opening an activity's page: the state of its next day, or else the later days in doubt.
         /// Null if all are on.
         /// </summary>
-        public string? WarningOf(IEnumerable<Occurrence> days, DateTimeOffset now)
+        public string? UpcomingDaysWarning(IEnumerable<Occurrence> days, DateTimeOffset now)
         {
             var remaining = days.Where(it => it.MattersAt(now)).ToArray();
             if (remaining is [{ State: not OccurrenceState.On } next, ..])
             {
-                return words.Say(next);
+                return words.DescribeHowToJoin(next);
             }
 
             var inDoubt = remaining.Where(it => it.State == OccurrenceState.RingFirst);
-            var dates = inDoubt.Select(it => NorwegianDates.Day(it.Starts, words, now)).ToArray();
-            return dates.Length == 0 ? null : $"{words.RingBefore}: {words.InARow([.. dates])}";
+            var dates = inDoubt.Select(it => NorwegianDates.FormatDate(it.Starts, words, now)).ToArray();
+            return dates.Length == 0 ? null : $"{words.RingBefore}: {words.JoinWithAnd([.. dates])}";
         }
 
-        public string? Of(WayToJoin way) => way switch
+        public string? LabelOf(WayToJoin way) => way switch
         {
-            WayToJoin.WalkIn => words.JustCome,
+            WayToJoin.WalkIn => words.DropInLabel,
             WayToJoin.Call => words["Bare ring", "Berre ring", "Just ring"],
             WayToJoin.ContactFirst => words.RingBefore,
             WayToJoin.SignUp => words.SignUpHere,
-            WayToJoin.WaitingList => words.Of(ActivityState.Full),
+            WayToJoin.WaitingList => words.DisplayName(ActivityState.Full),
             WayToJoin.Referral => words["Du trenger henvisning", "Du treng tilvising", "You need a referral"],
             _ => null,
         };
 
         /// <summary>Why it is cancelled, in doubt or at another time: its cause, and what staff wrote. Null if there is nothing to say.</summary>
-        public string? Why(Occurrence occurrence)
+        public string? DescribeCause(Occurrence occurrence)
         {
             var cause = occurrence switch
             {
@@ -72,13 +72,13 @@ internal static class OccurrenceWords
                 { Cause: OccurrenceCause.CentreClosed, Reason: { } reason } when reason.StartsWith(words.Closed, StringComparison.OrdinalIgnoreCase) => null,
                 { Cause: OccurrenceCause.CalledOff, State: OccurrenceState.RingFirst } => words[
                     "Dette kan være avlyst.", "Dette kan vere avlyst.", "This may be cancelled."],
-                _ => words.Of(occurrence.Cause),
+                _ => words.LabelOf(occurrence.Cause),
             };
             return cause is not null && occurrence.Reason is not null ? $"{cause} {occurrence.Reason}" : cause ?? occurrence.Reason;
         }
 
         /// <summary>Null for causes that the state says by itself.</summary>
-        private string? Of(OccurrenceCause? cause) => cause switch
+        private string? LabelOf(OccurrenceCause? cause) => cause switch
         {
             OccurrenceCause.CentreClosed => words["Senteret er stengt.", "Senteret er stengt.", "The centre is closed."],
             OccurrenceCause.ShorterHours => words[

@@ -14,32 +14,32 @@ namespace NetworkBackend.Web.Offerings;
 /// <summary>The model of the page with what is on during a week.</summary>
 /// <param name="Query">The parsed query string.</param>
 /// <param name="Days">The days of the week.</param>
-/// <param name="Near">The place that somebody asked for; null without one, or for an unknown one.</param>
+/// <param name="NearPlace">The place that somebody asked for; null without one, or for an unknown one.</param>
 /// <param name="Agenda">What is on, as far as it has room on this page.</param>
-/// <param name="Doors">Where people can go instead, if nothing is on; nearest or open ones first.</param>
+/// <param name="CentresToVisit">Where people can go instead, if nothing is on; nearest or open ones first.</param>
 public sealed record ShownWeek(
     PageQuery Query,
     AgendaSelection Days,
-    DoorsFromPlace? Near,
+    DoorsFromPlace? NearPlace,
     AgendaPage Agenda,
-    ImmutableArray<Door> Doors
+    ImmutableArray<Door> CentresToVisit
 )
 {
-    /// <summary>The houses that are open on its days without a programme.</summary>
-    public ImmutableArray<OpenHouse> OpenHouses { get; init; } = [];
+    /// <summary>The centres that are open on its days without a programme.</summary>
+    public ImmutableArray<OpenHouse> CentresOpenWithoutProgramme { get; init; } = [];
 }
 
 /// <summary>The model of an offering's page.</summary>
-/// <param name="Language">The language that somebody chose; null for that of the page.</param>
-/// <param name="Dates">Its next dates, also those that were cancelled.</param>
-/// <param name="WithSeats">Its dates for which people sign up.</param>
-/// <param name="Door">The door of its centre.</param>
+/// <param name="ChosenLanguage">The language that somebody chose; null for that of the page.</param>
+/// <param name="NextOccurrences">Its next dates, also those that were cancelled.</param>
+/// <param name="DatesWithSignUp">Its dates for which people sign up.</param>
+/// <param name="CentreStatus">The door of its centre.</param>
 public sealed record ShownOffering(
     OfferingView Offering,
-    string? Language,
-    ImmutableArray<Occurrence> Dates,
-    ImmutableArray<Occurrence> WithSeats,
-    Door? Door
+    string? ChosenLanguage,
+    ImmutableArray<Occurrence> NextOccurrences,
+    ImmutableArray<Occurrence> DatesWithSignUp,
+    Door? CentreStatus
 );
 
 /// <summary>Renders what is on every week.</summary>
@@ -53,9 +53,9 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
 
     public static SiteMenuEntry Menu { get; } = new(2, it => it.Offerings, it => it.WhatIsOn);
 
-    public ImmutableArray<string> Roots => ["tilbud"];
+    public ImmutableArray<string> RootSegments => ["tilbud"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -63,8 +63,8 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     ) =>
         path switch
         {
-            ["tilbud"] => Week(at, query, cancellation),
-            ["tilbud", var offering] when SiteLinks.IdIn<OfferingId>(offering, "off") is { } id => One(
+            ["tilbud"] => RenderWeek(at, query, cancellation),
+            ["tilbud", var offering] when SiteLinks.ExtractId<OfferingId>(offering, "off") is { } id => RenderOffering(
                 at,
                 id,
                 query,
@@ -73,18 +73,18 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             _ => null,
         };
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
-            .All<OfferingView>(
+            .ReadAll<OfferingView>(
                 (last, most) => grains.OfferingQueries.List(Caller.Public, null, last?.Id.Value, most, cancellation),
-                it => new(at.AddressOf(it), it.Changed)
+                it => new(at.OfferingPathOf(it), it.Changed)
             )
-            .Prepend(new(at.Links.Offerings));
+            .Prepend(new SitemapEntry(at.Links.Offerings));
 
-    private async Task<Outcome<SitePage>> Week(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderWeek(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var near = query.Place is { } place ? await grains.DoorQueries.Near(place, at.Now, cancellation) : null;
-        if (await grains.HelpInstead(at, query.Place, near, cancellation) is { } help)
+        if (await grains.RedirectIfSeekingHelp(at, query.Place, near, cancellation) is { } help)
         {
             return help;
         }
@@ -106,13 +106,13 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             );
         var doors = isAnythingOn
             ? []
-            : DoorsOnPages.Nearest(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
+            : OpenCentresOnPages.NearestToVisit(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
         ShownWeek week = new(query, days, near, agenda, doors);
-        week = week with { OpenHouses = await OpenHouses(week, at.Now, cancellation) };
-        return (await renderer.Render<WeekPage>(at, week)).RightUntilChange(doors.AsSpan());
+        week = week with { CentresOpenWithoutProgramme = await LoadCentresOpenWithoutProgramme(week, at.Now, cancellation) };
+        return (await renderer.RenderSitePage<WeekPage>(at, week)).ValidUntilStatusChanges(doors.AsSpan());
     }
 
-    private async Task<ImmutableArray<OpenHouse>> OpenHouses(
+    private async Task<ImmutableArray<OpenHouse>> LoadCentresOpenWithoutProgramme(
         ShownWeek week,
         DateTimeOffset now,
         CancellationToken cancellation
@@ -134,14 +134,14 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var centres = week.Days.Centres;
         if (centres.IsEmpty)
         {
-            var near = week.Near?.Doors.Where(it => it.Distance <= PlaceLocator.Reach);
+            var near = week.NearPlace?.Doors.Where(it => it.Distance <= PlaceLocator.Reach);
             centres = [.. (near ?? await grains.DoorQueries.Now(now, cancellation)).Select(it => it.Centre)];
         }
 
         return centres.IsEmpty ? [] : await grains.DoorQueries.OpenOn(empty, centres, DoorsShown, now, cancellation);
     }
 
-    private async Task<Outcome<SitePage>> One(
+    private async Task<Outcome<SitePage>> RenderOffering(
         SiteContext at,
         OfferingId id,
         PageQuery query,
@@ -166,7 +166,7 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             DatesShown,
             cancellation
         );
-        var dates = NextDates(coming with { Part = AgendaPart.Offerings }, cancellation);
+        var dates = LoadNextDates(coming with { Part = AgendaPart.Offerings }, cancellation);
         var doors = await grains.DoorQueries.Some([offering.Value.Owner], at.Now, cancellation);
         ShownOffering shown = new(
             offering.Value,
@@ -175,11 +175,11 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
             (await withSeats).Items,
             doors.FirstOrDefault()
         );
-        return (await renderer.Render<OfferingPage>(at, shown)).RightUntilChange(doors.AsSpan());
+        return (await renderer.RenderSitePage<OfferingPage>(at, shown)).ValidUntilStatusChanges(doors.AsSpan());
     }
 
     /// <summary>If all of them are cancelled, the date on which it begins again follows.</summary>
-    private async Task<ImmutableArray<Occurrence>> NextDates(AgendaSelection selection, CancellationToken cancellation)
+    private async Task<ImmutableArray<Occurrence>> LoadNextDates(AgendaSelection selection, CancellationToken cancellation)
     {
         var page = await grains.AgendaQueries.Read(selection, null, DatesShown, cancellation);
         if (page.Next is null || page.Items.Any(it => !it.IsCancelled))

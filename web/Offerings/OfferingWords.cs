@@ -46,7 +46,7 @@ internal static class OfferingWords
         public string OnlineOrByTelephone => words["på nett eller telefon", "på nett eller telefon", "online or by phone"];
         public string FromWhereverYouAre => words["På nett og telefon", "På nett og telefon", "Online and by phone"];
         public string AnyTime => words["Når det passer for deg", "Når det passar for deg", "When it suits you"];
-        public string Week(int number) => string.Create(CultureInfo.InvariantCulture, $"{words["Uke", "Veke", "Week"]} {number}");
+        public string WeekLabel(int number) => string.Create(CultureInfo.InvariantCulture, $"{words["Uke", "Veke", "Week"]} {number}");
 
         public string NeutralTitle => words[
             "Der står det ikke hva det heter, så andre kan se kalenderen din.",
@@ -91,36 +91,36 @@ internal static class OfferingWords
             { State: OfferingState.Paused } => words.TakesABreak,
             { IsHouseDeclined: true } => words.RingBefore,
             _ when offering.IsUncheckedFor(OfferingView.DaysUntilDoubt, today) => words.RingBefore,
-            _ => words.Of(offering.Way) ?? words.RingBefore,
+            _ => words.LabelOf(offering.Way) ?? words.RingBefore,
         };
 
         /// <summary>Says whom something is for, e.g. "For pårørende og unge"; null if it is for everybody.</summary>
-        public string? ForPeople(ImmutableArray<ForWhom> people) =>
-            people.IsEmpty ? null : $"For {words.InARow([.. people.Select(it => words.Of(it).ToLowerInvariant())])}";
+        public string? DescribeAudience(ImmutableArray<ForWhom> people) =>
+            people.IsEmpty ? null : $"For {words.JoinWithAnd([.. people.Select(it => words.LabelOf(it).ToLowerInvariant())])}";
 
-        /// <summary>Says what something costs, without a full stop; null if staff have not said.</summary>
-        public string? Costs(string? price) => price is null ? null : $"{words.Price}: {price.TrimEnd('.')}";
+        /// <summary>Says what something costs, without a full stop; null if staff have given no price.</summary>
+        public string? DescribePrice(string? price) => price is null ? null : $"{words.Price}: {price.TrimEnd('.')}";
 
         /// <summary>Says when something returns, e.g. "Hver mandag kl. 18–20" or "Første tirsdag i måneden kl. 12–14".</summary>
-        public string Rhythm(WeeklyTime time)
+        public string DescribeRecurrence(WeeklyTime time)
         {
             ImmutableArray<int> days = [.. time.Days.Select(it => week.IndexOf(it)).Distinct().Order()];
-            string[] names = [.. days.Select(it => words.Of(week[it]))];
+            string[] names = [.. days.Select(it => words.NameOfWeekday(week[it]))];
             var isRange = days.Length > 2 && days[^1] - days[0] == days.Length - 1;
-            var listed = isRange ? $"{names[0]} {words["til", "til", "to"]} {names[^1]}" : words.InARow(names);
+            var listed = isRange ? $"{names[0]} {words["til", "til", "to"]} {names[^1]}" : words.JoinWithAnd(names);
             var rhythm = time switch
             {
-                { OfMonth: { } weekOfMonth } => $"{words.Of(weekOfMonth)} ",
+                { OfMonth: { } weekOfMonth } => $"{words.LabelOf(weekOfMonth)} ",
                 { Every: 2 } => $"{words["annenhver", "annankvar", "every other"]} ",
                 _ when days.Length == 1 => $"{words["hver", "kvar", "every"]} ",
                 _ => "",
             };
-            var clocks = words["kl. ", "kl. ", ""] + NorwegianDates.Clocks(time.Starts, time.Ends, words);
-            return NorwegianDates.Capital($"{rhythm}{listed}{(time.OfMonth is null ? "" : words[" i måneden", " i månaden", " of the month"])} {clocks}");
+            var clocks = words["kl. ", "kl. ", ""] + NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words);
+            return NorwegianDates.Capitalise($"{rhythm}{listed}{(time.OfMonth is null ? "" : words[" i måneden", " i månaden", " of the month"])} {clocks}");
         }
 
         /// <summary>Returns the name of a language that is spoken somewhere, within a sentence.</summary>
-        public string Spoken(string language) => language switch
+        public string SpokenLanguageName(string language) => language switch
         {
             "no" => words["norsk", "norsk", "Norwegian"],
             "en" => words["engelsk", "engelsk", "English"],
@@ -133,17 +133,17 @@ internal static class OfferingWords
             "ti" => words["tigrinja", "tigrinja", "Tigrinya"],
             "uk" => words["ukrainsk", "ukrainsk", "Ukrainian"],
             "nsl" => words["norsk tegnspråk", "norsk teiknspråk", "Norwegian Sign Language"],
-            _ => SiteWords.NameOf(language),
+            _ => SiteWords.NativeLanguageName(language),
         };
 
         /// <summary>Says between which days something returns, e.g. "Fra 11. januar til og med 31. mai"; empty if it already does, and always will.</summary>
-        public string Season(WeeklyTimes times, DateOnly today) => NorwegianDates.Capital(string.Join(" ", new[]
+        public string DescribeSeason(WeeklyTimes times, DateOnly today) => NorwegianDates.Capitalise(string.Join(" ", new[]
         {
-            times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.Days(from, from, words, today)}" : null,
-            times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.Days(until, until, words, today)}" : null,
+            times.From is { } from && from > today ? $"{words["fra", "frå", "from"]} {NorwegianDates.FormatDateRange(from, from, words, today)}" : null,
+            times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {NorwegianDates.FormatDateRange(until, until, words, today)}" : null,
         }.OfType<string>()));
 
-        public string Of(OfferingKind kind) => kind switch
+        public string LabelOf(OfferingKind kind) => kind switch
         {
             OfferingKind.SelfHelpGroup => words["Selvhjelpsgruppe", "Sjølvhjelpsgruppe", "Self-help group"],
             OfferingKind.DropIn => words["Åpent for alle", "Ope for alle", "Open to everyone"],
@@ -156,7 +156,7 @@ internal static class OfferingWords
             _ => words["Kurs", "Kurs", "Course"],
         };
 
-        public string Of(ForWhom whom) => whom switch
+        public string LabelOf(ForWhom whom) => whom switch
         {
             ForWhom.Users => words[
                 "Deg som har det vanskelig selv", "Deg som har det vanskeleg sjølv", "Anyone having a hard time"],
@@ -165,7 +165,7 @@ internal static class OfferingWords
             _ => words["Ansatte", "Tilsette", "Staff"],
         };
 
-        public string Of(Facility facility) => facility switch
+        public string LabelOf(Facility facility) => facility switch
         {
             Facility.StepFree => words["Uten trapper", "Utan trapper", "Step-free"],
             Facility.Toilet => words["Toalett for rullestol", "Toalett for rullestol", "Wheelchair-accessible toilet"],
@@ -173,7 +173,7 @@ internal static class OfferingWords
             _ => words["Stille rom", "Stille rom", "Quiet room"],
         };
 
-        private string Of(WeekOfMonth number) => number switch
+        private string LabelOf(WeekOfMonth number) => number switch
         {
             WeekOfMonth.First => words["første", "første", "first"],
             WeekOfMonth.Second => words["andre", "andre", "second"],

@@ -20,7 +20,7 @@ internal static class SoughtWords
     {
         public string WhatDoYouSeek => words["Hva ser du etter?", "Kva ser du etter?", "What are you looking for?"];
         public string AllOfIt => words["Alt", "Alt", "Everything"];
-        public string Of(Sought sought) => sought switch
+        public string LabelOf(Sought sought) => sought switch
         {
             Sought.JustCome => words["Bare kom", "Berre kom", "Just come"],
             Sought.Groups => words["Grupper", "Grupper", "Groups"],
@@ -29,5 +29,5 @@ internal static class SoughtWords
     }
 
     /// <summary>Reads a name from an address; null for an unknown one.</summary>
-    public static Sought? Read(string? name) => names.Where(it => it.Name == name).Select(it => (Sought?)it.What).FirstOrDefault();
+    public static Sought? Parse(string? name) => names.Where(it => it.Name == name).Select(it => (Sought?)it.What).FirstOrDefault();
 }

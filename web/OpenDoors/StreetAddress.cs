@@ -6,14 +6,14 @@ namespace NetworkBackend.Web.OpenDoors;
 internal static partial class StreetAddress
 {
     /// <summary>The address without its postcode and town. Another post town stays, because it names the district.</summary>
-    public static string Within(string? town, string address)
+    public static string ShortenWithinTown(string? town, string address)
     {
-        var ending = PostTown().Match(address);
+        var ending = TrailingPostTownPattern().Match(address);
         return ending.Success && ending.Groups["town"].Value.Equals(town, StringComparison.OrdinalIgnoreCase)
             ? address[..ending.Index]
             : address;
     }
 
     [GeneratedRegex(@", ?(\d{4} )?(?<town>[^,\d]+)$")]
-    private static partial Regex PostTown();
+    private static partial Regex TrailingPostTownPattern();
 }

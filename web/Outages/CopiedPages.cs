@@ -17,94 +17,94 @@ internal enum CopiedPageKind
 }
 
 /// <summary>
-/// Renders the pages with doors from a <see cref="DoorCopy"/>, without a call to a grain. They have no news, activities, pictures or descriptions, because
+/// Renders the pages with doors from a <see cref="OpeningHoursSnapshot"/>, without a call to a grain. They have no news, activities, pictures or descriptions, because
 /// any of those may have been withdrawn. Thread-safe.
 /// </summary>
 internal sealed class CopiedPages(PageRenderer renderer) : ISingleton
 {
     /// <summary>The kind of page at a path with its language prefix; null if the copy cannot show it.</summary>
-    public static CopiedPageKind? KindOf(DoorCopy copy, string path) =>
-        Site.Split(path).Path switch
+    public static CopiedPageKind? PageKindAtPath(OpeningHoursSnapshot copy, string path) =>
+        Site.SplitLanguagePrefix(path).Path switch
         {
             "/" => CopiedPageKind.Front,
             "/sentre" => CopiedPageKind.Centres,
-            var other => CentreAt(copy, other) is null ? null : CopiedPageKind.Centre,
+            var other => FindCentreByPath(copy, other) is null ? null : CopiedPageKind.Centre,
         };
 
-    /// <summary>Renders a page that has a <see cref="KindOf"/>.</summary>
+    /// <summary>Renders a page that has a <see cref="PageKindAtPath"/>.</summary>
     /// <param name="copy">The data.</param>
     /// <param name="path">The path, with the language prefix.</param>
     /// <param name="query">The parsed query string.</param>
     /// <param name="host">The public scheme and host.</param>
-    public Task<SitePage> Render(DoorCopy copy, string path, PageQuery query, string host, DateTimeOffset now)
+    public Task<SitePage> RenderFromSnapshot(OpeningHoursSnapshot copy, string path, PageQuery query, string host, DateTimeOffset now)
     {
-        var (words, here) = Site.Split(path);
-        var known = copy.Directory;
+        var (words, here) = Site.SplitLanguagePrefix(path);
+        var known = copy.ContextWithNames;
         SiteContext at = new(words, host, here, now)
         {
-            Chosen = query.Chosen,
-            Outage = new(copy.Confirmed, copy.IsOld(now)),
+            FilterQuery = query.Chosen,
+            Outage = new(copy.ConfirmedAt, copy.IsStale(now)),
             IsSandbox = known.IsSandbox,
-            Names = known.Names,
+            OrganisationNames = known.OrganisationNames,
             Centres = known.Centres,
             ClosedCentres = known.ClosedCentres,
             Networks = known.Networks,
         };
-        return KindOf(copy, path) switch
+        return PageKindAtPath(copy, path) switch
         {
-            CopiedPageKind.Front => renderer.Render<FrontPage>(
+            CopiedPageKind.Front => renderer.RenderSitePage<FrontPage>(
                 at,
                 new ShownFront(
-                    DoorsOnPages.Split(copy.Doors(now)).ToVisit,
-                    Soon: [],
-                    First: null,
-                    Others: [],
+                    OpenCentresOnPages.SplitByVisitOrCall(copy.CentreStatusesAt(now)).ToVisit,
+                    Upcoming: [],
+                    LeadStory: null,
+                    OtherStories: [],
                     Consultations: []
                 )
             ),
-            CopiedPageKind.Centres => All(copy, at, query.Place),
-            _ => One(copy, at, CentreAt(copy, here)!),
+            CopiedPageKind.Centres => RenderCentreList(copy, at, query.Place),
+            _ => RenderCentre(copy, at, FindCentreByPath(copy, here)!),
         };
     }
 
-    private static CentreView? CentreAt(DoorCopy copy, string path) =>
+    private static CentreView? FindCentreByPath(OpeningHoursSnapshot copy, string path) =>
         path.Split('/') is ["", "sentre", var centre] && OrganisationId.TryFrom(centre, out var id)
-            ? copy.Centre(id)
+            ? copy.FindCentre(id)
             : null;
 
     /// <summary>The help words cannot be asked, so everybody who may have typed one gets the help numbers first.</summary>
-    private Task<SitePage> All(DoorCopy copy, SiteContext at, string? place)
+    private Task<SitePage> RenderCentreList(OpeningHoursSnapshot copy, SiteContext at, string? place)
     {
-        var near = place is null ? null : copy.Near(place, at.Now);
-        return renderer.Render<CentresPage>(
+        var near = place is null ? null : copy.CentresNear(place, at.Now);
+        return renderer.RenderSitePage<CentresPage>(
             at,
-            new ShownCentres(place, near, near?.Doors ?? copy.Doors(at.Now))
+            new ShownCentres(place, near, near?.Doors ?? copy.CentreStatusesAt(at.Now))
             {
-                HasHelpFirst = DoorsOnPages.MayAskForHelp(place, near),
+                ShowsHelpFirst = OpenCentresOnPages.MightBeSeekingHelp(place, near),
             }
         );
     }
 
-    private Task<SitePage> One(DoorCopy copy, SiteContext at, CentreView centre)
+    private Task<SitePage> RenderCentre(OpeningHoursSnapshot copy, SiteContext at, CentreView centre)
     {
         if (centre.Closing is not null)
         {
-            return renderer.Render<ClosedCentrePage>(
+            return renderer.RenderSitePage<ClosedCentrePage>(
                 at,
-                new ClosedCentre(centre, DoorsOnPages.AnsweringNow(copy.Doors(at.Now)), News: [])
+                new ShownClosedCentre(centre, OpenCentresOnPages.FirstOpenTelephone(copy.CentreStatusesAt(at.Now)), LatestNews: [])
             );
         }
 
         AgendaPage nothing = new(Items: [], Next: null, Place: null, AnyTime: []);
-        return renderer.Render<CentrePage>(
+        return renderer.RenderSitePage<CentrePage>(
             at,
             new ShownCentre(
                 centre with
                 {
                     Profile = centre.Profile with { Summary = null },
                 },
-                copy.Of(centre.Id, at),
-                News: [],
+                copy.StatusAndHoursOf(centre.Id, at),
+                LatestNews: [],
                 nothing,
                 Picture: null,
                 Pages: []

@@ -14,19 +14,19 @@ namespace NetworkBackend.Web.Pages;
 
 /// <summary>The model of a static page.</summary>
 /// <param name="Language">The language of title and body.</param>
-/// <param name="Body">The text, as sanitised HTML.</param>
-/// <param name="Centres">The centres to list on the contact page.</param>
-/// <param name="Network">The national network, on the page about it.</param>
+/// <param name="BodyHtml">The text, as sanitised HTML.</param>
+/// <param name="ContactCentres">The centres to list on the contact page.</param>
+/// <param name="NationalNetwork">The national network, on the page about it.</param>
 /// <param name="Owner">The centre that the page belongs to; null for one of the whole network.</param>
-/// <param name="Others">The network's pages of its own, on the page about it.</param>
-public sealed record ShownText(
+/// <param name="OtherPages">The network's pages of its own, on the page about it.</param>
+public sealed record ShownStaticPage(
     string Title,
     string Language,
-    string Body,
-    ImmutableArray<CentreView> Centres,
-    NetworkView? Network,
+    string BodyHtml,
+    ImmutableArray<CentreView> ContactCentres,
+    NetworkView? NationalNetwork,
     OrganisationId? Owner,
-    ImmutableArray<PageSummary> Others
+    ImmutableArray<PageSummary> OtherPages
 )
 {
     /// <summary>Its files.</summary>
@@ -48,9 +48,9 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
     /// <summary>The page for people who read with difficulty.</summary>
     public const string Easy = "lettlest";
 
-    public ImmutableArray<string> Roots => ["sider", .. PageId.Fixed.Select(it => it.Value)];
+    public ImmutableArray<string> RootSegments => ["sider", .. PageId.Fixed.Select(it => it.Value)];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -58,43 +58,43 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
     ) =>
         path switch
         {
-            [var text] when PageId.TryFrom(text, out var id) && PageId.Fixed.Contains(id) => One(
+            [var text] when PageId.TryFrom(text, out var id) && PageId.Fixed.Contains(id) => RenderStaticPage(
                 at,
                 id,
                 query.Language,
                 cancellation
             ),
-            ["sider", var text] when PageId.TryFrom(text, out var id) => One(at, id, query.Language, cancellation),
+            ["sider", var text] when PageId.TryFrom(text, out var id) => RenderStaticPage(at, id, query.Language, cancellation),
             _ => null,
         };
 
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         SitemapEntry
-            .All<PageView>(
+            .ReadAll<PageView>(
                 (last, most) => grains.PageQueries.List(last?.Id.Value, most, cancellation),
                 it => IsOfClosedCentre(at, it.Centre) ? null : new(it.Id.Path, it.Changed)
             )
             .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable())
-            .DistinctBy(it => it.Address);
+            .DistinctBy(it => it.PagePath);
 
     internal static bool IsOfClosedCentre(SiteContext at, OrganisationId? owner) =>
         at.ClosedCentres.Any(it => it.Id == owner);
 
     /// <summary>Returns the default text of a fixed page; null for others.</summary>
-    internal static (string Title, string Text)? FixedText(PageId id, SiteWords words) =>
+    internal static (string Title, string Text)? DefaultTextOf(PageId id, SiteWords words) =>
         id.Value switch
         {
             About => (words.About, words.AboutText),
             Contact => (words.Contact, words.ContactText),
             Privacy => (words.Privacy, words.PrivacyText),
             Accessibility => (words.Accessibility, words.AccessibilityText),
-            Easy => (EasyText.Title, EasyText.Text),
+            Easy => (EasyToReadText.Title, EasyToReadText.Text),
             Sami => (SamiText.Title, SamiText.Text),
             _ => null,
         };
 
     /// <summary>The language of a page that has only one; null for others.</summary>
-    internal static string? LanguageOf(PageId id) =>
+    internal static string? FixedLanguageOf(PageId id) =>
         id.Value switch
         {
             Sami => "se",
@@ -102,7 +102,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
             _ => null,
         };
 
-    private async Task<Outcome<SitePage>> One(
+    private async Task<Outcome<SitePage>> RenderStaticPage(
         SiteContext at,
         PageId id,
         string? language,
@@ -114,7 +114,7 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
         var text = written.Value is { } page
             ? Languages.Choose(page.Texts, language ?? words.Language, it => it.Language)
             : null;
-        var available = text is null ? FixedText(id, words) : (text.Title, text.Body);
+        var available = text is null ? DefaultTextOf(id, words) : (text.Title, text.Body);
         if (available is not { } content)
         {
             return SiteRefusals.NoSuchPage;
@@ -128,12 +128,12 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
                     PageId.Fixed.Contains(it.Id)
                 )
                 : [];
-        return await renderer.Render<StaticPage>(
+        return await renderer.RenderSitePage<StaticPage>(
             at,
-            new ShownText(
+            new ShownStaticPage(
                 content.Title,
-                LanguageOf(id) ?? text?.Language ?? words.Language,
-                HtmlSanitizer.RenderMarkdown(content.Text.Replace("](/", $"]({at.Host}/", StringComparison.Ordinal)),
+                FixedLanguageOf(id) ?? text?.Language ?? words.Language,
+                HtmlSanitizer.RenderMarkdown(content.Text.Replace("](/", $"]({at.PublicOrigin}/", StringComparison.Ordinal)),
                 [.. centres.OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, StringComparer.Ordinal)],
                 network,
                 written.Value?.Centre,

@@ -6,12 +6,12 @@ namespace NetworkBackend.Web.Pictures;
 /// <summary>Names writers and photographers. A label that staff wrote themselves, such as "Tegning:" or "Av", is kept.</summary>
 public static partial class CreditWords
 {
-    public static string CreditOf(this SiteWords words, string credit) => Labelled(words["Foto", "Foto", "Photo"], credit);
+    public static string PhotoCreditOf(this SiteWords words, string credit) => AddLabelIfMissing(words["Foto", "Foto", "Photo"], credit);
 
-    public static string BylineOf(this SiteWords words, string writer) => Labelled(words["Tekst", "Tekst", "Text"], writer);
+    public static string BylineOf(this SiteWords words, string writer) => AddLabelIfMissing(words["Tekst", "Tekst", "Text"], writer);
 
-    private static string Labelled(string label, string name) => OwnLabel().IsMatch(name) ? name : $"{label}: {name}";
+    private static string AddLabelIfMissing(string label, string name) => ExistingLabel().IsMatch(name) ? name : $"{label}: {name}";
 
     [GeneratedRegex(@":(?!//)|^©|^(av|by|foto|fotograf|photo|tekst|text|skrevet|skrive|written) ", RegexOptions.IgnoreCase)]
-    private static partial Regex OwnLabel();
+    private static partial Regex ExistingLabel();
 }

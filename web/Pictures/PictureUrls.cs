@@ -17,21 +17,21 @@ public static class PictureUrls
     private const string Public = "/pictures";
 
     /// <summary>Returns the path of a picture in the default width.</summary>
-    public static string Of(PictureId picture) => $"{Public}/{picture}-{Usual}.jpg";
+    public static string PathOf(PictureId picture) => $"{Public}/{picture}-{Usual}.jpg";
 
     /// <summary>Returns the path of the smallest size that is at least <paramref name="width"/> pixels wide, else of the largest.</summary>
     /// <param name="width">The width in pixels.</param>
     /// <param name="desk">The start page of an organisation's desk, for a URL below it; null for the public one.</param>
-    public static string Of(ShownPicture picture, int width = Usual, string? desk = null) =>
+    public static string PathOf(ShownPicture picture, int width = Usual, string? desk = null) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"{(desk is null ? Public : new DeskLinks(desk).Pictures)}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg"
         );
 
     /// <summary>Returns the HTML attribute <c>srcset</c> with the sizes up to a width, and at least one.</summary>
-    public static string Sizes(ShownPicture picture, string? desk = null, int widest = int.MaxValue)
+    public static string SrcSetOf(ShownPicture picture, string? desk = null, int widest = int.MaxValue)
     {
         var widths = picture.Widths.Where((width, index) => index == 0 || width <= widest);
-        return string.Join(", ", widths.Select(it => FormattableString.Invariant($"{Of(picture, it, desk)} {it}w")));
+        return string.Join(", ", widths.Select(it => FormattableString.Invariant($"{PathOf(picture, it, desk)} {it}w")));
     }
 }

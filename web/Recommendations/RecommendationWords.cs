@@ -22,14 +22,14 @@ internal static class RecommendationWords
         public string Erased => words["Teksten er slettet.", "Teksten er sletta.", "The text has been erased."];
         public string TheService => words["tjenesten", "tenesta", "the service"];
 
-        public string Of(ServiceAnswer answer) => answer switch
+        public string LabelOf(ServiceAnswer answer) => answer switch
         {
             ServiceAnswer.WillDo => words["Vil gjøre det", "Vil gjere det", "Will do it"],
             ServiceAnswer.Partly => words["Vil gjøre noe av det", "Vil gjere noko av det", "Will do some of it"],
             _ => words["Vil ikke gjøre det", "Vil ikkje gjere det", "Will not do it"],
         };
 
-        public string Of(RecommendationStep step) => step switch
+        public string LabelOf(RecommendationStep step) => step switch
         {
             RecommendationStep.Written => words["Anbefalt", "Tilrådd", "Recommended"],
             RecommendationStep.Answered => words["Svart", "Svara", "Answered"],

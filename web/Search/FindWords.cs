@@ -23,7 +23,7 @@ internal static class FindWords
             "Try fewer or other words, or go to:"];
         public string MoreResults => words["Flere treff", "Fleire treff", "More results"];
 
-        public string Of(ThingKind kind) => kind switch
+        public string LabelOf(ThingKind kind) => kind switch
         {
             ThingKind.Update => words["Nyhet", "Nyheit", "News"],
             ThingKind.Centre => words["Senter", "Senter", "Centre"],

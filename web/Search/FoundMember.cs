@@ -7,26 +7,26 @@ using NetworkBackend.Web.Networks;
 namespace NetworkBackend.Web.Search;
 
 /// <summary>A member organisation that somebody searched for, with its newest items. Their texts need not name it.</summary>
-public sealed record FoundMember(OrganisationId Id, SharedItems Items)
+public sealed record FoundMember(OrganisationId Id, NewestPublicItems NewestItems)
 {
     /// <summary>A word that fits more names, such as "kommune", names nobody.</summary>
     private const int MaxResults = 2;
 
-    internal static async Task<ImmutableArray<FoundMember>> Named(
+    internal static async Task<ImmutableArray<FoundMember>> FindByName(
         string words,
         IGrainFactory grains,
         SiteContext at,
         CancellationToken cancellation
     )
     {
-        var beginning = $"{SiteLinks.Slug(words)}-";
+        var beginning = $"{SiteLinks.Slugify(words)}-";
         var named = at
-            .Partners.Where(it => $"{SiteLinks.Slug(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal))
+            .MemberOrganisations.Where(it => $"{SiteLinks.Slugify(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal))
             .ToArray();
         List<FoundMember> found = [];
         foreach (var (id, _) in named.Length <= MaxResults ? named : [])
         {
-            found.Add(new(id, await SharedItems.Of(FeedId.OfMember(id), grains, at, cancellation)));
+            found.Add(new FoundMember(id, await NewestPublicItems.Load(FeedId.OfMember(id), grains, at, cancellation)));
         }
 
         return [.. found];

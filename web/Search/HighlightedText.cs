@@ -9,7 +9,7 @@ namespace NetworkBackend.Web.Search;
 internal static class HighlightedText
 {
     /// <summary>Returns encoded HTML with the matches in <c>mark</c> elements.</summary>
-    public static MarkupString Html(MarkedText marked)
+    public static MarkupString ToHtml(MarkedText marked)
     {
         StringBuilder html = new();
         var end = 0;

@@ -1,3 +1,4 @@
+using NetworkBackend.Selections;
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Encodings.Web;
@@ -13,31 +14,31 @@ using NetworkBackend.Web.OpenDoors;
 namespace NetworkBackend.Web.Search;
 
 /// <summary>The model of the search page.</summary>
-/// <param name="Words">The search query, if there is one.</param>
-/// <param name="Found">The results, best first.</param>
-/// <param name="More">The URL of the next page, if there is one.</param>
-/// <param name="Suggestions">Alternative queries that have results, if this one has none.</param>
+/// <param name="SearchText">The search query, if there is one.</param>
+/// <param name="SearchResults">The results, best first.</param>
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
+/// <param name="SuggestedQueries">Alternative queries that have results, if this one has none.</param>
 public sealed record ShownResults(
-    string? Words,
-    ImmutableArray<FoundThing> Found,
-    string? More,
-    ImmutableArray<string> Suggestions
+    string? SearchText,
+    ImmutableArray<FoundThing> SearchResults,
+    string? NextPageUrl,
+    ImmutableArray<string> SuggestedQueries
 )
 {
     /// <summary>What the help words among the search words lead to. It stands above the results.</summary>
-    public ImmutableArray<FoundHelp> Help { get; init; } = [];
+    public ImmutableArray<FoundHelp> HelpResults { get; init; } = [];
 
-    /// <summary>Doors to go to for somebody who needs help, open ones first.</summary>
-    public ImmutableArray<Door> Doors { get; init; } = [];
+    /// <summary>Centres to visit for somebody who needs help, open ones first.</summary>
+    public ImmutableArray<Door> CentresToVisit { get; init; } = [];
 
-    /// <summary>The doors from the place that the words name; null if they name none.</summary>
-    public DoorsFromPlace? Near { get; init; }
+    /// <summary>The centres as seen from the place that the words name; null if they name none.</summary>
+    public DoorsFromPlace? NearPlace { get; init; }
 
-    /// <summary>True if nothing was found. Whoever searched may need help all the same, so the numbers and an open door stand below.</summary>
-    public bool IsLost { get; init; }
+    /// <summary>True if nothing was found. The visitor may need help all the same, so the numbers and an open centre stand below.</summary>
+    public bool HasNoResults { get; init; }
 
     /// <summary>The member organisations that the words name.</summary>
-    public ImmutableArray<FoundMember> Members { get; init; } = [];
+    public ImmutableArray<FoundMember> MatchingMembers { get; init; } = [];
 }
 
 /// <summary>Renders the search page.</summary>
@@ -49,9 +50,9 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
 
     public static SiteMenuEntry Menu { get; } = new(6, it => it.Search, it => it.Search);
 
-    public ImmutableArray<string> Roots => ["sok"];
+    public ImmutableArray<string> RootSegments => ["sok"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -59,34 +60,34 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
     ) =>
         path switch
         {
-            ["sok"] => Find(at, query, cancellation),
+            ["sok"] => RunSearch(at, query, cancellation),
             _ => null,
         };
 
-    private async Task<Outcome<SitePage>> Find(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RunSearch(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         if (query.Words is not { } words || !words.Any(char.IsLetterOrDigit))
         {
-            var street = await ToVisit(at, cancellation);
-            ShownResults nothing = new(query.Words, Found: [], More: null, Suggestions: [])
+            var street = await LoadCentresToVisit(at, cancellation);
+            ShownResults nothing = new(query.Words, SearchResults: [], NextPageUrl: null, SuggestedQueries: [])
             {
-                Help = Numbers(at.Words.Language),
-                Doors = street,
+                HelpResults = HelpNumbersAsResults(at.Words.Language),
+                CentresToVisit = street,
             };
-            return (await renderer.Render<SearchPage>(at, nothing)).RightUntilChange(street.AsSpan());
+            return (await renderer.RenderSitePage<SearchPage>(at, nothing)).ValidUntilStatusChanges(street.AsSpan());
         }
 
         // Somebody who asks for a place wants to go there, and somebody in a crisis needs help: both stand before what the network has written.
         var isFirst = query.AfterFound is null;
         var help = isFirst ? await grains.HelpWordQueries.Find(words, at.Words.Language, cancellation) : [];
         var near = isFirst ? await grains.DoorQueries.Near(words, at.Now, cancellation) : null;
-        var found = await Find(words, query.AfterFound, PageSize + 1, cancellation);
-        var members = isFirst ? await FoundMember.Named(words, grains, at, cancellation) : [];
+        var found = await RunSearch(words, query.AfterFound, PageSize + 1, cancellation);
+        var members = isFirst ? await FoundMember.FindByName(words, grains, at, cancellation) : [];
         var isLost = isFirst && found.IsEmpty && members.IsEmpty && help.IsEmpty;
         near = near is { IsGuess: true } && !isLost ? null : near; // many words are nearly the name of a place
-        var all = (isLost || !help.IsEmpty) && near is null ? await ToVisit(at, cancellation) : [];
+        var all = (isLost || !help.IsEmpty) && near is null ? await LoadCentresToVisit(at, cancellation) : [];
         var page = found[..Math.Min(PageSize, found.Length)];
-        var shown = await WithoutActivitiesTwice(page, cancellation);
+        var shown = await RemoveDuplicateAnnouncements(page, cancellation);
         string? more = null;
         if (found.Length > PageSize)
         {
@@ -95,25 +96,25 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
             more = $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={cursor}";
         }
 
-        ShownResults results = new(words, shown, more, shown.IsEmpty ? await Suggestions(words, cancellation) : [])
+        ShownResults results = new(words, shown, more, shown.IsEmpty ? await SuggestQueries(words, cancellation) : [])
         {
-            Help = isLost ? Numbers(at.Words.Language) : help,
-            Doors = all,
-            Near = near,
-            IsLost = isLost,
-            Members = members,
+            HelpResults = isLost ? HelpNumbersAsResults(at.Words.Language) : help,
+            CentresToVisit = all,
+            NearPlace = near,
+            HasNoResults = isLost,
+            MatchingMembers = members,
         };
-        return (await renderer.Render<SearchPage>(at, results)).RightUntilChange([.. all, .. near?.Doors ?? []]);
+        return (await renderer.RenderSitePage<SearchPage>(at, results)).ValidUntilStatusChanges([.. all, .. near?.Doors ?? []]);
     }
 
-    private Task<ImmutableArray<Door>> ToVisit(SiteContext at, CancellationToken cancellation) =>
+    private Task<ImmutableArray<Door>> LoadCentresToVisit(SiteContext at, CancellationToken cancellation) =>
         grains.DoorQueries.ToVisit([], DoorsShown, at.Now, cancellation);
 
-    private static ImmutableArray<FoundHelp> Numbers(string language) =>
-        [.. HelpNumbers.In(language).Select(it => new FoundHelp(HelpKind.Telephone, it.Number, it.Sentence, ""))];
+    private static ImmutableArray<FoundHelp> HelpNumbersAsResults(string language) =>
+        [.. HelpNumbers.ForLanguage(language).Select(it => new FoundHelp(HelpKind.Telephone, it.DisplayNumber, it.LongLabel, ""))];
 
     /// <summary>Removes the announcements of activities that are among the results themselves.</summary>
-    private async Task<ImmutableArray<FoundThing>> WithoutActivitiesTwice(
+    private async Task<ImmutableArray<FoundThing>> RemoveDuplicateAnnouncements(
         ImmutableArray<FoundThing> found,
         CancellationToken cancellation
     )
@@ -138,7 +139,7 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
     }
 
     /// <summary>Suggests each word alone. A single word is shortened to a prefix, because misspellings are more frequent at the end of a word.</summary>
-    private async Task<ImmutableArray<string>> Suggestions(string words, CancellationToken cancellation)
+    private async Task<ImmutableArray<string>> SuggestQueries(string words, CancellationToken cancellation)
     {
         string[] all =
         [
@@ -149,11 +150,11 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
                 .Distinct()
                 .Take(MostSuggestions),
         ];
-        var candidates = all.Length > 1 ? all : all.SelectMany(PrefixesOf);
+        var candidates = all.Length > 1 ? all : all.SelectMany(WildcardPrefixesOf);
         var suggestions = ImmutableArray.CreateBuilder<string>();
         foreach (var word in candidates)
         {
-            if (!(await Find(word, null, 1, cancellation)).IsEmpty)
+            if (!(await RunSearch(word, null, 1, cancellation)).IsEmpty)
             {
                 suggestions.Add(word);
                 if (all.Length == 1)
@@ -166,13 +167,13 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         return suggestions.ToImmutable();
     }
 
-    private static IEnumerable<string> PrefixesOf(string word) =>
+    private static IEnumerable<string> WildcardPrefixesOf(string word) =>
         Enumerable.Range(1, word.Length / 2).Select(cut => $"{word[..^cut]}*").Where(it => it.Length > 4);
 
-    private Task<ImmutableArray<FoundThing>> Find(
+    private Task<ImmutableArray<FoundThing>> RunSearch(
         string words,
         SearchCursor? after,
         int limit,
         CancellationToken cancellation
-    ) => grains.SearchQueries.FindAll(Caller.Public, new() { Words = words }, after, limit, cancellation);
+    ) => grains.SearchQueries.FindAll(Caller.Public, new Selection() { Words = words }, after, limit, cancellation);
 }

@@ -20,7 +20,7 @@ internal static class AccessWords
             "Nokre tilbod som passar, har ingen faste tider, og er ikkje med.",
             "Some matching offerings have no fixed times, and are left out."];
 
-        public string NameOf(ForWhom people) => OfferingWords.Of(words, people);
+        public string NameOf(ForWhom people) => OfferingWords.LabelOf(words, people);
 
         public string NameOf(WayToJoin way) => way switch
         {
@@ -31,7 +31,7 @@ internal static class AccessWords
             _ => words["Påmelding", "Påmelding", "Sign-up"],
         };
 
-        public string OnlineOrNot(bool isOnline) => isOnline
+        public string OnlineOrInPersonLabel(bool isOnline) => isOnline
             ? words["På nett eller telefon", "På nett eller telefon", "Online or by phone"]
             : words["Med oppmøte", "Med oppmøte", "In person"];
     }

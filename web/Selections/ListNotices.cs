@@ -7,14 +7,14 @@ namespace NetworkBackend.Web.Selections;
 internal static class ListNotices
 {
     /// <summary>It has no date of publication, so that readers which go by dates do not announce it.</summary>
-    public static ListedItem Placeholder(SiteContext at)
+    public static ListedItem EmptyListPlaceholder(SiteContext at)
     {
         var title = at.Words[
             "Ingenting her akkurat nå. Se mer fra sentrene",
             "Ingenting her akkurat no. Sjå meir frå sentera",
             "Nothing here just now. See more from the centres"
         ];
-        return new("placeholder", title, Text: "", at.Links.Front)
+        return new("placeholder", title, Text: "", at.Links.FrontPagePath)
         {
             Authors = [at.SiteName],
             Changed = DateTimeOffset.UnixEpoch,
@@ -22,15 +22,15 @@ internal static class ListNotices
     }
 
     /// <summary>Many websites show only titles, so the title names the successor.</summary>
-    public static ListedItem Closed(CentreView centre, SiteContext at)
+    public static ListedItem ClosedCentreNotice(CentreView centre, SiteContext at)
     {
         var words = at.Words;
-        var (successor, since) = SuccessorOf(centre, at);
+        var (successor, since) = FindOpenSuccessor(centre, at);
         var closed = $"{centre.Profile.Name} {words["er lagt ned", "er lagt ned", "has closed down"]}";
         var advice = successor is null
             ? words["Finn et annet senter", "Finn eit anna senter", "Find another centre"]
             : $"{words["Følg", "Følg", "Follow"]} {successor.Profile.Name} {words["i stedet", "i staden", "instead"]}";
-        var address = successor is null ? at.Links.Centres : at.Links.Of(successor.Id);
+        var address = successor is null ? at.Links.Centres : at.Links.PathOf(successor.Id);
         return new($"centres/{centre.Id}/closed/{successor?.Id}", $"{closed}. {advice}", $"{advice}.", address)
         {
             Written = (centre.Profile.Name, words.Language),
@@ -41,7 +41,7 @@ internal static class ListNotices
     }
 
     /// <summary>The successor may have closed too. The loop is bounded, in case two centres named each other at the same moment.</summary>
-    private static (CentreView? Open, DateTimeOffset Since) SuccessorOf(CentreView centre, SiteContext at)
+    private static (CentreView? Open, DateTimeOffset Since) FindOpenSuccessor(CentreView centre, SiteContext at)
     {
         var closing = centre.Closing!;
         for (var step = 0; step < at.ClosedCentres.Length; step++)

@@ -8,8 +8,8 @@ using NetworkBackend.Web.Offerings;
 namespace NetworkBackend.Web.Selections;
 
 /// <summary>A page of what is on next, for feeds and their preview: the dates, and then the offerings without times.</summary>
-/// <param name="Next">The cursor of the next page; null on the last.</param>
-internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCursor? Next)
+/// <param name="NextCursor">The cursor of the next page; null on the last.</param>
+internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCursor? NextCursor)
 {
     public static async Task<ListedAgenda> Read(
         IGrainFactory grains,
@@ -30,7 +30,7 @@ internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCurs
                 agenda
                     .AnyTime.Where(it => string.CompareOrdinal(it.Id.Value, lastId) > 0)
                     .OrderBy(it => it.Id.Value, StringComparer.Ordinal)
-                    .Select(it => (ItemOf(it, at), new AgendaCursor(DateTimeOffset.MaxValue, it.Id.Value)))
+                    .Select(it => (ToListedItem(it, at), new AgendaCursor(DateTimeOffset.MaxValue, it.Id.Value)))
             );
         }
 
@@ -38,21 +38,21 @@ internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCurs
         return new([.. listed.Take(limit).Select(it => it.Item)], next);
     }
 
-    private static ListedItem ItemOf(OfferingView offering, SiteContext at)
+    private static ListedItem ToListedItem(OfferingView offering, SiteContext at)
     {
-        var text = Languages.Choose(offering.Facts.Texts, at.TextLanguage ?? at.Words.Language, it => it.Language)!;
+        var text = Languages.Choose(offering.Facts.Texts, at.RequestedTextLanguage ?? at.Words.Language, it => it.Language)!;
         string?[] facts =
         [
-            offering.WhereIn(at),
+            offering.DescribeLocation(at),
             at.Words.HowToCome(offering, at.Today),
-            at.Words.ForPeople(offering.ForWhom()),
-            at.Words.Costs(offering.Facts.Price),
+            at.Words.DescribeAudience(offering.ForWhom()),
+            at.Words.DescribePrice(offering.Facts.Price),
         ];
         return new(
             $"agenda/{offering.Id}",
             text.Title,
             string.Join(". ", facts.OfType<string>()),
-            at.AddressOf(offering)
+            at.OfferingPathOf(offering)
         )
         {
             Written = (text.Title, text.Language),

@@ -27,10 +27,10 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     public ImmutableArray<string?> WrittenInText { get; init; } = [];
 
     /// <summary>The text as HTML for a page in a language.</summary>
-    public MarkupString MarkedText(SiteWords words) => LanguageMarks.Html(Text, words.AssumedLanguage, WrittenInText);
+    public MarkupString TextWithLanguageMarks(SiteWords words) => LanguageMarks.MarkUserText(Text, words.AssumedLanguage, WrittenInText);
 
     /// <summary>The title as HTML, with the language of that part.</summary>
-    public MarkupString MarkedTitle => LanguageMarks.Html(Title, Written.Language, Written.Text);
+    public MarkupString MarkedTitle => LanguageMarks.MarkUserText(Title, Written.Language, Written.Text);
 
     /// <summary>The names of the centres behind it.</summary>
     public ImmutableArray<string> Authors { get; init; } = [];
@@ -45,10 +45,10 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     {
         var item = AgendaItem.Of(occurrence, at);
         var entry = DayEntry.Of(occurrence, at);
-        return new($"agenda/{occurrence.Id}", item.Title, item.Text, item.Address)
+        return new($"agenda/{occurrence.Id}", item.Title, item.PracticalDetails, item.PagePath)
         {
-            RssKey = item.Key,
-            Written = (entry.Title, entry.Language),
+            RssKey = item.FeedItemKey,
+            Written = (entry.Title, entry.TitleLanguage),
             WrittenInText =
             [
                 occurrence.Reason?.TrimEnd('.'),
@@ -64,8 +64,8 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         new(
             $"responses/{response.Consultation}",
             response.Title,
-            at.Words.WhoWroteText(response.Kind, SignersOf(response, at), response.Issuer),
-            at.Links.Of(response.Consultation, response.Title)
+            at.Words.AuthorsSentence(response.Kind, JoinSignerNames(response, at), response.Issuer),
+            at.Links.PathOf(response.Consultation, response.Title)
         )
         {
             Authors = [.. response.Centres.Select(at.NameOf)],
@@ -80,12 +80,12 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
     {
         var id = open.Consultation.Id;
         var profile = open.Consultation.Profile;
-        var dates = at.Words.DatesOf(open.Consultation, at);
+        var dates = at.Words.DescribeDates(open.Consultation, at);
         return new(
             $"consultations/{id}",
             $"{profile.Title} – {dates}",
             $"{profile.Issuer}. {dates}.",
-            at.Links.Of(id, profile.Title)
+            at.Links.PathOf(id, profile.Title)
         )
         {
             Published = open.Registered,
@@ -97,21 +97,21 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
 
     public static ListedItem Of(FeedEntry entry, SiteContext at)
     {
-        var text = Languages.Choose(entry.Texts, at.TextLanguage);
+        var text = Languages.Choose(entry.Texts, at.RequestedTextLanguage);
         var title = text?.Title ?? "";
-        var byline = $"{at.Briefly(entry.Centres)}, {NorwegianDates.Day(entry.Published, at.Words, at.Now)}";
-        return new($"updates/{entry.Update}", title, byline, at.Links.Of(entry.Update, title))
+        var byline = $"{at.AbbreviateNames(entry.Centres)}, {NorwegianDates.FormatDate(entry.Published, at.Words, at.Now)}";
+        return new($"updates/{entry.Update}", title, byline, at.Links.PathOf(entry.Update, title))
         {
             Written = (title, text?.Language ?? "nb"),
         };
     }
 
-    private static string SignersOf(SubmittedResponse response, SiteContext at)
+    private static string JoinSignerNames(SubmittedResponse response, SiteContext at)
     {
         var names =
             from signer in response.Centres
             let name = at.NameOf(signer)
             select response.WithReservation.Contains(signer) ? at.Words.SignerWithReservation(name) : name;
-        return at.Words.InARow([.. names]);
+        return at.Words.JoinWithAnd([.. names]);
     }
 }

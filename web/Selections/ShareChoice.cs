@@ -13,7 +13,7 @@ namespace NetworkBackend.Web.Selections;
 
 /// <summary>What a webmaster has chosen, and the addresses for it.</summary>
 /// <param name="Reader">The selection.</param>
-public sealed record ShareChoice(PublicList List, SelectionReader Reader)
+public sealed record ShareChoice(PublicList ChosenList, SelectionReader Reader)
 {
     /// <summary>The number of items in the snippet and in its preview.</summary>
     public const int Shown = 5;
@@ -24,7 +24,7 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     /// <summary>The name of the input for tags with commas between them. A <c>tag</c> is never split: it can have a comma.</summary>
     public const string TypedTagsParameter = "tags";
 
-    public static ImmutableArray<PublicList> Lists { get; } =
+    public static ImmutableArray<PublicList> ShareableLists { get; } =
     [
         PublicList.Of(FeedId.All),
         PublicList.Of(FeedId.Joint),
@@ -36,14 +36,14 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public Selection Selection => Reader.Selection;
 
     /// <summary>The query string of the page that shows this choice.</summary>
-    public string Query => string.Join('&', Reader.Parts.Prepend($"{ListParameter}={List.Name}"));
+    public string QueryString => string.Join('&', Reader.Parts.Prepend($"{ListParameter}={ChosenList.Name}"));
 
     /// <summary>The other places that the typed one may mean, with their counties.</summary>
-    public ImmutableArray<string> OtherPlaces =>
+    public ImmutableArray<string> AlternativePlaces =>
         Selection.Place is { } place ? SelectedArea.FromText(place)?.OnlyPlace?.OtherCandidates ?? [] : [];
 
     /// <summary>The places that count, if more were typed; otherwise null.</summary>
-    public string? FewerPlaces
+    public string? PlacesInEffect
     {
         get
         {
@@ -57,8 +57,8 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public static ShareChoice Of(PublicList list, ILookup<string, string> query) =>
         new(
             list,
-            new(list.Rules, name =>
-                ValuesOf(query, name)
+            new SelectionReader(list.Rules, name =>
+                ParameterValues(query, name)
                     .Select(it => it.Trim())
                     .Where(it => it.Length > 0 && list.Rules.Parameters.Contains(name))
             )
@@ -69,64 +69,64 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
         Of(list, parameters.ToLookup(it => it.Name, it => it.Value ?? ""));
 
     /// <summary>The same for another list, which has kinds of its own. A period that lies ahead does not suit a list of what has been.</summary>
-    public ShareChoice For(PublicList other)
+    public ShareChoice ForList(PublicList other)
     {
-        var keepsPeriod = LiesAhead(List) == LiesAhead(other);
-        var parts = keepsPeriod ? Without("kind") : Without("kind", "from", "to");
+        var keepsPeriod = IsListOfUpcoming(ChosenList) == IsListOfUpcoming(other);
+        var parts = keepsPeriod ? QueryPartsWithout("kind") : QueryPartsWithout("kind", "from", "to");
         return Of(other, SelectionReader.Split(string.Join('&', parts)));
     }
 
     /// <summary>The same for a website's short list, from which a term's activities would push all other news.</summary>
-    public ShareChoice ForWebsites() => With("withActivities", "false");
+    public ShareChoice WithoutActivities() => WithParameter("withActivities", "false");
 
     /// <summary>The same near another place.</summary>
-    public ShareChoice Near(string place) => With("place", place);
+    public ShareChoice NearPlace(string place) => WithParameter("place", place);
 
     /// <summary>The same with another value of a parameter, if the list takes it; with an empty one, without it.</summary>
-    public ShareChoice With(string name, string value) =>
+    public ShareChoice WithParameter(string name, string value) =>
         Of(
-            List,
-            SelectionReader.Split(string.Join('&', Without(name).Append($"{name}={Uri.EscapeDataString(value)}")))
+            ChosenList,
+            SelectionReader.Split(string.Join('&', QueryPartsWithout(name).Append($"{name}={Uri.EscapeDataString(value)}")))
         );
 
     /// <summary>The same for readers of an interface: in English for those who read English, unless it names a language.</summary>
-    public ShareChoice In(SiteWords words) =>
+    public ShareChoice ForInterfaceLanguage(SiteWords words) =>
         words.IsEnglish && Selection.Language is null && Reader.Errors.Count == 0
-            ? Of(List, SelectionReader.Split(string.Join('&', Reader.Parts.Append("lang=en"))))
+            ? Of(ChosenList, SelectionReader.Split(string.Join('&', Reader.Parts.Append("lang=en"))))
             : this;
 
     /// <summary>The path of the feed in a format.</summary>
-    public string Feed(string extension = "rss", params string[] more) => At($"/feeds/{List.Name}.{extension}", more);
+    public string FeedPath(string extension = "rss", params string[] more) => PathWithSelection($"/feeds/{ChosenList.Name}.{extension}", more);
 
     /// <summary>A path with the selection.</summary>
-    public string At(string path, params string[] more) =>
+    public string PathWithSelection(string path, params string[] more) =>
         $"{path}?{string.Join('&', Reader.Parts.Concat(more))}".TrimEnd('?');
 
     /// <summary>The HTML for other sites. Its link names no tag and no word, because it ends up in a visitor's history.</summary>
-    public string Snippet(SiteContext at)
+    public string EmbedHtml(SiteContext at)
     {
-        var words = SiteWords.In(Selection.Language ?? at.Words.Language);
+        var words = SiteWords.ForLanguage(Selection.Language ?? at.Words.Language);
         SiteLinks links = new(words.Prefix);
         var near = Selection.Place is { } place ? $"?sted={Uri.EscapeDataString(place)}" : "";
-        var (page, text) = List switch
+        var (page, text) = ChosenList switch
         {
             { Feed: not null } => (links.News, words.AllNews),
-            _ when List == PublicList.Agenda => (links.Offerings + near, words.WhatIsOnElsewhere),
+            _ when ChosenList == PublicList.Agenda => (links.Offerings + near, words.WhatIsOnElsewhere),
             _ => (links.Responses, words.Responses),
         };
         return $"""
-            <div data-feed="{WebUtility.HtmlEncode(at.Host + ForWebsites().Feed("rss", $"limit={Shown}"))}">
-              <a href="{WebUtility.HtmlEncode(at.Host + page)}">{text}</a>
+            <div data-feed="{WebUtility.HtmlEncode(at.PublicOrigin + WithoutActivities().FeedPath("rss", $"limit={Shown}"))}">
+              <a href="{WebUtility.HtmlEncode(at.PublicOrigin + page)}">{text}</a>
             </div>
-            <script type="module" src="{at.Host}/site/embed.js"></script>
+            <script type="module" src="{at.PublicOrigin}/site/embed.js"></script>
             """;
     }
 
-    private static bool LiesAhead(PublicList list) => list == PublicList.Agenda || list == PublicList.Consultations;
+    private static bool IsListOfUpcoming(PublicList list) => list == PublicList.Agenda || list == PublicList.Consultations;
 
-    private static IEnumerable<string> ValuesOf(ILookup<string, string> query, string name) =>
-        name == "tag" ? query[name].Concat(query[TypedTagsParameter].SelectMany(TypedTags.Split)) : query[name];
+    private static IEnumerable<string> ParameterValues(ILookup<string, string> query, string name) =>
+        name == "tag" ? query[name].Concat(query[TypedTagsParameter].SelectMany(TagLineParser.SplitIntoTags)) : query[name];
 
-    private IEnumerable<string> Without(params string[] names) =>
+    private IEnumerable<string> QueryPartsWithout(params string[] names) =>
         Reader.Parts.Where(it => !names.Contains(it.Split('=')[0]));
 }

@@ -139,11 +139,11 @@ internal static class ShareWords
         public string SignerWithReservation(string name) =>
             words[$"{name} (med forbehold)", $"{name} (med atterhald)", $"{name} (with a reservation)"];
 
-        public string HaveAnswered(string centres, string issuer) =>
+        public string CentresHaveResponded(string centres, string issuer) =>
             $"{centres} {words["har svart på høringen fra", "har svara på høyringa frå", "responded to the consultation from"]} {issuer}.";
 
         /// <summary>The label of the field for a parameter.</summary>
-        public string FieldOf(string parameter) => parameter switch
+        public string FieldLabelOf(string parameter) => parameter switch
         {
             "centre" => words["Sentre", "Senter", "Centres"],
             "member" => words["Medlemmer", "Medlemmer", "Members"],
@@ -166,7 +166,7 @@ internal static class ShareWords
             _ => words["Språk, der det finnes", "Språk, der det finst", "Language, where available"],
         };
 
-        public string CheckField(string parameter) => $"{words.Quote(words.FieldOf(parameter))}: " + parameter switch
+        public string InvalidFieldMessage(string parameter) => $"{words.InQuotationMarks(words.FieldLabelOf(parameter))}: " + parameter switch
         {
             "from" or "to" => words[
                 "Skriv datoen som 2027-01-31.", "Skriv datoen som 2027-01-31.", "Write the date like 2027-01-31."],
@@ -174,14 +174,14 @@ internal static class ShareWords
             _ => words["Velg på nytt, og høyst 50.", "Vel på nytt, og høgst 50.", "Choose again, and at most 50."],
         };
 
-        public string DoesNotExist(UnknownName name) =>
-            $"{words["Vi finner ikke", "Vi finn ikkje", "We cannot find"]} {words.Quote(name.Value)}. " + name.Parameter switch
+        public string UnknownNameMessage(UnknownName name) =>
+            $"{words["Vi finner ikke", "Vi finn ikkje", "We cannot find"]} {words.InQuotationMarks(name.RequestedValue)}. " + name.ParameterName switch
         {
             "place" => words[
                 "Prøv kommunen eller postnummeret.",
                 "Prøv kommunen eller postnummeret.",
                 "Try the municipality or the postcode."],
-            _ => $"{words["Velg på nytt under", "Vel på nytt under", "Choose again under"]} {words.Quote(words.FieldOf(name.Parameter))}.",
+            _ => $"{words["Velg på nytt under", "Vel på nytt under", "Choose again under"]} {words.InQuotationMarks(words.FieldLabelOf(name.ParameterName))}.",
         };
     }
 }

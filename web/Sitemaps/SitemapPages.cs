@@ -23,9 +23,9 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     private const int Longest = 45_000;
 
     /// <summary>None: files are mapped one by one.</summary>
-    public ImmutableArray<string> Roots => [];
+    public ImmutableArray<string> RootSegments => [];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -33,10 +33,10 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     ) =>
         path switch
         {
-            ["robots.txt"] => Task.FromResult<Outcome<SitePage>>(Robots(at)),
-            ["sitemap.xml"] => Index(at, cancellation),
-            ["sitemap-sider.xml"] => Others(at, cancellation),
-            [var list] when NewsList().Match(list) is { Success: true } number => News(
+            ["robots.txt"] => Task.FromResult<Outcome<SitePage>>(RenderRobotsTxt(at)),
+            ["sitemap.xml"] => RenderIndex(at, cancellation),
+            ["sitemap-sider.xml"] => RenderOtherPagesSitemap(at, cancellation),
+            [var list] when NewsSitemapPattern().Match(list) is { Success: true } number => RenderNewsSitemap(
                 at,
                 int.Parse(number.Groups[1].ValueSpan, CultureInfo.InvariantCulture),
                 cancellation
@@ -48,26 +48,26 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
         path is [var file] && file.StartsWith("sitemap-", StringComparison.Ordinal);
 
     /// <summary>Returns <c>robots.txt</c>, which excludes search results and the API.</summary>
-    private static SitePage Robots(SiteContext at) =>
+    private static SitePage RenderRobotsTxt(SiteContext at) =>
         new(
-            $"User-agent: *\nDisallow: /sok\nDisallow: /nn/sok\nDisallow: /en/sok\nDisallow: /v1/\n\nSitemap: {at.Host}/sitemap.xml\n"
+            $"User-agent: *\nDisallow: /sok\nDisallow: /nn/sok\nDisallow: /en/sok\nDisallow: /v1/\n\nSitemap: {at.PublicOrigin}/sitemap.xml\n"
         )
         {
             MediaType = "text/plain; charset=utf-8",
         };
 
-    private async Task<Outcome<SitePage>> Index(SiteContext at, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderIndex(SiteContext at, CancellationToken cancellation)
     {
         var newest = await grains.FeedQueries.Page(FeedId.All, long.MaxValue, 1, cancellation);
         var lists = newest.IsEmpty ? 0 : (newest[0].Place / PlacesInList) + 1;
         StringBuilder xml = new(
-            $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<sitemapindex xmlns=\"{Namespace}\">\n<sitemap><loc>{at.Host}/sitemap-sider.xml</loc></sitemap>\n"
+            $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<sitemapindex xmlns=\"{Namespace}\">\n<sitemap><loc>{at.PublicOrigin}/sitemap-sider.xml</loc></sitemap>\n"
         );
         for (var list = 1; list <= lists; list++)
         {
             xml.Append(
                 CultureInfo.InvariantCulture,
-                $"<sitemap><loc>{at.Host}/sitemap-nyheter-{list}.xml</loc></sitemap>\n"
+                $"<sitemap><loc>{at.PublicOrigin}/sitemap-nyheter-{list}.xml</loc></sitemap>\n"
             );
         }
 
@@ -75,7 +75,7 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     }
 
     /// <summary>Returns the sitemap of updates in one range of the feed of all updates.</summary>
-    private async Task<Outcome<SitePage>> News(SiteContext at, int list, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderNewsSitemap(SiteContext at, int list, CancellationToken cancellation)
     {
         var first = (list - 1L) * PlacesInList;
         List<SitemapEntry> pages = [];
@@ -86,38 +86,38 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
                 entries
                     .Where(it => it.Place >= first)
                     .Select(entry => new SitemapEntry(
-                        at.Links.Of(entry.Update, Languages.Choose(entry.Texts, at.Words.Language)!.Title),
+                        at.Links.PathOf(entry.Update, Languages.Choose(entry.Texts, at.Words.Language)!.Title),
                         entry.Revised ?? entry.Published
                     ))
             );
             before = entries.Length < Batch ? first : entries[^1].Place;
         }
 
-        return pages.Count == 0 ? SiteRefusals.NoSuchPage : Write(at, pages);
+        return pages.Count == 0 ? SiteRefusals.NoSuchPage : RenderUrlSet(at, pages);
     }
 
     /// <summary>Returns the sitemap of all other pages.</summary>
-    private async Task<Outcome<SitePage>> Others(SiteContext at, CancellationToken cancellation) =>
-        Write(
+    private async Task<Outcome<SitePage>> RenderOtherPagesSitemap(SiteContext at, CancellationToken cancellation) =>
+        RenderUrlSet(
             at,
             await services
                 .GetServices<ISiteSection>()
                 .ToAsyncEnumerable()
-                .SelectMany(it => it.InSitemap(at, cancellation))
+                .SelectMany(it => it.SitemapEntries(at, cancellation))
                 .Take(Longest)
                 .ToListAsync(cancellation)
         );
 
     [GeneratedRegex(@"^sitemap-nyheter-([1-9][0-9]{0,6})\.xml$", RegexOptions.CultureInvariant)]
-    private static partial Regex NewsList();
+    private static partial Regex NewsSitemapPattern();
 
-    private static SitePage Write(SiteContext at, IEnumerable<SitemapEntry> pages)
+    private static SitePage RenderUrlSet(SiteContext at, IEnumerable<SitemapEntry> pages)
     {
         StringBuilder xml = new($"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<urlset xmlns=\"{Namespace}\">\n");
         foreach (var (address, changed) in pages)
         {
-            xml.Append("<url><loc>").Append(SecurityElement.Escape(at.Host + address)).Append("</loc>");
-            xml.Append(changed is { } day ? $"<lastmod>{NorwegianDates.Machine(day)}</lastmod></url>\n" : "</url>\n");
+            xml.Append("<url><loc>").Append(SecurityElement.Escape(at.PublicOrigin + address)).Append("</loc>");
+            xml.Append(changed is { } day ? $"<lastmod>{NorwegianDates.FormatRfc3339(day)}</lastmod></url>\n" : "</url>\n");
         }
 
         return new(xml.Append("</urlset>\n").ToString()) { MediaType = MediaType };

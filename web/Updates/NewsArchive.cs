@@ -14,7 +14,7 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
     private const int PageSize = 20;
 
     /// <summary>The selection that the site's own parameters stand for.</summary>
-    public static ShareChoice ChoiceOf(PageQuery query)
+    public static ShareChoice ShareChoiceOf(PageQuery query)
     {
         var (first, last) = query switch
         {
@@ -29,20 +29,20 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
             ("centre", query.Centre?.Value),
             ("topic", query.Topic),
             ("tag", query.Tag),
-            ("from", Day(first)),
-            ("to", Day(last))
+            ("from", FormatIsoDate(first)),
+            ("to", FormatIsoDate(last))
         );
     }
 
-    public async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
+    public async Task<Outcome<SitePage>> RenderFilteredList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var words = at.Words;
-        var choice = ChoiceOf(query);
+        var choice = ShareChoiceOf(query);
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
         FeedPage found = new(Entries: [], Next: null, Version: null, Pinned: []);
         if (choice.Reader.Errors.Count == 0)
         {
-            FeedQuery wanted = new(choice.List.Feed!.Value, choice.Selection, new(Arrival: before), PageSize);
+            FeedQuery wanted = new(choice.ChosenList.Feed!.Value, choice.Selection, new FeedCursor(Arrival: before), PageSize);
             found = await grains.FeedQueries.Read(wanted with { WithoutActivities = true }, cancellation);
         }
 
@@ -57,21 +57,21 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
             query.Topic is { } topic ? RecoveryTopic.LabelOf(topic, words.Language) : null,
             query.Tag,
             query.Month is { } month
-                ? NorwegianDates.MonthAndYear(month, words)
+                ? NorwegianDates.FormatMonthAndYear(month, words)
                 : query.Year?.ToString(CultureInfo.InvariantCulture),
             query.Centre is { } centre ? at.NameOf(centre) : null,
             query.Member is { } member ? at.NameOf(member) : null,
             query.Network is { } network ? at.NameOf(network) : null,
         ];
         var title = $"{(query.IsJoint ? words.JointNews : words.News)}: {string.Join(", ", subjects.OfType<string>())}";
-        return await renderer.Render<NewsPage>(
+        return await renderer.RenderSitePage<NewsPage>(
             at,
             new NewsList(
-                choice.Feed(),
+                choice.FeedPath(),
                 choice,
                 title,
-                Lead: null,
-                [new(words.AllNews, at.Links.News, IsHere: false)],
+                Description: null,
+                [new(words.AllNews, at.Links.News, IsCurrent: false)],
                 found.Entries,
                 older,
                 before is not null
@@ -79,5 +79,5 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         );
     }
 
-    private static string? Day(DateTime? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    private static string? FormatIsoDate(DateTime? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 }

@@ -19,44 +19,44 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Web.Updates;
 
 /// <summary>The model of a list of updates.</summary>
-/// <param name="Feed">The path of its RSS feed.</param>
-/// <param name="Share">The same list for other sites.</param>
-/// <param name="Lead">A description, in one sentence.</param>
-/// <param name="Choices">Links to other lists.</param>
+/// <param name="RssFeedPath">The path of its RSS feed.</param>
+/// <param name="SelectionToShare">The same list for other sites.</param>
+/// <param name="Description">A description, in one sentence.</param>
+/// <param name="LinksToOtherLists">Links to other lists.</param>
 /// <param name="Entries">The updates, newest first.</param>
-/// <param name="Older">The URL of the next page, if there is one.</param>
-/// <param name="IsLater">True for a page after the first.</param>
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
+/// <param name="IsLaterPage">True for a page after the first.</param>
 public sealed record NewsList(
-    string Feed,
-    ShareChoice Share,
+    string RssFeedPath,
+    ShareChoice SelectionToShare,
     string Title,
-    string? Lead,
-    ImmutableArray<ListChoice> Choices,
+    string? Description,
+    ImmutableArray<NewsListLink> LinksToOtherLists,
     ImmutableArray<FeedEntry> Entries,
-    string? Older,
-    bool IsLater
+    string? NextPageUrl,
+    bool IsLaterPage
 );
 
 /// <summary>A link to another list.</summary>
-/// <param name="Name">The label.</param>
-/// <param name="Address">The URL.</param>
-/// <param name="IsHere">True for the current list.</param>
-public sealed record ListChoice(string Name, string Address, bool IsHere);
+/// <param name="Label">The label.</param>
+/// <param name="Url">The URL.</param>
+/// <param name="IsCurrent">True for the current list.</param>
+public sealed record NewsListLink(string Label, string Url, bool IsCurrent);
 
 /// <summary>The model of an update's page.</summary>
 /// <param name="Entry">The update.</param>
-/// <param name="Text">The language variant shown.</param>
-/// <param name="Body">The text, as sanitised HTML.</param>
-/// <param name="Via">The website where it was first published; null if it has no URL.</param>
-/// <param name="Announced">The activity or consultation that it announces, if any.</param>
-/// <param name="Doors">Doors that a reader can go to: its centre's first, if open. None for a joint update, which names its centres once.</param>
+/// <param name="ShownTranslation">The language variant shown.</param>
+/// <param name="BodyHtml">The text, as sanitised HTML.</param>
+/// <param name="OriginalWebsite">The website where it was first published; null if it has no URL.</param>
+/// <param name="AnnouncedSource">The activity or consultation that it announces, if any.</param>
+/// <param name="CentresToVisit">Doors that a reader can go to: its centre's first, if open. None for a joint update, which names its centres once.</param>
 public sealed record ShownUpdate(
     SyndicatedEntry Entry,
-    SyndicatedText Text,
-    string Body,
-    string? Via,
-    Announced? Announced,
-    ImmutableArray<Door> Doors
+    SyndicatedText ShownTranslation,
+    string BodyHtml,
+    string? OriginalWebsite,
+    Announced? AnnouncedSource,
+    ImmutableArray<Door> CentresToVisit
 )
 {
     /// <summary>Earlier versions of its files.</summary>
@@ -66,7 +66,7 @@ public sealed record ShownUpdate(
     public RecommendationsView? Recommendations { get; init; }
 
     /// <summary>The listed activity from whose minutes it was made.</summary>
-    public ActivityId? MadeFrom { get; init; }
+    public ActivityId? SourceActivity { get; init; }
 
     /// <summary>The networks that it belongs to.</summary>
     public ImmutableArray<NetworkId> Networks { get; init; } = [];
@@ -80,9 +80,9 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
 
     public static SiteMenuEntry Menu { get; } = new(3, it => it.News, it => it.News);
 
-    public ImmutableArray<string> Roots => ["nyheter"];
+    public ImmutableArray<string> RootSegments => ["nyheter"];
 
-    public Task<Outcome<SitePage>>? Page(
+    public Task<Outcome<SitePage>>? RenderPage(
         string[] path,
         SiteContext at,
         PageQuery query,
@@ -90,8 +90,8 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     ) =>
         path switch
         {
-            ["nyheter"] => List(at, query, cancellation),
-            ["nyheter", var item] when SiteLinks.IdIn<UpdateId>(item, "upd") is { } id => Item(
+            ["nyheter"] => RenderUpdateList(at, query, cancellation),
+            ["nyheter", var item] when SiteLinks.ExtractId<UpdateId>(item, "upd") is { } id => RenderUpdate(
                 at,
                 id,
                 query.Language,
@@ -101,16 +101,16 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         };
 
     /// <summary>The updates have sitemaps of their own, because there can be more of them than one may have.</summary>
-    public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+    public IAsyncEnumerable<SitemapEntry> SitemapEntries(SiteContext at, CancellationToken cancellation) =>
         new[] { new SitemapEntry(at.Links.News) }.ToAsyncEnumerable();
 
     /// <summary>Lists all updates, or only joint ones, those of one centre, on one topic, with one tag, or of a month or year.</summary>
-    private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> RenderUpdateList(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var feeds = new[] { query.Topic is not null, query.Centre is not null, query.IsJoint }.Count(it => it);
         if (query is not { Tag: null, Month: null, Year: null, Network: null, Member: null } || feeds > 1)
         {
-            return await archive.List(at, query, cancellation);
+            return await archive.RenderFilteredList(at, query, cancellation);
         }
 
         var words = at.Words;
@@ -118,7 +118,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         {
             { Topic: { } topic } => (
                 FeedId.OfTopic(topic),
-                NorwegianDates.Capital(RecoveryTopic.LabelOf(topic, words.Language)),
+                NorwegianDates.Capitalise(RecoveryTopic.LabelOf(topic, words.Language)),
                 null
             ),
             { Centre: { } centre } => (FeedId.OfCentre(centre), $"{words.News}: {at.NameOf(centre)}", (string?)null),
@@ -130,24 +130,24 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             return SiteRefusals.NoSuchPage;
         }
 
-        FeedQuery wanted = new(feed, Selection.All, new(query.Before), PageSize) { WithoutActivities = true };
+        FeedQuery wanted = new(feed, Selection.All, new FeedCursor(query.Before), PageSize) { WithoutActivities = true };
         var (shown, next, _, _) = await grains.FeedQueries.Read(wanted, cancellation);
         var older = next is null ? null : $"{at.Links.News}?{query.WithoutPosition}eldre={next.Place}";
-        ImmutableArray<ListChoice> choices =
+        ImmutableArray<NewsListLink> choices =
         [
             new(words.AllNews, at.Links.News, feed == FeedId.All),
             new(words.JointNews, $"{at.Links.News}?felles=ja", feed == FeedId.Joint),
-            .. RecoveryTopic.All.Select(topic => new ListChoice(
-                NorwegianDates.Capital(topic.Labels[words.Language]),
+            .. RecoveryTopic.All.Select(topic => new NewsListLink(
+                NorwegianDates.Capitalise(topic.Labels[words.Language]),
                 $"{at.Links.News}?tema={topic.Key}",
                 feed == FeedId.OfTopic(topic.Key)
             )),
         ];
-        return await renderer.Render<NewsPage>(
+        return await renderer.RenderSitePage<NewsPage>(
             at,
             new NewsList(
-                at.Links.FeedOf(feed),
-                NewsArchive.ChoiceOf(query),
+                at.Links.FeedPathOf(feed),
+                NewsArchive.ShareChoiceOf(query),
                 title,
                 lead,
                 choices,
@@ -159,7 +159,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     }
 
     /// <summary>Shows one update, in the requested language or else that of the interface, if it has such a text.</summary>
-    private async Task<Outcome<SitePage>> Item(
+    private async Task<Outcome<SitePage>> RenderUpdate(
         SiteContext at,
         UpdateId id,
         string? language,
@@ -168,14 +168,14 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
     {
         if (await grains.SyndicationQueries.PublicUpdate(id, cancellation) is not { } update)
         {
-            return await Absent(at, id, cancellation);
+            return await ExplainMissingUpdate(at, id, cancellation);
         }
 
         var entry = update.Entry;
         var text = Languages.Choose(entry.Texts, language ?? at.Words.Language, it => it.Language)!;
 
         // The words in an old link can be those of a title that was erased. Links on the page have those of today.
-        at = at with { Path = at.Links.Of(id, text.Title)[at.Words.Prefix.Length..] };
+        at = at with { PathWithoutLanguage = at.Links.PathOf(id, text.Title)[at.Words.Prefix.Length..] };
         var via =
             entry.Via is { } link
             && Uri.TryCreate(link, UriKind.Absolute, out var uri)
@@ -189,29 +189,29 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
         {
             // Whoever taps the headline wants the text, and not the sentence that announces it.
-            return new SitePage(null, at.Links.Of(opEd, null));
+            return new SitePage(null, at.Links.PathOf(opEd, null));
         }
 
         var recommendations = update.IsMaterial
             ? await grains.Recommendations(id).Get(Caller.Public, cancellation)
             : null;
-        var page = await renderer.Render<UpdatePage>(
+        var page = await renderer.RenderSitePage<UpdatePage>(
             at,
             new ShownUpdate(entry, text, HtmlSanitizer.RenderMarkdown(text.Body), via, announced, doors)
             {
                 Networks = update.Networks,
-                MadeFrom = update.MadeFrom,
+                SourceActivity = update.MadeFrom,
                 OlderFiles = entry.Files.IsEmpty
                     ? []
                     : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
                 Recommendations = recommendations?.Value,
             }
         );
-        return page.RightUntilChange(doors.AsSpan());
+        return page.ValidUntilStatusChanges(doors.AsSpan());
     }
 
     /// <summary>The grain decides what the public may learn about an update that has no page.</summary>
-    private async Task<Outcome<SitePage>> Absent(SiteContext at, UpdateId id, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> ExplainMissingUpdate(SiteContext at, UpdateId id, CancellationToken cancellation)
     {
         var update = await grains.Update(id).Get(Caller.Public, cancellation);
         if (!update.Succeeded)
@@ -221,7 +221,7 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
 
         if (update.Value.MergedInto is { } same)
         {
-            return new SitePage(null, at.Links.Of(same, null));
+            return new SitePage(null, at.Links.PathOf(same, null));
         }
 
         // With a text, it was published between the two reads.

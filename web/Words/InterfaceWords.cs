@@ -44,10 +44,10 @@ public abstract class InterfaceWords(string language)
     /// <summary>The word before a time of day.</summary>
     public string AtClock => this["kl.", "kl.", "at"];
 
-    public string Quote(string? text) => IsEnglish ? $"‘{text}’" : $"«{text}»";
+    public string InQuotationMarks(string? text) => IsEnglish ? $"‘{text}’" : $"«{text}»";
 
     /// <summary>Joins words, with "and" before the last.</summary>
-    public string InARow(string[] all) => all switch
+    public string JoinWithAnd(string[] all) => all switch
     {
         [] => "",
         [var one] => one,
@@ -61,6 +61,6 @@ public abstract class InterfaceWords(string language)
         (true, "nn") => "Norwegian Nynorsk",
         (true, "se") => "Northern Sámi",
         (true, "nb-x-lettlest") => "easy-read Norwegian",
-        _ => SiteWords.NameOf(tag),
+        _ => SiteWords.NativeLanguageName(tag),
     };
 }

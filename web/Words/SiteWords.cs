@@ -15,14 +15,14 @@ public sealed class SiteWords(string language) : InterfaceWords(language)
     public static ImmutableArray<SiteWords> All { get; } = [Bokmal, Nynorsk, English];
 
     /// <summary>Returns the texts in a language; the default is Bokmål.</summary>
-    public static SiteWords In(string language) => language switch { "nn" => Nynorsk, "en" => English, _ => Bokmal };
+    public static SiteWords ForLanguage(string language) => language switch { "nn" => Nynorsk, "en" => English, _ => Bokmal };
 
     /// <summary>Returns the texts that the prefix of a path selects; null for a path without one.</summary>
-    public static SiteWords? OfPrefix(string path) =>
+    public static SiteWords? FromPathPrefix(string path) =>
         All.FirstOrDefault(it => it.Prefix.Length > 0 && $"{path}/".StartsWith($"{it.Prefix}/", StringComparison.Ordinal));
 
     /// <summary>Returns the name of a language, in that language.</summary>
-    public static string NameOf(string language) => language switch
+    public static string NativeLanguageName(string language) => language switch
     {
         "nb" => "bokmål",
         "nn" => "nynorsk",
@@ -54,9 +54,9 @@ public sealed class SiteWords(string language) : InterfaceWords(language)
     public string Email => this["E-post", "E-post", "E-mail"];
 
     /// <summary>Returns, for example, "og 4 andre sentre".</summary>
-    public string AndOthers(int number) => $"{And} {number} {this["andre", "andre", "others"]}";
+    public string AndOthersLabel(int number) => $"{And} {number} {this["andre", "andre", "others"]}";
 
-    public string Of(DayOfWeek day) => day switch
+    public string NameOfWeekday(DayOfWeek day) => day switch
     {
         DayOfWeek.Monday => this["mandag", "måndag", "Monday"],
         DayOfWeek.Tuesday => this["tirsdag", "tysdag", "Tuesday"],

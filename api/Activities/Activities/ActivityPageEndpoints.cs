@@ -17,7 +17,7 @@ internal sealed class ActivityPageEndpoints : IEndpoints
             .InChapter(ActivityEndpoints.Chapter);
 
     /// <summary>The path of an activity's page. It has no title, so that it stays the same.</summary>
-    public static string PagePathOf(ActivityId id) => new SiteLinks("").Of(id, null);
+    public static string PagePathOf(ActivityId id) => new SiteLinks("").PathOf(id, null);
 
     private static IResult Get(ActivityId id, SitePages pages) => pages.PageResultAt(PagePathOf(id));
 }

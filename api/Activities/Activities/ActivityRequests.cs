@@ -219,7 +219,7 @@ internal partial record ProfileRecord
 
     public ActivityProfile ToProfile() =>
         AddTextsTo(
-            new(
+            new ActivityProfile(
                 Kind: Kind,
                 Title: Title,
                 Language: Language,

@@ -54,7 +54,7 @@ internal static class DoorLinkEndpoints
         }
 
         var outcome = await grains.Activity(id).MakeDoorLink(write.Command, cancellation);
-        return outcome.ToResult(it => new DoorLinkResponse(ActivityPaths.Door(id, it.Code), it.Until)) with
+        return outcome.ToResult(it => new DoorLinkResponse(ActivityPaths.DoorLinkPath(id, it.Code), it.Until)) with
         {
             Status = StatusCodes.Status201Created,
         };

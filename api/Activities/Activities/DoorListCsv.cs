@@ -52,8 +52,8 @@ internal static class DoorListCsv
             ? several
             : [];
         var content = reader.IsExcel
-            ? AttendanceSheet.Of(all, days)
-            : CsvFile.Of(columns, AttendanceSheet.Coming(all).Select(RegistrationResponse.From).Select(ToCsvRow));
+            ? AttendanceSheet.ToCsv(all, days)
+            : CsvFile.ToBytes(columns, AttendanceSheet.ActiveRegistrations(all).Select(RegistrationResponse.From).Select(ToCsvRow));
         return new FileResult(content, CsvFile.MediaType, $"{id}.csv", EntityTag.Of(content))
         {
             IsSensitive = true,

@@ -333,7 +333,7 @@ internal sealed record RegistrationResponse(
                 ? null
                 : [.. registration.Repeats.Select(SignedUpAgainResponse.From)],
             PrivateLink: activity is { } id && registration.PrivateCode is { } code
-                ? SignUpPaths.Own(id, code).Path
+                ? SignUpPaths.OwnRegistration(id, code).Path
                 : null,
             Days: registration.Days.IsDefaultOrEmpty ? null : registration.Days,
             ActivityState: registration.ActivityState

@@ -12,10 +12,10 @@ internal static class AgendaQueryParameters
 {
     private const int UsualDays = 7;
 
-    private static readonly DateTimeOffset earliest = NorwegianDates.Midnight(
+    private static readonly DateTimeOffset earliest = NorwegianDates.StartOfDay(
         AgendaSelection.Earliest.ToDateTime(default)
     );
-    private static readonly DateTimeOffset latest = NorwegianDates.Midnight(
+    private static readonly DateTimeOffset latest = NorwegianDates.StartOfDay(
         AgendaSelection.Latest.AddDays(1).ToDateTime(default)
     );
 
@@ -24,7 +24,7 @@ internal static class AgendaQueryParameters
     {
         var selection = query.ReadSelection(SelectionRules.Dates);
         var today = DateOnly.FromDateTime(
-            NorwegianDates.Local(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
+            NorwegianDates.ToLocal(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
         );
         var isOutOfRange = selection.From < earliest || selection.From >= latest || selection.To > latest;
         if (isOutOfRange || selection.To < selection.From)

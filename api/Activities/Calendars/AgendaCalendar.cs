@@ -114,14 +114,14 @@ internal static class AgendaCalendar
     {
         var day = DayEntry.Of(occurrence, at);
         var place = occurrence.Place;
-        var url = at.Host + day.Address;
+        var url = at.PublicOrigin + day.PagePath;
         string?[] lines =
         [
-            at.Together(occurrence.Centres.Union(occurrence.Members())),
-            day.Note,
-            day.Say,
-            at.Words.ForPeople(occurrence.ForWhom()),
-            at.Words.Costs(occurrence.Price()),
+            at.JoinNames(occurrence.Centres.Union(occurrence.Members())),
+            day.ChangeReason,
+            day.HowToJoin,
+            at.Words.DescribeAudience(occurrence.ForWhom()),
+            at.Words.DescribePrice(occurrence.Price()),
             url,
         ];
         CalendarEntry entry = new(
@@ -133,9 +133,9 @@ internal static class AgendaCalendar
             Created: occurrence.Activity?.Created ?? occurrence.Offering!.Changed,
             Modified: occurrence.Modified,
             Title: day.Title,
-            Language: day.Language,
+            Language: day.TitleLanguage,
             Description: string.Join('\n', lines.OfType<string>()),
-            Place: place is { IsElsewhere: false, Address: { } address } ? $"{day.Where}, {address}" : day.Where,
+            Place: place is { IsElsewhere: false, Address: { } address } ? $"{day.LocationText}, {address}" : day.LocationText,
             Url: url,
             Kind: null
         )

@@ -170,7 +170,7 @@ internal sealed class CalendarEndpoints : IEndpoints
     )
     {
         var content = CalendarFile.Write(
-            new(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
+            new CalendarHead(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
             days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock))
                 .Select(it => EntryForDay(it, (entry ?? EntryForActivity)(it.Activity!, language.Site), language.Words))
         );
@@ -189,7 +189,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Starts = day.Starts,
             Ends = day.Ends,
             Modified = day.Modified,
-            Place = words.WhereTo(day.Place),
+            Place = words.DescribeDestination(day.Place),
             IsWholeDays = day.Precision == TimePrecision.Days,
         };
         if (day.Cause == OccurrenceCause.Postponed)
@@ -222,7 +222,7 @@ internal sealed class CalendarEndpoints : IEndpoints
             Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.PagePathOf(activity.Id)}",
             Kind: activity.Profile.Kind.ToString().ToUpperInvariant(),
             Picture: site is not null && activity.Profile.Picture is { } picture
-                ? $"{site}{PictureUrls.Of(picture)}"
+                ? $"{site}{PictureUrls.PathOf(picture)}"
                 : null
         );
 

@@ -21,7 +21,7 @@ internal static class CalendarFile
             Add(
                 head.Restored is { } restored ? entry.WithRestoreAsChange(restored) : entry,
                 lines,
-                SiteWords.In(head.Language)
+                SiteWords.ForLanguage(head.Language)
             );
         }
 

@@ -28,7 +28,7 @@ internal sealed record CalendarLanguage(SiteWords Words, string Site, string Sou
         var language = query.ReadOneOf("lang", languages);
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var source = $"{site}{http.Request.Path}{(language is null ? "" : $"?lang={language}")}";
-        return new(SiteWords.In(language ?? "nb"), site, source, query.ProblemWithAllErrors)
+        return new(SiteWords.ForLanguage(language ?? "nb"), site, source, query.ProblemWithAllErrors)
         {
             Restored = await RestoreTime.GetForRequest(http),
         };

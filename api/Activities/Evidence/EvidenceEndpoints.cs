@@ -79,8 +79,8 @@ internal sealed class EvidenceEndpoints : IEndpoints
         }
 
         var content = reader.IsExcel
-            ? CsvFile.ForExcel(headings, counts.Items.Select(it => ToCsvRow(it, SiteWords.Bokmal.Of(it.Kind))))
-            : CsvFile.Of(columns, counts.Items.Select(it => ToCsvRow(it, EnumNames.Of(it.Kind))));
+            ? CsvFile.ToExcelBytes(headings, counts.Items.Select(it => ToCsvRow(it, SiteWords.Bokmal.DisplayName(it.Kind))))
+            : CsvFile.ToBytes(columns, counts.Items.Select(it => ToCsvRow(it, EnumNames.Of(it.Kind))));
         return new(
             content,
             CsvFile.MediaType,

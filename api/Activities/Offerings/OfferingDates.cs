@@ -92,7 +92,7 @@ internal sealed record OfferingDateResponse(
             occurrence.Starts,
             occurrence.Ends,
             state,
-            occurrence.Reason ?? SiteWords.In(language ?? "nb").Why(occurrence),
+            occurrence.Reason ?? SiteWords.ForLanguage(language ?? "nb").DescribeCause(occurrence),
             occurrence.Id,
             occurrence.Cause
         );

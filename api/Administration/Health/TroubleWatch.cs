@@ -68,7 +68,7 @@ internal sealed class TroubleWatch(IGrainFactory grains, ProxyFaults proxyFaults
         ImmutableArray<TroubleKind> troubles;
         try
         {
-            troubles = proxyFaults.AddTo(await grains.StatusQueries.Troubles(CancellationToken.None));
+            troubles = proxyFaults.AddToTroubles(await grains.StatusQueries.Troubles(CancellationToken.None));
         }
         catch (Exception failure)
             when (ExceptionMiddleware.ProblemFor(failure).Status == StatusCodes.Status503ServiceUnavailable)

@@ -80,7 +80,7 @@ internal sealed partial class ProxyHeadersMiddleware(
         }
 
         var isInternal = IPAddress.TryParse(host, out _) || !host.TrimEnd('.').Contains('.', StringComparison.Ordinal);
-        if (isInternal && faults.Note(ProxyFault.Host))
+        if (isInternal && faults.RecordFault(ProxyFault.Host))
         {
             WrongHost(publicAddress);
         }
@@ -93,12 +93,12 @@ internal sealed partial class ProxyHeadersMiddleware(
             return;
         }
 
-        if (isTrusted && faults.Note(ProxyFault.Scheme))
+        if (isTrusted && faults.RecordFault(ProxyFault.Scheme))
         {
             WrongScheme(publicAddress);
         }
 
-        if (!isTrusted && faults.Note(ProxyFault.Untrusted))
+        if (!isTrusted && faults.RecordFault(ProxyFault.Untrusted))
         {
             Untrusted(peer, publicAddress);
         }

@@ -138,7 +138,7 @@ internal sealed record StatusResponse(
                 : null,
             Disk: new(disk, status.Disk.Free),
             Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null,
-            Troubles: [.. proxyFaults.AddTo(status.Troubles).Select(it => new TroubleResponse(it, it.IsUrgent()))]
+            Troubles: [.. proxyFaults.AddToTroubles(status.Troubles).Select(it => new TroubleResponse(it, it.IsUrgent()))]
         );
     }
 }

@@ -81,10 +81,10 @@ internal sealed class ConsultationCalendar : IEndpoints
         if (consultation.Deadline != profile.HeldAt)
         {
             // A deadline fills its day, because nobody sees an entry at 23:59. Noon is in the next day also when clocks change.
-            var (day, hour) = WrittenDeadline.Of(NorwegianDates.Local(consultation.Deadline));
-            var midnight = NorwegianDates.Midnight(day.ToDateTime(TimeOnly.MinValue));
-            var clock = hour is { } due ? $" {at.Words.AtClock} {NorwegianDates.Clock(due, at.Words)}" : "";
-            var entry = Entry("deadline", at.Words.DeadlineOf(profile.Kind) + clock, midnight.AddHours(12));
+            var (day, hour) = WrittenDeadline.Of(NorwegianDates.ToLocal(consultation.Deadline));
+            var midnight = NorwegianDates.StartOfDay(day.ToDateTime(TimeOnly.MinValue));
+            var clock = hour is { } due ? $" {at.Words.AtClock} {NorwegianDates.FormatTime(due, at.Words)}" : "";
+            var entry = Entry("deadline", at.Words.DeadlineLabel(profile.Kind) + clock, midnight.AddHours(12));
             yield return entry with
             {
                 Ends = midnight.AddHours(36),
@@ -94,7 +94,7 @@ internal sealed class ConsultationCalendar : IEndpoints
 
         if (profile.HeldAt is { } heldAt)
         {
-            yield return Entry("hearing", at.Words.Of(profile.Kind), heldAt);
+            yield return Entry("hearing", at.Words.DisplayName(profile.Kind), heldAt);
         }
 
         CalendarEntry Entry(string part, string label, DateTimeOffset time) =>
@@ -108,9 +108,9 @@ internal sealed class ConsultationCalendar : IEndpoints
                 Modified: open.Changed,
                 Title: $"{label}: {profile.Title}",
                 Language: "nb",
-                Description: $"{item.Text}\n{at.Host}{item.Address}",
+                Description: $"{item.Text}\n{at.PublicOrigin}{item.Address}",
                 Place: null,
-                Url: at.Host + item.Address,
+                Url: at.PublicOrigin + item.Address,
                 Kind: null
             );
     }

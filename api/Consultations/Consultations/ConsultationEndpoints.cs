@@ -280,7 +280,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var consultation = grains.Consultation(id);
         var outcome = review.IsOn
-            ? await consultation.Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
+            ? await consultation.Advance(write.Command, new ReviewedStep(LockingStep.Freeze, Confirmed: []), cancellation)
             : await consultation.Freeze(write.Command, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }
@@ -295,7 +295,7 @@ internal sealed class ConsultationEndpoints : IEndpoints
     {
         var consultation = grains.Consultation(id);
         var outcome = review.IsOn
-            ? await consultation.Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
+            ? await consultation.Advance(write.Command, new ReviewedStep(LockingStep.BeginSigning, Confirmed: []), cancellation)
             : await consultation.BeginSigning(write.Command, cancellation);
         return outcome.ToResult(JointResponseResponse.ConverterFor(write.Command.By));
     }

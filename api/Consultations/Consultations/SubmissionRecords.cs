@@ -261,7 +261,7 @@ internal static class ResponseFileResults
             ResponseFormat.Html => (DocumentMediaTypes.Html, "html"),
             _ => (DocumentMediaTypes.Docx, "docx"),
         };
-        var name = SiteLinks.Slug(file.Title) is { Length: > 0 } title ? title : id.Value;
-        return new([.. file.Content], mediaType, $"{name}.{ending}", new($"\"{file.Hash.Value[..24]}\""));
+        var name = SiteLinks.Slugify(file.Title) is { Length: > 0 } title ? title : id.Value;
+        return new([.. file.Content], mediaType, $"{name}.{ending}", new EntityTag($"\"{file.Hash.Value[..24]}\""));
     }
 }

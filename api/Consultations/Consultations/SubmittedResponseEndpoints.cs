@@ -95,7 +95,7 @@ internal sealed record SubmissionSummaryResponse(
             response.Submitted,
             response.Centres,
             Url: $"/v1/consultations/{response.Consultation}/submission",
-            Page: at.Host + item.Address
+            Page: at.PublicOrigin + item.Address
         )
         {
             Kind = response.Kind,

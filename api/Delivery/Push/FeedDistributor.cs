@@ -86,7 +86,7 @@ internal sealed partial class FeedDistributor(
         else
         {
             var bytes = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(made.Body);
-            _ = SendToTopicGrain(due.Address, new(due.Version, Topics.HubUrlOf(due.Address), made.MediaType, bytes));
+            _ = SendToTopicGrain(due.Address, new TopicContent(due.Version, Topics.HubUrlOf(due.Address), made.MediaType, bytes));
         }
     }
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Push;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -106,7 +107,7 @@ internal sealed class HubEndpoints : IEndpoints
             return SubscriptionNotRequested;
         }
 
-        var wasRequested = await grains.Source(id).AnswerHub(new(token, mode, topic, lease), http.RequestAborted);
+        var wasRequested = await grains.Source(id).AnswerHub(new HubQuestion(token, mode, topic, lease), http.RequestAborted);
         return wasRequested ? Results.Text(challenge, "text/plain", Encoding.UTF8) : SubscriptionNotRequested;
     }
 
@@ -143,7 +144,7 @@ internal sealed class HubEndpoints : IEndpoints
         var heard = await grains
             .Source(id)
             .Hear(
-                new(
+                new HubDelivery(
                     token,
                     http.Request.Headers["X-Hub-Signature"],
                     http.Request.ContentType,
@@ -170,7 +171,7 @@ internal sealed class HubEndpoints : IEndpoints
         var isAccepted = await grains
             .Topic(topic.Address)
             .Ask(
-                new(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret),
+                new SubscriptionRequest(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret),
                 http.RequestAborted
             );
         return isAccepted ? Results.StatusCode(StatusCodes.Status202Accepted) : TooManySubscriptions;

@@ -47,7 +47,7 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
         }
 
         var at = await contexts.LoadSiteContext(request.Selection, request.Site, CancellationToken.None);
-        return at.UnknownIn(request.Selection).Any() ? null : topic;
+        return at.FindUnknownNames(request.Selection).Any() ? null : topic;
     }
 
     /// <summary>Renders the current document; null if the feed no longer exists.</summary>

@@ -211,7 +211,7 @@ internal static class ApiOperationTransformer
         CreateHeaderParameter(
             "Acting-For",
             "The organisation for which the person acts. Required for tokens of people with several organisations.",
-            new() { Type = JsonSchemaType.String, Pattern = IdFormats.Of(typeof(OrganisationId))!.Pattern }
+            new OpenApiSchema() { Type = JsonSchemaType.String, Pattern = IdFormats.Of(typeof(OrganisationId))!.Pattern }
         );
 
     private static IEnumerable<OpenApiParameter> HeadersForReads(Operation described) =>
@@ -225,7 +225,7 @@ internal static class ApiOperationTransformer
             CreateHeaderParameter(
                 "If-Position",
                 "The X-Position of an earlier write that the response must include.",
-                new()
+                new OpenApiSchema()
                 {
                     Type = JsonSchemaType.Integer,
                     Minimum = "0",
@@ -240,7 +240,7 @@ internal static class ApiOperationTransformer
             "Idempotency-Key",
             "1 to 255 visible ASCII characters. The same request with the same key returns the first response again. "
                 + "Keys never expire, so use new ones to repeat an import.",
-            new()
+            new OpenApiSchema()
             {
                 Type = JsonSchemaType.String,
                 MinLength = 1,
@@ -263,7 +263,7 @@ internal static class ApiOperationTransformer
             yield return CreateHeaderParameter(
                 "If-None-Match",
                 "Send * to create the resource.",
-                new() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("*")] }
+                new OpenApiSchema() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("*")] }
             );
         }
     }

@@ -150,7 +150,7 @@ internal static class ErrorPage
     /// <summary>The language in the URL, otherwise the browser's: Bokmål without a preference, English for languages that the site does not have.</summary>
     internal static string LanguageOf(HttpRequest request)
     {
-        var ofPath = SiteWords.OfPrefix(request.Path.Value ?? "/")?.Language;
+        var ofPath = SiteWords.FromPathPrefix(request.Path.Value ?? "/")?.Language;
         var requested = ofPath
             ?? NearestSupportedLanguage(request.Query["lang"].FirstOrDefault())
             ?? NearestSupportedLanguage(request.Query["sprak"].FirstOrDefault());
@@ -186,7 +186,7 @@ internal static class ErrorPage
             >= 500 => words.Failed,
             _ => words.BadRequest,
         };
-        var site = SiteWords.In(words.Language);
+        var site = SiteWords.ForLanguage(words.Language);
         SiteLinks links = new(site.Prefix);
 
         // Only a server error shows its trace id, so that it can be found in the log.
@@ -207,10 +207,10 @@ internal static class ErrorPage
                 <meta name="problem" content="{WebUtility.HtmlEncode(problem.Code)} {traceId}">
                 <title>{title}</title>
                 <link rel="icon" href="/site/icon.svg" type="image/svg+xml">
-                <link rel="stylesheet" href="{SiteFiles.Style}">
+                <link rel="stylesheet" href="{SiteFiles.StyleSheetUrl}">
                 </head>
                 <body>
-                {PageFrame.Top(site, site.SiteName, "", FrontPageUrlIn)}<main id="innhold" lang="{words.Language}">
+                {PageFrame.HeaderHtml(site, site.SiteName, "", FrontPageUrlIn)}<main id="innhold" lang="{words.Language}">
                 <div class="night street"><div class="wrap">
                 <h1>{title}</h1>
                 <p class="lead">{advice}</p>
@@ -221,7 +221,7 @@ internal static class ErrorPage
                 <p><a class="more" href="{words.Front}">{words.ToFrontPage}</a></p>
                 {help}</div></div>
                 </main>
-                {PageFrame.Bottom(site, FrontPageUrlIn)}</body>
+                {PageFrame.FooterHtml(site, FrontPageUrlIn)}</body>
                 </html>
 
                 """
@@ -229,7 +229,7 @@ internal static class ErrorPage
         );
     }
 
-    private static string FrontPageUrlIn(SiteWords words) => new SiteLinks(words.Prefix).Front;
+    private static string FrontPageUrlIn(SiteWords words) => new SiteLinks(words.Prefix).FrontPagePath;
 
     private static Words WordsFor(HttpRequest request) =>
         LanguageOf(request) switch

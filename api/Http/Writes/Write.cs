@@ -80,7 +80,7 @@ internal sealed class Write<TBody> : IBoundParameter, IEndpointParameterMetadata
             path,
             read.IsAbsent ? [] : CanonicalJson.Serialise(read.Element)
         );
-        return new(Deserialise(valid), new(caller, id, fingerprint, precondition.Expected), precondition.MustExist);
+        return new(Deserialise(valid), new Command(caller, id, fingerprint, precondition.Expected), precondition.MustExist);
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)

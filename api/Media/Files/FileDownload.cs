@@ -31,7 +31,7 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         response.Headers.CacheControl = served.IsPublic ? "public, no-cache" : "private, no-store";
         if (served.IsOld)
         {
-            response.Headers.Link = $"<{FileUrls.Of(file)}>; rel=\"latest-version\"";
+            response.Headers.Link = $"<{FileUrls.LatestVersionPath(file)}>; rel=\"latest-version\"";
             response.Headers["X-Robots-Tag"] = "noindex";
         }
 

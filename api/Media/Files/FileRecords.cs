@@ -35,8 +35,8 @@ internal sealed record AttachedFileResponse(
             file.MediaType,
             file.Length,
             file.Hash,
-            FileUrls.Of(file),
-            FileUrls.OfVersion(file)
+            FileUrls.LatestVersionPath(file),
+            FileUrls.ExactVersionPath(file)
         );
 }
 

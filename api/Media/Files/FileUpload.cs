@@ -84,7 +84,7 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
 
             var path = request.Path.Value!;
             return new FileUpload(
-                new(
+                new Command(
                     http.Caller(),
                     CommandIds.Create(http.Caller(), request.Method, path, key),
                     CommandIds.FingerprintRequest(
@@ -133,12 +133,12 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         List<KeyValuePair<string, ImmutableArray<string>>> errors = [];
         if (owner is null)
         {
-            errors.Add(new("owner", ["is required: the centre that owns the file"]));
+            errors.Add(new KeyValuePair<string, ImmutableArray<string>>("owner", ["is required: the centre that owns the file"]));
         }
 
         if (name is null)
         {
-            errors.Add(new("name", ["is required: the file name, such as report.pdf"]));
+            errors.Add(new KeyValuePair<string, ImmutableArray<string>>("name", ["is required: the file name, such as report.pdf"]));
         }
 
         return errors.Count == 0 ? null : GatewayProblems.Query.WithErrors(errors);

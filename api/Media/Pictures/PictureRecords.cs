@@ -36,7 +36,7 @@ internal sealed record ShownPictureResponse(
             picture.Caption.Alt,
             picture.Caption.FocusX,
             picture.Caption.FocusY,
-            PictureUrls.Of(picture),
+            PictureUrls.PathOf(picture),
             picture.Widths,
             picture.Width,
             picture.Height

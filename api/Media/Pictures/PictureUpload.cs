@@ -137,7 +137,7 @@ internal sealed record PictureUpload(
     private static Problem? CheckParameters(OrganisationId? owner, bool hasAlt, PictureCaption caption)
     {
         List<KeyValuePair<string, ImmutableArray<string>>> errors = [];
-        void Add(string name, string error) => errors.Add(new(name, [error]));
+        void Add(string name, string error) => errors.Add(new KeyValuePair<string, ImmutableArray<string>>(name, [error]));
         if (owner is null)
         {
             Add("owner", "is required: the centre that owns the picture");
@@ -165,5 +165,5 @@ internal sealed record PictureUpload(
         request.ContentType?.Split(';')[0].Trim() is { } type
         && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
 
-    private static PictureUpload FromProblem(Problem problem) => new(Command: null, default, new(""), Files: [], problem);
+    private static PictureUpload FromProblem(Problem problem) => new(Command: null, default, new PictureCaption(""), Files: [], problem);
 }

@@ -27,7 +27,7 @@ internal sealed record FigureResponse(
         var (picture, caption, credit) = figure;
         return new(
             picture.Id,
-            PictureUrls.Of(picture),
+            PictureUrls.PathOf(picture),
             picture.Caption.Alt,
             caption,
             credit,

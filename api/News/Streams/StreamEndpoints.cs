@@ -43,7 +43,7 @@ internal sealed class StreamEndpoints : IEndpoints
         IGrainFactory grains,
         TimeProvider clock,
         IHostApplicationLifetime lifetime
-    ) => new(new(Feed: null, Language: null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
+    ) => new(new Following(Feed: null, Language: null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
 
     private static Task<IResult> StreamJointFeed(FeedStreamFilter filter, HttpContext http) =>
         StreamFeedByName(FeedId.Joint.Value, filter, http);

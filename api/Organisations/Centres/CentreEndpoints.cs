@@ -47,7 +47,7 @@ internal sealed class CentreEndpoints : IEndpoints
     )
     {
         var region = filter.Region is { } typed
-            ? (await contexts.LoadSiteContext(Selection.All, http)).RegionNamed(typed) ?? typed
+            ? (await contexts.LoadSiteContext(Selection.All, http)).FindRegionByName(typed) ?? typed
             : null;
         var hours = await grains.DoorQueries.Summaries(null, clock.GetUtcNow(), cancellation);
         return filter.Page.ToListResponse(

@@ -77,7 +77,7 @@ internal sealed partial record CentreRequest : IBodyWithId
 
     public CentreProfile ToProfile() =>
         AddTextsTo(
-            new(
+            new CentreProfile(
                 Kind: Kind,
                 Name: Name,
                 Summary: Summary,
@@ -133,7 +133,7 @@ internal sealed partial record ContactRecord
     [StringLength(CentreContactLimits.OpeningHours)]
     public string? OpeningHours { get; init; }
 
-    public CentreContact ToContact() => AddTextsTo(new(Telephone, Email, Address, OpeningHours));
+    public CentreContact ToContact() => AddTextsTo(new CentreContact(Telephone, Email, Address, OpeningHours));
 
     public static ContactRecord? From(CentreContact? contact)
     {
@@ -177,7 +177,7 @@ internal sealed partial record BoardRecord
     /// <summary>Ignored. It follows from the last day, and is accepted so that you can send back a response.</summary>
     public BoardState? State { get; init; }
 
-    public Board ToBoard() => AddTextsTo(new(Mandate, Seats, TermEnds));
+    public Board ToBoard() => AddTextsTo(new Board(Mandate, Seats, TermEnds));
 
     public static BoardRecord? From(Board? board, bool isTermOver)
     {

@@ -88,7 +88,7 @@ internal static class StaffEndpoints
     {
         var outcome = await grains
             .Person(person)
-            .ChangeRole(write.Command, new(id, (Role)write.Body.Role), leader.IsRequired, cancellation);
+            .ChangeRole(write.Command, new Authority(id, (Role)write.Body.Role), leader.IsRequired, cancellation);
         return outcome.ToResult(_ => new StaffResponse(person, id, write.Body.Role));
     }
 
@@ -103,7 +103,7 @@ internal static class StaffEndpoints
     {
         var outcome = await grains
             .Person(person)
-            .ChangeRole(write.Command, new(id, Role.None), leader.IsRequired, cancellation);
+            .ChangeRole(write.Command, new Authority(id, Role.None), leader.IsRequired, cancellation);
         return outcome.ToResult(_ => NoContent.Instance);
     }
 }

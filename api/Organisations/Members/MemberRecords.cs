@@ -78,7 +78,7 @@ internal sealed partial record MemberRequest : IBodyWithId
 
     public MemberProfile ToProfile() =>
         AddTextsTo(
-            new(
+            new MemberProfile(
                 EnumNames.Of(Kind),
                 Name,
                 OrganisationNumber,

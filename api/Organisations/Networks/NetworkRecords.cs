@@ -52,7 +52,7 @@ internal sealed partial record NetworkRequest : IBodyWithId
 
     public NetworkProfile ToProfile() =>
         AddTextsTo(
-            new(Kind, Name, Goals, From, To, MembersPublish: MembersPublish, Logo: Logo is null ? null : new(Logo))
+            new NetworkProfile(Kind, Name, Goals, From, To, MembersPublish: MembersPublish, Logo: Logo is null ? null : new(Logo))
         );
 }
 

@@ -49,7 +49,7 @@ internal static class NetworkRemovalEndpoints
     {
         var outcome = await grains
             .Update(update)
-            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+            .RemoveNetwork(write.Command, new NetworkRemoval(id, write.Body.Reason), cancellation);
         return outcome.ToResult(_ => NoContent.Instance);
     }
 
@@ -63,7 +63,7 @@ internal static class NetworkRemovalEndpoints
     {
         var outcome = await grains
             .Activity(activity)
-            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+            .RemoveNetwork(write.Command, new NetworkRemoval(id, write.Body.Reason), cancellation);
         return outcome.ToResult(_ => NoContent.Instance);
     }
 
@@ -77,7 +77,7 @@ internal static class NetworkRemovalEndpoints
     {
         var removed = await grains
             .Offering(offering)
-            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+            .RemoveNetwork(write.Command, new NetworkRemoval(id, write.Body.Reason), cancellation);
         return removed.ToResult(_ => NoContent.Instance);
     }
 
@@ -91,7 +91,7 @@ internal static class NetworkRemovalEndpoints
     {
         var removed = await grains
             .Consultation(consultation)
-            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+            .RemoveNetwork(write.Command, new NetworkRemoval(id, write.Body.Reason), cancellation);
         return removed.ToResult(_ => NoContent.Instance);
     }
 }

@@ -108,7 +108,7 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBoundParame
             "place",
             "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance."
         );
-        builder.DocumentSelectionAndEnableCache(new("centre"), dated: "");
+        builder.DocumentSelectionAndEnableCache(new SelectionRules("centre"), dated: "");
         builder.TakesPagination(MostDoors, MostDoors);
     }
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Changes;
 using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Changes;
 using NetworkBackend.Api.DerivedRecords;
@@ -16,7 +17,7 @@ internal sealed class HoursEndpoints : IEndpoints
 {
     /// <summary>A type of its own only in exports. In the change log, hours are a part of their centre.</summary>
     public static ExportedKind ExportDefinition { get; } =
-        ExportedKind.Of<ExportedHours>(11, new("hours", "/v1/centres/{id}/hours"), it =>
+        ExportedKind.Of<ExportedHours>(11, new ChangedThing("hours", "/v1/centres/{id}/hours"), it =>
             HoursResponse.Of(it.Centre, it.Hours)
         );
 

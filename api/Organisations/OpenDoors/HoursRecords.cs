@@ -48,7 +48,7 @@ internal sealed partial record HoursRequest : WeeklyRequest, IBodyWithId
 
     public CentreHours ToHours() =>
         AddTextsTo(
-            new(ToWeeklyTimes(), Visits, TrimToNull(Address), TrimToNull(Telephone), TrimToNull(FirstVisit), DayAttribute.ParseOrNull(Checked))
+            new CentreHours(ToWeeklyTimes(), Visits, TrimToNull(Address), TrimToNull(Telephone), TrimToNull(FirstVisit), DayAttribute.ParseOrNull(Checked))
             {
                 StepFree = StepFree,
             }

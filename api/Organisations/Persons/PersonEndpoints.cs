@@ -82,7 +82,7 @@ internal sealed class PersonEndpoints : IEndpoints
 
         var outcome = await grains
             .Person(id)
-            .Correct(write.Command, new(write.Body.Name, write.Body.Email), cancellation);
+            .Correct(write.Command, new PersonCorrection(write.Body.Name, write.Body.Email), cancellation);
         return outcome.ToResult(PersonResponse.From);
     }
 
@@ -141,7 +141,7 @@ internal sealed class PersonEndpoints : IEndpoints
         var id = write.DeriveId<PersonId>("per");
         var outcome = await grains
             .Person(id)
-            .Register(write.Command, new(write.Body.Name, write.Body.Email), cancellation);
+            .Register(write.Command, new PersonDetails(write.Body.Name, write.Body.Email), cancellation);
         return outcome.ToResult(PersonResponse.From) with { Location = $"/v1/persons/{id}" };
     }
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Changes;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Problems;
@@ -71,7 +72,7 @@ internal sealed class ChangeEndpoints : IEndpoints
         }
 
         var changes = await grains.ChangeQueries.Read(
-            new(filter.Seq, filter.Types, membersOf, filter.IsCoalesced, filter.Page.Limit),
+            new ChangeSelection(filter.Seq, filter.Types, membersOf, filter.IsCoalesced, filter.Page.Limit),
             cancellation
         );
         var last = changes.IsEmpty ? filter.Seq : changes[^1].Seq;

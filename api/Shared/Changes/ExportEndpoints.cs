@@ -1,3 +1,4 @@
+using NetworkBackend.Changes;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using NetworkBackend.Api.Http;
@@ -65,7 +66,7 @@ internal sealed class ExportEndpoints : IEndpoints
         {
             var lines = await kind.Read(
                 grains.ExportQueries,
-                new(place.Position, place.After.Length == 0 ? null : place.After, null),
+                new ExportRange(place.Position, place.After.Length == 0 ? null : place.After, null),
                 cancellation
             );
             if (lines.Count > 0)
@@ -77,7 +78,7 @@ internal sealed class ExportEndpoints : IEndpoints
                 );
                 var hash = Convert.ToHexStringLower(SHA256.HashData(lines.Body));
                 parts.Add(
-                    new(
+                    new ExportPartResponse(
                         kind.Type,
                         $"{address}?cursor={part}",
                         lines.Count,
@@ -131,7 +132,7 @@ internal sealed class ExportEndpoints : IEndpoints
 
         var lines = await kind.Read(
             grains.ExportQueries,
-            new(part.Position, part.After.Length == 0 ? null : part.After, part.Until),
+            new ExportRange(part.Position, part.After.Length == 0 ? null : part.After, part.Until),
             cancellation
         );
         if (!lines.IsEnd)

@@ -44,14 +44,14 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         var items = agenda.Items.AsEnumerable();
         if (request.Format == FeedFormat.Rss)
         {
-            var elsewhere = AgendaItem.Elsewhere(at);
+            var elsewhere = AgendaItem.LinkToOtherEvents(at);
             items = items.DefaultIfEmpty(
-                new("agenda", elsewhere.Title, elsewhere.Text, elsewhere.Address) { RssKey = elsewhere.Key }
+                new("agenda", elsewhere.Title, elsewhere.PracticalDetails, elsewhere.PagePath) { RssKey = elsewhere.FeedItemKey }
             );
         }
 
-        var next = agenda.Next is { } cursor ? page.NextPageUrl(cursor.Write()) : null;
-        return ToFeedOutput(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new([.. items], next));
+        var next = agenda.NextCursor is { } cursor ? page.NextPageUrl(cursor.Write()) : null;
+        return ToFeedOutput(request, at, at.Words.WhatHappensNext, at.Links.Offerings, new ListResponse<ListedItem>([.. items], next));
     }
 
     public async Task<FeedOutput> ResponsesFeed(FeedRequest request, SiteContext at, CancellationToken cancellation)
@@ -90,7 +90,7 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         var entries = page.Items.Select(it => FeedOutputEntry.Of(it, request));
         return new(request, at.TitleOf(name, request.Selection), [.. entries], page.Next)
         {
-            Home = at.Host + home,
+            Home = at.PublicOrigin + home,
             Author = at.SiteName,
         };
     }

@@ -15,10 +15,10 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
         LoadSiteContext(selection, FeedAddresses.UrlOf(http.Request).Site, http.RequestAborted);
 
     public Task<SiteContext> LoadSiteContext(Selection selection, string site, CancellationToken cancellation) =>
-        directory.WithNames(
-            new(SiteWords.In(selection.Language ?? "nb"), site, "/", clock.GetUtcNow())
+        directory.WithCentresAndNetworks(
+            new SiteContext(SiteWords.ForLanguage(selection.Language ?? "nb"), site, "/", clock.GetUtcNow())
             {
-                TextLanguage = selection.Language,
+                RequestedTextLanguage = selection.Language,
             },
             cancellation
         );
@@ -41,7 +41,7 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
     /// <param name="problemOf">The list's own problem for a parameter; null for that of an invalid query.</param>
     public static Problem? CheckNamedItemsExist(Selection selection, SiteContext at, Func<string, Problem?> problemOf)
     {
-        if (at.UnknownIn(selection).GroupBy(it => it.Parameter, it => it.Value).FirstOrDefault() is not { } unknown)
+        if (at.FindUnknownNames(selection).GroupBy(it => it.ParameterName, it => it.RequestedValue).FirstOrDefault() is not { } unknown)
         {
             return null;
         }
@@ -49,7 +49,7 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
         var names = string.Join("`, `", unknown);
         var advice = unknown.Key switch
         {
-            "region" when at.Regions.Any() => $"The centres' regions are {string.Join(", ", at.Regions)}.",
+            "region" when at.AllRegions.Any() => $"The centres' regions are {string.Join(", ", at.AllRegions)}.",
             "region" => "No centre has named its region.",
             "county" => $"The counties are {string.Join(", ", SelectionNames.AllCounties)}.",
             "place" => "Check the spelling, or send a Norwegian postcode.",

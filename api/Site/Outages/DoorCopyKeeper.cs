@@ -12,10 +12,10 @@ internal sealed partial class DoorCopyKeeper(
     ILogger<DoorCopyKeeper> log
 ) : ISingleton
 {
-    private volatile DoorCopy? copy;
+    private volatile OpeningHoursSnapshot? copy;
 
     /// <summary>The copy; null if this gateway has never had the data.</summary>
-    public DoorCopy? CurrentCopy => copy;
+    public OpeningHoursSnapshot? CurrentCopy => copy;
 
     /// <summary>Confirms the copy, or reads it again. If that fails, the earlier one stays, with its age. Never throws.</summary>
     public async Task Refresh(CancellationToken cancellation)
@@ -29,7 +29,7 @@ internal sealed partial class DoorCopyKeeper(
 
             if (copy is { } known && known.IsCurrent(answer.Change, answer.Asked))
             {
-                copy = known with { Confirmed = answer.Asked };
+                copy = known with { ConfirmedAt = answer.Asked };
                 return;
             }
 
@@ -46,9 +46,9 @@ internal sealed partial class DoorCopyKeeper(
     }
 
     /// <summary>The last change was read first, so one that comes meanwhile is merely read once more.</summary>
-    private async Task<DoorCopy> LoadCopy(ProbeAnswer answer, CancellationToken cancellation)
+    private async Task<OpeningHoursSnapshot> LoadCopy(ProbeAnswer answer, CancellationToken cancellation)
     {
-        var names = await directory.WithNames(new(SiteWords.Bokmal, Host: "", Path: "/", answer.Asked), cancellation);
+        var names = await directory.WithCentresAndNetworks(new SiteContext(SiteWords.Bokmal, PublicOrigin: "", PathWithoutLanguage: "/", answer.Asked), cancellation);
         return new(names, await grains.DoorQueries.Forecast(answer.Asked, cancellation), answer.Change, answer.Asked);
     }
 

@@ -28,10 +28,10 @@ internal sealed partial class OutagePages(
     /// The copy, if it has the page of a request and may answer it. Search engines get none: they keep a page through a 503, but drop it after a 200 that
     /// forbids indexing. Nor does a request for a certain position, which the copy may lack.
     /// </summary>
-    public DoorCopy? FindCopyThatMayAnswer(HttpRequest request)
+    public OpeningHoursSnapshot? FindCopyThatMayAnswer(HttpRequest request)
     {
         var isRead = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method);
-        if (keeper.CurrentCopy is not { } copy || !isRead || CopiedPages.KindOf(copy, request.Path.Value!) is null)
+        if (keeper.CurrentCopy is not { } copy || !isRead || CopiedPages.PageKindAtPath(copy, request.Path.Value!) is null)
         {
             return null;
         }
@@ -48,9 +48,9 @@ internal sealed partial class OutagePages(
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
     /// <param name="copy">The result of <see cref="FindCopyThatMayAnswer"/>.</param>
     /// <param name="find">Finds the real answer. Its token is cancelled when nobody waits for it any more.</param>
-    public async Task<IResult?> TryGetLivePage(HttpContext http, DoorCopy copy, Func<CancellationToken, Task<IResult>> find)
+    public async Task<IResult?> TryGetLivePage(HttpContext http, OpeningHoursSnapshot copy, Func<CancellationToken, Task<IResult>> find)
     {
-        var kind = (int)CopiedPages.KindOf(copy, http.Request.Path.Value!)!;
+        var kind = (int)CopiedPages.PageKindAtPath(copy, http.Request.Path.Value!)!;
         var started = clock.GetTimestamp();
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted);
         var real = find(waiting.Token);
@@ -84,10 +84,10 @@ internal sealed partial class OutagePages(
     }
 
     /// <summary>Sends the page of a request from the copy. Nobody may store it: it would outlast the outage.</summary>
-    public async Task ServeFromCopy(HttpContext http, DoorCopy copy)
+    public async Task ServeFromCopy(HttpContext http, OpeningHoursSnapshot copy)
     {
         var asked = PageAddress.Of(http.Request);
-        var page = await pages.Render(copy, asked.Path, asked.Query, asked.Host, clock.GetUtcNow());
+        var page = await pages.RenderFromSnapshot(copy, asked.Path, asked.Query, asked.Host, clock.GetUtcNow());
         var content = Encoding.UTF8.GetBytes(page.Content!);
         SecurityHeaders.WriteForSite(http);
         http.Response.Headers["X-Robots-Tag"] = "noindex";

@@ -51,7 +51,7 @@ internal sealed partial class OutageProbe(
         var asked = clock.GetUtcNow();
         var started = clock.GetTimestamp();
         using CancellationTokenSource timeout = new(options.OutageFallbackLimits.ForProbe + grace, clock);
-        var change = await directory.LastChange(timeout.Token).WaitAsync(timeout.Token);
+        var change = await directory.ReadLastChange(timeout.Token).WaitAsync(timeout.Token);
         return new(change, asked, clock.GetElapsedTime(started));
     }
 

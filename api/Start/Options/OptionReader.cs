@@ -161,7 +161,7 @@ internal sealed class OptionReader
         {
             using var json = JsonDocument.Parse(
                 File.ReadAllBytes(file),
-                new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
+                new JsonDocumentOptions() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
             );
             if (!json.RootElement.TryGetProperty(Option.Section, out var section))
             {

@@ -104,8 +104,8 @@ internal sealed partial record Activity
             .. Schedule
                 .ProgrammeWhenMovedTo(starts)
                 .Select(session => new ProgrammeSession(
-                    new(session.Starts, null),
-                    new(session.Ends, null),
+                    new Moment(session.Starts, null),
+                    new Moment(session.Ends, null),
                     session.Title,
                     session.Track,
                     session.Room,

@@ -64,7 +64,7 @@ internal sealed partial record Activity
             return refusal;
         }
 
-        return new DoorLinkMade(new(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation));
+        return new DoorLinkMade(new DoorLinkKey(id, by.Person, by.Organisation, by.Person is null ? by.Key : null, by.Generation));
     }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by)

@@ -348,7 +348,7 @@ internal sealed partial record Activity
             .OfType<SeatPool>()
             .Any(pool =>
                 pool.HasRoomFor(
-                    new(
+                    new Registration(
                         default,
                         Seats.NextOrder,
                         AttendanceMode.Physical,

@@ -347,7 +347,7 @@ internal sealed partial record Activity
                     },
                     Sequence = IsPublic ? Sequence + 1 : Sequence,
                     Unanswered = reshaped.Unanswered,
-                    Shapes = IsPublic ? Shapes.Add(new(reshaped.To, reshaped.At, reshaped.ReasonHash)) : Shapes,
+                    Shapes = IsPublic ? Shapes.Add(new PastFormatChange(reshaped.To, reshaped.At, reshaped.ReasonHash)) : Shapes,
                     Reshaping = IsPublic ? ReshapeEffects.Of(this, reshaped) : null,
                     Unaware = reshaped.Told ?? Unaware,
                     History = Schedule.CourseHistoryAfterChange(reshaped.Times, reshaped.Programme, Format, reshaped.At),
@@ -383,7 +383,7 @@ internal sealed partial record Activity
                 IsForgotten = false,
                 HasRepeatsToConvert = HasRepeatsToConvert || registered.IsConcealed,
                 Seats = Seats.WithRegistration(
-                    new(
+                    new Registration(
                         registered.Registration,
                         Seats.NextOrder,
                         registered.Mode,

@@ -14,7 +14,7 @@ internal sealed class ActivityExport(HistoricalStates<Activity, ActivityEvent> a
             it => it.IsListed && it.Facts is not { Profile.Title: "" },
             async past =>
                 ActivityViews.Of(
-                    new(past.Id),
+                    new ActivityId(past.Id),
                     past.StateAtPosition,
                     past.StateAtPosition.ReasonHash is { } reason
                         ? (await store.ReadTexts(past.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body

@@ -282,7 +282,7 @@ internal sealed partial class ActivityGrain(
             .Select(it => it.Id);
         ImmutableArray<RegistrationId> erased = [.. registered.Except(await registrants.RegistrationsNotErased(Id, cancellation))];
         await Record(
-            new(Caller.System, $"{Id}:erased@{version}", ""),
+            new Command(Caller.System, $"{Id}:erased@{version}", ""),
             it => it.ReleaseSeatsOfErased(erased, Clock.Now()),
             AppendExtras.SkipIfNoEvents,
             cancellation

@@ -125,7 +125,7 @@ internal sealed class ActivityListQuery
                 : new Criterion[] { new("state", [.. filter.States.Select(it => it.LowerCaseName())]) },
         ];
         Conditions where = new();
-        foreach (var (i, label) in labels.DefaultIfEmpty(new("all", "")).Index())
+        foreach (var (i, label) in labels.DefaultIfEmpty(new Criterion("all", "")).Index())
         {
             var kind = (seesMore, label.LabelKind) switch
             {

@@ -73,8 +73,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         {
             Cancelled when state.Halt != ActivityHaltState.Cancelled => RepeatCancelOrPostpone(state, ActivityShape.Cancelled, context.Now),
             Postponed when state.Halt != ActivityHaltState.Postponed => RepeatCancelOrPostpone(state, ActivityShape.Postponed, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) => new MentionAnswered(
-                new(removal.Subject),
+            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) => new MentionAnswered(
+                new OrganisationId(removal.Subject),
                 Agrees: false,
                 context.Now
             ),
@@ -82,7 +82,7 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             ClosingApplies => state.OverruleClosing(Caller.System, ParseRemovedDay(removal), goesOn: false, VenueLookup.None, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
-            OrganiserLeft => state.RepeatLeaving(new(removal.Subject), context.Now),
+            OrganiserLeft => state.RepeatLeaving(new OrganisationId(removal.Subject), context.Now),
             DayCancelled => state.RepeatDayCancellation(ParseRemovedDay(removal), context.Now),
             NetworkRemoved when NetworkIds(facts).Contains(removal.Subject) => Write(
                 facts with
@@ -91,12 +91,12 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
                 }
             ),
             RemovedNetworks.Step => state.RemoveNetwork(
-                new(new NetworkId(removal.Subject), RemovalContext.PlaceholderReason.Body),
+                new NetworkRemoval(new NetworkId(removal.Subject), RemovalContext.PlaceholderReason.Body),
                 context.Now
             ),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
             RegistrationCancelled => state.RepeatCancellation(
-                new(removal.SubjectParts[0]),
+                new RegistrationId(removal.SubjectParts[0]),
                 Enum.Parse<SeatCause>(removal.SubjectParts[1], true),
                 context.Now
             ),

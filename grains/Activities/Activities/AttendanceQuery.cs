@@ -58,8 +58,8 @@ internal sealed class AttendanceQuery
             row.ReadEnum<ActivityKind>("kind"),
             row.Long("activities"),
             row.Long("joint"),
-            new(row.Long("taken_physical"), row.Long("taken_digital")),
-            new(row.Long("attended_physical"), row.Long("attended_digital"))
+            new PeopleByMode(row.Long("taken_physical"), row.Long("taken_digital")),
+            new PeopleByMode(row.Long("attended_physical"), row.Long("attended_digital"))
         )
         {
             Counted = row.Long("counted"),

@@ -53,7 +53,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
             WHERE f.activity = {activity.Value}
               AND (f.kind <> {FollowUpKind.Change.LowerCaseName()} OR r.email IS NULL OR {(hasMail ? 1L : 0L)} = 0)
             """,
-            row => new ParticipantFollowUp(new(row.Text("registration")), row.ReadEnum<FollowUpKind>("kind")),
+            row => new ParticipantFollowUp(new RegistrationId(row.Text("registration")), row.ReadEnum<FollowUpKind>("kind")),
             cancellation
         );
 

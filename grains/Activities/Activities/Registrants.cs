@@ -78,7 +78,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
             return who;
         }
 
-        var digests = DigestSentFields(new(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details));
+        var digests = DigestSentFields(new NewRegistration(Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details));
         return who with { Details = sent.WithoutSentDetails(details, digests), Organisation = null };
     }
 
@@ -97,7 +97,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     ) =>
         readModel.Query(
             $"SELECT registration, name FROM left_registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
-            row => new ErasedParticipant(new(row.Text("registration")), row.TextOrNull("name")),
+            row => new ErasedParticipant(new RegistrationId(row.Text("registration")), row.TextOrNull("name")),
             cancellation
         );
 
@@ -531,7 +531,7 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsSecret key
     private static Registrant ReadRegistrant(IRow row) =>
         new(
             new RegistrationId(row.Text("registration")),
-            new(row.Text("person")),
+            new PersonId(row.Text("person")),
             row.IdOrNull<OrganisationId>("organisation")
         )
         {

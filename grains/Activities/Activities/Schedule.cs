@@ -373,7 +373,7 @@ internal sealed record Schedule(
         var remaining = MeetingDays.RemoveRange(held);
         var moves = remaining.Select(day => new DayMove(
             day.Day,
-            new(Oslo.ShiftByLocalDifference(day.Starts, remaining[0].Starts, starts), null)
+            new Moment(Oslo.ShiftByLocalDifference(day.Starts, remaining[0].Starts, starts), null)
         ));
         return WithDaysMoved([.. moves], now);
     }

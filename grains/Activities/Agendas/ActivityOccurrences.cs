@@ -110,7 +110,7 @@ internal static class ActivityOccurrences
     {
         if (activity is { Starts: { } starts, Ends: { } ends })
         {
-            return (TimePrecision.Exact, PlannedDays.MeetingDays(new(starts, ends, Period: null), activity.Programme));
+            return (TimePrecision.Exact, PlannedDays.MeetingDays(new PlannedTime(starts, ends, Period: null), activity.Programme));
         }
 
         if (!Period.TryParse(activity.Period, out var period))
@@ -132,12 +132,12 @@ internal static class ActivityOccurrences
     /// <summary>The days that have left its programme, as cancelled.</summary>
     public static IEnumerable<Occurrence> DroppedDays(PlacedActivity activity, DateTimeOffset now) =>
         from date in activity.View.History?.Dropped ?? []
-        let day = Of(activity, OccurrenceIdOf(activity, date.Day), new(date.Day, date.Starts, date.Ends), now)
+        let day = Of(activity, OccurrenceIdOf(activity, date.Day), new ActivityDay(date.Day, date.Starts, date.Ends), now)
         select day.AsCancelled(OccurrenceCause.CalledOff, reason: null);
 
     /// <summary>The activity from its first day to its last, as one entry.</summary>
     public static Occurrence AsSingleOccurrence(PlacedActivity activity, DateTimeOffset now) =>
-        Of(activity, activity.View.Id.Value, new(activity.MeetingDays[0].Day, activity.Starts, activity.Ends), now);
+        Of(activity, activity.View.Id.Value, new ActivityDay(activity.MeetingDays[0].Day, activity.Starts, activity.Ends), now);
 
     /// <summary>The first day has the id of the activity, and later ones their date too.</summary>
     private static string OccurrenceIdOf(PlacedActivity activity, DateOnly day)
@@ -194,7 +194,7 @@ internal static class ActivityOccurrences
     /// <summary>An entry over many days is in doubt as long as the centre is closed on one of those that are left.</summary>
     private static VenueClosing? VenueClosingOn(PlacedActivity activity, ActivityDay day, DateOnly today)
     {
-        if (activity.VenueCentre is not { } house || activity.View.Doubts.Overruled.Contains(new(house.Id, day.Day)))
+        if (activity.VenueCentre is not { } house || activity.View.Doubts.Overruled.Contains(new OverruledClosing(house.Id, day.Day)))
         {
             return null;
         }

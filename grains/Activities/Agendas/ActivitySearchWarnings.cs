@@ -35,7 +35,7 @@ internal sealed class ActivitySearchWarnings(
         ActivityId? id = hit.Kind switch
         {
             ThingKind.Activity => new ActivityId(hit.Id),
-            ThingKind.Update => announced.GetValueOrDefault(new(hit.Id))?.Activity,
+            ThingKind.Update => announced.GetValueOrDefault(new UpdateId(hit.Id))?.Activity,
             _ => null,
         };
         if (id is null || sources.FindListedActivity(id.Value) is not { } activity)

@@ -110,7 +110,7 @@ internal sealed class AgendaQueries(
                 [.. offerings.Select(sources.Locate)],
                 activities,
                 sources.StandIns,
-                new(from, until),
+                new Period(from, until),
                 clock.GetUtcNow()
             ),
         ];

@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Callers;
@@ -45,7 +46,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             let hours = row.Hours is null
                 ? null
                 : HoursTexts.WithTexts(JournalJson.Read<CentreHours>(row.Hours), LookupByHash(rows.Select(it => it.Text)))
-            select new CentreWithHours(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
+            select new CentreWithHours(new OrganisationId(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
             {
                 LastChanged = row.Changed ?? default,
             },
@@ -107,7 +108,7 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             select new OfferingView(
                 new(row.Id),
                 row.Version,
-                new(row.Owner),
+                new OrganisationId(row.Owner),
                 OfferingState.Published,
                 facts,
                 row.Changed,

@@ -34,7 +34,7 @@ internal static class CalendarSeries
         PlacedActivity[] standIns = [.. activities.Where(it => it.ReplacesOfferingDates && it.LinkedOffering!.Id == view.Id)];
         var period = PeriodToExport(view, today);
         var unwritten = Agenda
-            .OccurrencesInPeriod([offering], standIns, new(standIns), period, now)
+            .OccurrencesInPeriod([offering], standIns, new ReplacedOfferingDates(standIns), period, now)
             .Where(it => it.Day >= period.FirstDay)
             .DistinctBy(it => it.Starts)
             .ToDictionary(it => (it.Starts, it.Ends));

@@ -29,7 +29,7 @@ internal static class HostedDays
         [
             .. from day in days
             where day.Ends > now
-            select new HostedDay(day.Starts, day.Ends, isHalted, doubts.Overruled.Contains(new(house, day.Day))),
+            select new HostedDay(day.Starts, day.Ends, isHalted, doubts.Overruled.Contains(new OverruledClosing(house, day.Day))),
         ];
     }
 

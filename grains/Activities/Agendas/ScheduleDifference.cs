@@ -18,7 +18,7 @@ internal sealed record ChangedDays(
 internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays Days)
 {
     public static ScheduleDifference None { get; } =
-        new(ScheduleAspects.None, new(Dates: [], NewStarts: [], AreAll: false));
+        new(ScheduleAspects.None, new ChangedDays(Dates: [], NewStarts: [], AreAll: false));
 
     /// <summary>Two changes as one, for somebody who was notified of neither, and so of no date in between.</summary>
     public ScheduleDifference CombineWith(ScheduleDifference later)

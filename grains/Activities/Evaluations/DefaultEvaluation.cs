@@ -1,3 +1,4 @@
+using NetworkBackend.Calendars;
 using NetworkBackend.Activities;
 
 namespace NetworkBackend.Evaluations;
@@ -17,7 +18,7 @@ internal static class DefaultEvaluation
     public static EvaluationPlan CreatePlan(ActivityView activity, DateTimeOffset now) =>
         new(
             [.. keys.Select(it => new PlannedQuestion(it, Kind: null, Text: null, Options: []))],
-            new((activity.Ends > now ? activity.Ends.Value : now).AddDays(DaysToAnswer), null),
+            new Moment((activity.Ends > now ? activity.Ends.Value : now).AddDays(DaysToAnswer), null),
             activity.Pools.Sum(it => it.Taken) <= Small ? LowestAnonymityThreshold(activity) : Threshold
         );
 

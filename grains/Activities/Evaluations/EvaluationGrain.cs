@@ -114,7 +114,7 @@ internal sealed class EvaluationGrain(
         RecordAndView(
             command,
             (it, standing) => it.Close(standing),
-            new([], [EvaluationTickets.EraseAll(Id)]),
+            new AppendExtras([], [EvaluationTickets.EraseAll(Id)]),
             cancellation
         );
 
@@ -218,7 +218,7 @@ internal sealed class EvaluationGrain(
         return RecordAndView(
             command,
             (it, standing) => it.CloseIfDue(standing, Clock.Now()),
-            new(Texts: [], [EvaluationTickets.EraseAll(Id)], SkipsEmptyCommand: true),
+            new AppendExtras(Texts: [], [EvaluationTickets.EraseAll(Id)], SkipsEmptyCommand: true),
             cancellation
         );
     }

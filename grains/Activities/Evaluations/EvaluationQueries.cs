@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using NetworkBackend.Activities;
 using NetworkBackend.Selections;
@@ -65,7 +66,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             Kind: profile.Kind,
             Series: profile.Series,
             Network: profile.Network,
-            Organisers: [.. others.AcceptedIds.Prepend(new(row.Text("owner"))).Except(members.ParticipatingMemberIds)],
+            Organisers: [.. others.AcceptedIds.Prepend(new OrganisationId(row.Text("owner"))).Except(members.ParticipatingMemberIds)],
             Dated: row.Time("dated"),
             Answered: (int)row.Long("answered"),
             Counts: JournalJson.Read<ImmutableArray<int>>(row.Text("counts"))

@@ -20,12 +20,12 @@ internal static class DatesInClosedCentres
         if (planned.Exception is { AsUsual: false } changed)
         {
             var confirmed = planned.Times.Select(it => it with { Overnight = it.LooksLikeSlip });
-            return times.With(new(day, Until: null, [.. confirmed], Reason: changed.Reason, DespiteClosing: goesOn));
+            return times.With(new WeeklyException(day, Until: null, [.. confirmed], Reason: changed.Reason, DespiteClosing: goesOn));
         }
 
         var without = times.Without(day);
         return !goesOn && planned.Exception!.Reason is null && without.ScheduleOn(day).Exception is null
             ? without
-            : times.With(new(day, Until: null, Times: [], AsUsual: true, planned.Exception?.Reason, goesOn));
+            : times.With(new WeeklyException(day, Until: null, Times: [], AsUsual: true, planned.Exception?.Reason, goesOn));
     }
 }

@@ -39,7 +39,7 @@ internal sealed partial record Offering
         return this with
         {
             Facts = Facts with { ShownIn = others.IsEmpty ? null : others },
-            RemovedFrom = RemovedFrom.Add(new(removed.Network, removed.ReasonHash)),
+            RemovedFrom = RemovedFrom.Add(new RemovedNetwork(removed.Network, removed.ReasonHash)),
             Changed = removed.At,
         };
     }

@@ -36,7 +36,7 @@ internal sealed partial class OfferingGrain(
     {
         var notCentres = await GrainFactory.CentreQueries.Missing([owner], cancellation);
         var isClosed = notCentres.IsEmpty && await GrainFactory.IsClosed(owner, cancellation);
-        if (Offering.CheckOwner(new(IsCentre: notCentres.IsEmpty, isClosed)) is { } refusal)
+        if (Offering.CheckOwner(new OfferingOwnerContext(IsCentre: notCentres.IsEmpty, isClosed)) is { } refusal)
         {
             return refusal;
         }

@@ -98,7 +98,7 @@ internal sealed class OfferingQueries(
                     [sources.Locate(offering)],
                     sources.ActivitiesReplacingDatesOf(offering),
                     sources.StandIns,
-                    new(first, first.AddDays(days)),
+                    new Period(first, first.AddDays(days)),
                     now
                 )
                 .Where(date => date.Ends > from)
@@ -112,7 +112,7 @@ internal sealed class OfferingQueries(
             new(
                 new OfferingId(row.Text("id")),
                 row.Long("version"),
-                new(row.Text("owner")),
+                new OrganisationId(row.Text("owner")),
                 Enum.Parse<OfferingState>(row.Text("state")),
                 JournalJson.Read<OfferingFacts>(row.Text("facts")),
                 row.Time("changed"),

@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using NetworkBackend.Agendas;
 using NetworkBackend.Callers;
 using NetworkBackend.Networks;
@@ -37,8 +38,8 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return removal.Kind switch
         {
             Ended => state.ChangeState(Caller.System, OfferingState.Ended, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) => new OfferingHostAnswered(
-                new(removal.Subject),
+            Mentions.Step when !state.Mentions.Declined.Contains(new OrganisationId(removal.Subject)) => new OfferingHostAnswered(
+                new OrganisationId(removal.Subject),
                 Agrees: false,
                 context.Now
             ),
@@ -52,7 +53,7 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
             ),
             RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.Subject)) =>
                 new OfferingNetworkRemoved(new(removal.Subject), ReasonHash: null, context.Now),
-            NetworkRemoved => Write(WithoutNetwork(facts, new(removal.Subject))),
+            NetworkRemoved => Write(WithoutNetwork(facts, new NetworkId(removal.Subject))),
             _ => Decision.AlreadySo,
         };
 

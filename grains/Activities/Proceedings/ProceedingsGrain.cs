@@ -186,7 +186,7 @@ internal sealed class ProceedingsGrain(
 
         var quoted = await LoadView(found!, version, standing.Value, cancellation);
         return quoted.Select(view => new QuotedPart(
-            new(Id, part, view.Part.Version, view.Part.Hash),
+            new Provenance(Id, part, view.Part.Version, view.Part.Hash),
             view.Part.Title,
             view.Text,
             standing.Value.Language
@@ -297,7 +297,7 @@ internal sealed class ProceedingsGrain(
             var decision = events
                 .Aggregate(before, (state, change) => state.With(change))
                 .RedactEarlierVersions(standing, redaction, versions, reason.Hash, clock.Now());
-            return new(decision, new([.. texts, reason], ErasedTexts.ExtrasForErasure(Journal.Stream, RedactedHashes(decision)).ExtraStatements));
+            return new(decision, new AppendExtras([.. texts, reason], ErasedTexts.ExtrasForErasure(Journal.Stream, RedactedHashes(decision)).ExtraStatements));
         }
     }
 }

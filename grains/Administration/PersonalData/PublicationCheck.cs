@@ -1,3 +1,4 @@
+using NetworkBackend.Activities;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
@@ -66,7 +67,7 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
         );
         var activities = await GrainFactory.ActivityQueries.List(
             Caller.Public,
-            new(publisher, Network: null, Kind: null, State: null, From: null, To: null),
+            new ActivityFilter(publisher, Network: null, Kind: null, State: null, From: null, To: null),
             null,
             Recent,
             cancellation

@@ -161,7 +161,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             // Somebody who takes part may see a registration too, but without the details.
             if (activity.Succeeded && registration is { Succeeded: true, Value.Details: not null })
             {
-                found.Add(new(activity.Value, registration.Value));
+                found.Add(new StoredRegistration(activity.Value, registration.Value));
             }
         }
 
@@ -194,7 +194,7 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         }
 
         var matches = registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id));
-        return new(name, person?.Details?.Email ?? known?.Email, known?.Phone, new(person?.Id, [.. matches]));
+        return new(name, person?.Details?.Email ?? known?.Email, known?.Phone, new DataSubject(person?.Id, [.. matches]));
     }
 
     /// <summary>

@@ -138,7 +138,7 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
                 """,
                 [person.Value, onlyOrganisation?.Value]
             ),
-            row => new NotificationAddress(new(row.Text("organisation")), row.Text("address"))
+            row => new NotificationAddress(new OrganisationId(row.Text("organisation")), row.Text("address"))
             {
                 IsForSignIn = row.Bool("signs_in"),
             },

@@ -42,14 +42,14 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             "webhook" => await FindWebhook(by, id, cancellation),
             "key" => await FindKey(id, cancellation),
             "person" => await FindPerson(by, id, cancellation),
-            "centre" => new(await LoadOrganisationName(new(id), cancellation) ?? id, new(id), "senteret"),
-            "member" => new(await LoadOrganisationName(new(id), cancellation) ?? id, new(id), "organisasjonen"),
+            "centre" => new(await LoadOrganisationName(new OrganisationId(id), cancellation) ?? id, new OrganisationId(id), "senteret"),
+            "member" => new(await LoadOrganisationName(new OrganisationId(id), cancellation) ?? id, new OrganisationId(id), "organisasjonen"),
             "network" => new(await LoadNetworkName(id, cancellation), DeskPath: $"nettverk/{id}"),
             "membership" when id.Split('/') is [var network, var member] => new(
                 await LoadNetworkName(network, cancellation),
-                new(member)
+                new OrganisationId(member)
             ),
-            "hours" => new(say["Åpningstider", "Opningstider", "Opening hours"], new(id), "apningstider"),
+            "hours" => new(say["Åpningstider", "Opningstider", "Opening hours"], new OrganisationId(id), "apningstider"),
             "help-words" => new(say["Hjelpeord", "Help words"], DeskPath: "hjelpeord"),
             _ => null,
         };
@@ -69,7 +69,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             or "lead-handed-over"
             or "signature-withdrawn"
             or "succeeded-by"
-            or "mention-declined" => await LoadOrganisationName(new(step.SubjectParts[0]), cancellation),
+            or "mention-declined" => await LoadOrganisationName(new OrganisationId(step.SubjectParts[0]), cancellation),
             "network-removed" or "removed-by-network" => await LoadNetworkName(step.Subject, cancellation),
             "days-closed" or "day-cancelled" or "closing-applies" => string.Join(
                 " – ",
@@ -156,7 +156,7 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
 
     private async Task<RestoredItem?> FindKey(string id, CancellationToken cancellation)
     {
-        var label = await KeyLabels.ReadLabel(readModel, new(id), cancellation);
+        var label = await KeyLabels.ReadLabel(readModel, new KeyId(id), cancellation);
         var holders = await readModel.Query(
             $"""
             SELECT k.organisation AS organisation, p.name AS name FROM key_row k LEFT JOIN person p ON p.id = k.person

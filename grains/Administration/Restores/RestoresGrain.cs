@@ -48,7 +48,7 @@ internal sealed class RestoresGrain(
                 {
                     RestoreTaskTypes.Check => new(type, RestoreWording.LostPeriodTitle(lost, say), RestoreTaskTypes.Page),
                     RestoreTaskTypes.Texts => await EmptiedFieldNote(by, stream, detail, say, cancellation),
-                    _ => await ParticipantNote(by, new(GrainAccess.IdOfStream(stream)), new(detail), cancellation),
+                    _ => await ParticipantNote(by, new ActivityId(GrainAccess.IdOfStream(stream)), new RegistrationId(detail), cancellation),
                 }
             );
         }

@@ -42,6 +42,6 @@ internal sealed partial record Consultation
         {
             Revision = Revision + 1,
             Profile = Profile.Network == removed.Network ? Profile with { Network = null } : Profile,
-            RemovedFrom = RemovedFrom.Add(new(removed.Network, removed.ReasonHash)),
+            RemovedFrom = RemovedFrom.Add(new RemovedNetwork(removed.Network, removed.ReasonHash)),
         };
 }

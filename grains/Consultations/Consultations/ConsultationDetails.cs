@@ -22,6 +22,6 @@ internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTime
     public bool EqualsExceptDatesAndNetwork(ConsultationDetails other)
     {
         var moved = Profile with { HeldAt = other.Profile.HeldAt, NotesDue = other.Profile.NotesDue };
-        return other.EqualsExceptNetwork(new(moved, other.Deadline, Rule));
+        return other.EqualsExceptNetwork(new ConsultationDetails(moved, other.Deadline, Rule));
     }
 }

@@ -12,7 +12,7 @@ internal sealed class ConsultationExport(
         consultations.ReadPublicSlice(
             range,
             it => !it.IsOpEd,
-            it => responses.BuildView(new(it.Id), new(it.StateAtPosition, it.Version), Caller.Public),
+            it => responses.BuildView(new ConsultationId(it.Id), new(it.StateAtPosition, it.Version), Caller.Public),
             cancellation
         );
 }

@@ -261,7 +261,7 @@ internal sealed partial class ConsultationGrain
         var (file, names, sender) = await files.RenderFinal(consultation, submission, at, cancellation);
         var stored = ResponseFiles.EncodeForStorage(file);
         var (facts, lines) = ResponseTexts.PrepareSubmissionDetails(
-            new(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
+            new SubmissionChange(submission.Channel, submission.Receipt, submission.Reference, submission.PublishedUrl),
             isSalted: submission.OnlyFixesFile
         );
         SubmissionDetailHashes sending = new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)

@@ -30,7 +30,7 @@ internal sealed class ConsultationQueries(
         ConsultationCursor? before,
         int limit,
         CancellationToken cancellation
-    ) => Select(by, state, new() { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
+    ) => Select(by, state, new Selection() { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
 
     public Task<ImmutableArray<ConsultationView>> Select(
         Caller by,

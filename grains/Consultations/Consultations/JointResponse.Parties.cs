@@ -151,7 +151,7 @@ internal sealed partial record JointResponse
     public ImmutableArray<PartyChange> ChangesUnseenBy(OrganisationId party) =>
         [.. Unseen.Where(it => it.Recipient == party).Select(it => it.Change)];
 
-    public JointResponse WithHearingMoved() => WithPartiesNotified(new(PartyChangeKind.HearingMoved, Lead), actor: null);
+    public JointResponse WithHearingMoved() => WithPartiesNotified(new PartyChange(PartyChangeKind.HearingMoved, Lead), actor: null);
 
     /// <summary>A party that has not seen the opposite change yet is notified only of the latest one.</summary>
     public JointResponse WithHearingCancelled(bool isCancelled)
@@ -160,7 +160,7 @@ internal sealed partial record JointResponse
         var others = Unseen.RemoveAll(it =>
             it.Change.Kind is PartyChangeKind.HearingCancelled or PartyChangeKind.HearingReinstated
         );
-        return (this with { Unseen = others }).WithPartiesNotified(new(kind, Lead), actor: null);
+        return (this with { Unseen = others }).WithPartiesNotified(new PartyChange(kind, Lead), actor: null);
     }
 
     private JointResponse With(ResponseReopened reopened)
@@ -174,7 +174,7 @@ internal sealed partial record JointResponse
             SignOff = SignOffOutcome.None,
             Verdicts = Verdicts.RemoveAll(DependsOnErasedText),
         };
-        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new PartyChange(PartyChangeKind.Resumed, Lead), Lead) : after;
     }
 
     /// <summary>Its party would sign what it opposed, or a shorter text than it has read.</summary>
@@ -194,7 +194,7 @@ internal sealed partial record JointResponse
             Sections = [.. Sections.Select(Shared)],
             SignOff = added.ResumesSignOff ? SignOffOutcome.None : SignOff,
         };
-        return after.WithPartiesNotified(new(PartyChangeKind.Added, added.Party), added.By);
+        return after.WithPartiesNotified(new PartyChange(PartyChangeKind.Added, added.Party), added.By);
 
         Section Shared(Section section)
         {
@@ -237,13 +237,13 @@ internal sealed partial record JointResponse
             return after with { Unseen = after.Unseen.RemoveAll(it => it.Change == joined) };
         }
 
-        return after.WithPartiesNotified(new(PartyChangeKind.Left, party), party);
+        return after.WithPartiesNotified(new PartyChange(PartyChangeKind.Left, party), party);
     }
 
     private JointResponse With(LeadChanged changed)
     {
         var after = this with { Lead = changed.Lead, Centres = [changed.Lead, .. Centres.Remove(changed.Lead)] };
-        return after.WithPartiesNotified(new(PartyChangeKind.Leads, changed.Lead), changed.By);
+        return after.WithPartiesNotified(new PartyChange(PartyChangeKind.Leads, changed.Lead), changed.By);
     }
 
     private JointResponse With(PartyChangesSeen seen) =>
@@ -256,7 +256,7 @@ internal sealed partial record JointResponse
             ],
         };
 
-    private JointResponse WithPartiesNotifiedOfEnd(PartyChangeKind kind, OrganisationId? actor) => WithPartiesNotified(new(kind, Lead), actor);
+    private JointResponse WithPartiesNotifiedOfEnd(PartyChangeKind kind, OrganisationId? actor) => WithPartiesNotified(new PartyChange(kind, Lead), actor);
 
     private JointResponse WithoutAbandonmentNotices() =>
         this with

@@ -183,7 +183,7 @@ internal sealed partial record JointResponse
     private JointResponse With(SignOffResumed resumed)
     {
         var after = this with { State = resumed.State, SignOff = SignOffOutcome.None, StoppedIn = null };
-        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new(PartyChangeKind.Resumed, Lead), Lead) : after;
+        return State == ResponseState.Abandoned ? after.WithPartiesNotified(new PartyChange(PartyChangeKind.Resumed, Lead), Lead) : after;
     }
 
     /// <summary>Adds the change to or from the ready state, if the events cause one.</summary>

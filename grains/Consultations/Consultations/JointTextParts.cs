@@ -69,7 +69,7 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
                 IsEmpty = written.All(string.IsNullOrWhiteSpace),
                 Erasure = inventory.RedactionFor(part.Key, part.Last(it => it.SectionTitle is null), by),
             };
-            read.Add(new(view, written));
+            read.Add(new SearchablePart(view, written));
         }
 
         return read;

@@ -167,10 +167,10 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         {
             var text = read[row.Amendment.Stored];
             amendments.Add(
-                new(
+                new AmendmentView(
                     row.Amendment.Id,
                     row.Amendment.Section,
-                    new(row.Amendment.BasedOn, row.Amendment.From, row.Amendment.To, text),
+                    new ProposedAmendment(row.Amendment.BasedOn, row.Amendment.From, row.Amendment.To, text),
                     row.State,
                     row.By.At,
                     row.By.Person,

@@ -43,7 +43,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
             return await RenderFile(
                 consultation,
                 format,
-                new(false, consultation.Deadline),
+                new ResponseDay(false, consultation.Deadline),
                 names,
                 currentSender,
                 cancellation
@@ -57,7 +57,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
 
         var sender = await ReadSender(submission, cancellation);
         var finishedAt = submission.FixedAt ?? submission.At;
-        return await RenderFile(consultation, format, new(true, finishedAt), submission.Names, sender, cancellation);
+        return await RenderFile(consultation, format, new ResponseDay(true, finishedAt), submission.Names, sender, cancellation);
     }
 
     /// <summary>The submitted or fixed file, byte for byte; null if it was redacted.</summary>
@@ -89,7 +89,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         var names = await ReadOrganisationNames(consultation.Response, cancellation);
         var sender = await ReadSender(consultation.Response, submission.Contact, cancellation);
         return (
-            await RenderFile(consultation, submission.Format, new(true, at), names, sender, cancellation),
+            await RenderFile(consultation, submission.Format, new ResponseDay(true, at), names, sender, cancellation),
             names,
             WrittenText.ToSalted(JournalJson.Write(sender))
         );
@@ -172,7 +172,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         }
 
         var file = RenderFile(consultation, format, day, names, sender);
-        _made[format] = new(consultation, day, names, sender, new(file));
+        _made[format] = new(consultation, day, names, sender, new WeakReference<Task<ResponseFile>>(file));
         return file.WaitAsync(cancellation);
     }
 
@@ -238,7 +238,7 @@ internal sealed class ResponseFiles(ResponseTexts texts, IGrainFactory grains) :
         return new(
             format,
             ImmutableCollectionsMarshal.AsImmutableArray(content),
-            new(Convert.ToHexStringLower(SHA256.HashData(content)))
+            new FileHash(Convert.ToHexStringLower(SHA256.HashData(content)))
         )
         {
             Title = TitleOf(consultation),

@@ -56,11 +56,11 @@ internal sealed class ResponseRemovals : IRemovals<Consultation, ConsultationEve
         {
             // The parties were told the first time.
             Abandoned when response.IsUnderWay => new ResponseAbandoned(RemovalContext.PlaceholderReason.Hash),
-            LeadHandedOver => response.RepeatHandOver(new(removal.Subject)),
+            LeadHandedOver => response.RepeatHandOver(new OrganisationId(removal.Subject)),
             TitleErased => state.EraseTitle([], RemovalContext.PlaceholderReason.Body),
-            PartyGone or PartyTakenOff => RepeatLeave(state, new(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),
+            PartyGone or PartyTakenOff => RepeatLeave(state, new OrganisationId(removal.Subject), isTakenOff: removal.Kind == PartyTakenOff),
             SignatureWithdrawn when SignatureKeys(response).Contains(removal.Subject) => response.LapseSignature(
-                new(removal.SubjectParts[0]),
+                new OrganisationId(removal.SubjectParts[0]),
                 int.Parse(removal.SubjectParts[1], CultureInfo.InvariantCulture)
             ),
             RemovedNetworks.Step when !state.RemovedFrom.HasNetwork(new NetworkId(removal.Subject)) =>

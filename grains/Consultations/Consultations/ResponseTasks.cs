@@ -42,7 +42,7 @@ internal static class ResponseTasks
         if (text.Response.FixedFile is not null && party == text.Response.Lead)
         {
             var news = steps.Where(it => it.Type is WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled);
-            return [AdjustToCurrentRound(new(WaitingTypes.Sending, text.ResponseReadyBy), text, party, now), .. news];
+            return [AdjustToCurrentRound(new ResponseStep(WaitingTypes.Sending, text.ResponseReadyBy), text, party, now), .. news];
         }
 
         if (text.State == ConsultationState.Closed)

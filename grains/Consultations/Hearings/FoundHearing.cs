@@ -85,7 +85,7 @@ internal static partial class HearingReader
     /// <summary>The hearings in the JSON of Stortinget's open data, or in a feed. Null for anything else, such as a robot check.</summary>
     public static ImmutableArray<FoundHearing>? TryParseList(FetchResult.Content content, DateTimeOffset now)
     {
-        var text = FeedText.Decode(content.Body.Span, content.ContentType, new()).TrimStart('\uFEFF').TrimStart();
+        var text = FeedText.Decode(content.Body.Span, content.ContentType, new FlawList()).TrimStart('\uFEFF').TrimStart();
         if (text.StartsWith('{'))
         {
             return ParseStortingetJson(text);
@@ -104,7 +104,7 @@ internal static partial class HearingReader
             where item.Title is { Length: > 0 } && address is not null
             let author = item.AuthorNames.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
             select new FoundHearing(
-                new(address),
+                new Uri(address),
                 item.Title!,
                 author ?? FallbackIssuer(content.FinalAddress),
                 CaseNumber: null,

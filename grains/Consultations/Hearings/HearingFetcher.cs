@@ -72,7 +72,7 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
 
     private async Task<FetchResult.Content?> FetchAndTrackFailure(Uri address, string accept, CancellationToken cancellation)
     {
-        var result = await fetcher.Fetch(new(address, ETag: null, LastModified: null, accept), cancellation);
+        var result = await fetcher.Fetch(new FetchRequest(address, ETag: null, LastModified: null, accept), cancellation);
         _earlier.Remove(address);
         _ofThisPass.Remove(address);
         if (result is FetchResult.Content content)

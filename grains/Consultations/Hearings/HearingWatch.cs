@@ -135,7 +135,7 @@ internal sealed partial class HearingWatch(
         }
 
         // No dates yet, so that those of the list replace what a centre entered before they moved.
-        SeenHearing seen = new(hearing.Address.AbsoluteUri, id, new());
+        SeenHearing seen = new(hearing.Address.AbsoluteUri, id, new HearingDates());
         await seenHearings.Save(seen, cancellation);
         return seen;
     }
@@ -156,7 +156,7 @@ internal sealed partial class HearingWatch(
         };
         var id = await seenHearings.FindRegisteredConsultation(hearing, cancellation);
         id ??= await RegisterConsultation(hearing, owner, cancellation);
-        await seenHearings.Save(new(hearing.Address.AbsoluteUri, id, new(hearing.Deadline)), cancellation);
+        await seenHearings.Save(new(hearing.Address.AbsoluteUri, id, new HearingDates(hearing.Deadline)), cancellation);
     }
 
     /// <summary>Returns null if the hearing is over, or cannot be a consultation.</summary>
@@ -169,7 +169,7 @@ internal sealed partial class HearingWatch(
         // After the last day to ask for a seat at an oral hearing, centres can still send a note.
         var canTakePart = hearing.IsOral && hearing.Deadline > Clock.Now();
         var kind = canTakePart ? JointTextKind.OralHearing : JointTextKind.Response;
-        var dates = HearingDates.Of(hearing, kind).ChangeForMovedDates(new(), Clock.Now());
+        var dates = HearingDates.Of(hearing, kind).ChangeForMovedDates(new HearingDates(), Clock.Now());
         if (dates.Deadline is null)
         {
             return null;
@@ -219,7 +219,7 @@ internal sealed partial class HearingWatch(
     {
         foreach (var seen in await seenHearings.ListDueForRecheck(cancellation))
         {
-            if (await fetcher.FetchPage(new(seen.Address), cancellation) is not { } page)
+            if (await fetcher.FetchPage(new Uri(seen.Address), cancellation) is not { } page)
             {
                 continue;
             }
@@ -228,7 +228,7 @@ internal sealed partial class HearingWatch(
             var deadline = DeadlineOnPage(page);
             if (deadline is not null && await ConsultationOf(seen, cancellation) is { } view)
             {
-                await ApplyMovedDates(seen, view, new(deadline), cancellation);
+                await ApplyMovedDates(seen, view, new HearingDates(deadline), cancellation);
             }
         }
     }
@@ -273,7 +273,7 @@ internal sealed partial class HearingWatch(
 
         var coordinators = await GrainFactory.NetworkQueries.Members(
             national.Id,
-            new(MembershipState.Active, "coordinator"),
+            new MembershipFilter(MembershipState.Active, "coordinator"),
             null,
             1,
             cancellation

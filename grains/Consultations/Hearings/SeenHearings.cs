@@ -71,7 +71,7 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             ORDER BY c.registered, c.id
             """,
             row => new RegisteredHearing(
-                new(row.Text("id")),
+                new ConsultationId(row.Text("id")),
                 JournalJson.Read<ConsultationProfile>(row.Text("profile")),
                 HasTimePassed: row.Time("ready_by") < now,
                 FollowsListedHearing: row.Long("followed") > 0
@@ -99,6 +99,6 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
         new(
             row.Text("address"),
             row.IdOrNull<ConsultationId>("consultation"),
-            new(row.TimeOrNull("deadline"), row.TimeOrNull("held_at"), row.TimeOrNull("notes_due"))
+            new HearingDates(row.TimeOrNull("deadline"), row.TimeOrNull("held_at"), row.TimeOrNull("notes_due"))
         );
 }

@@ -159,7 +159,7 @@ internal sealed class AttentionGrain(
     )
     {
         var troubles = await mails.TroublesByRecipient([.. among.Select(it => it.Value)], cancellation);
-        return [.. troubles.Select(it => new UndeliveredMail(new(it.Key), it.Value))];
+        return [.. troubles.Select(it => new UndeliveredMail(new RegistrationId(it.Key), it.Value))];
     }
 
     public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>

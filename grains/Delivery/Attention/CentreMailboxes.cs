@@ -60,6 +60,6 @@ internal sealed class CentreMailboxes(IReadModel readModel, MailQueue mails) : I
     {
         var profile = JournalJson.Read<CentreProfile>(row.Text("profile"));
         var address = EmailAddress.Clean(profile.Contact?.Email ?? "");
-        return new(new(row.Text("id")), address, row.TextOrNull("language") ?? "", row.TextOrNull("told") ?? "");
+        return new(new OrganisationId(row.Text("id")), address, row.TextOrNull("language") ?? "", row.TextOrNull("told") ?? "");
     }
 }

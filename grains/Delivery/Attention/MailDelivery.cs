@@ -129,7 +129,7 @@ internal sealed partial class MailDelivery(
 
             if (await TryWriteMail(mail) is not { } composed)
             {
-                await OnSendFailed(mail, WrittenMail.Unneeded, new(MailFault.Message, "it could not be written"));
+                await OnSendFailed(mail, WrittenMail.Unneeded, new MailException(MailFault.Message, "it could not be written"));
                 return;
             }
 

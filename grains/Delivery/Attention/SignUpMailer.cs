@@ -1,3 +1,4 @@
+using NetworkBackend.Shared.Texts;
 using NetworkBackend.Activities;
 using NetworkBackend.Agendas;
 using NetworkBackend.Shared.Calendars;
@@ -203,7 +204,7 @@ internal sealed class SignUpMailer(
         var confirmed = Statement.Of(
             $"DELETE FROM mail WHERE recipient = {mail.RecipientKey} AND type = {ParticipantMail.SignedUp} AND at <= {mail.CausedAt}"
         );
-        return new(new($"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}", email, subject, text), [])
+        return new(new MailMessage($"{mail.RecipientKey}/{mail.Type}/{mail.CausedAt:O}", email, subject, text), [])
         {
             StatementsWhenArrived = [confirmed, .. told],
             ReportArrival = restarted is null
@@ -270,7 +271,7 @@ internal sealed class SignUpMailer(
             from other in further
             where !other.Registration.IsMuted
             let language = other.SignedUpPerson.SignUpLanguage ?? activity.Profile.Language
-            select SignUpMail.OtherSignUpParagraph(post.SiteUrl, activity.Id, other.LinkCode, other.Registration.State, new(language));
+            select SignUpMail.OtherSignUpParagraph(post.SiteUrl, activity.Id, other.LinkCode, other.Registration.State, new Phrases(language));
         return (subject, text + string.Concat(links));
     }
 

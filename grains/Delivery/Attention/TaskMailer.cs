@@ -190,8 +190,8 @@ internal sealed partial class TaskMailer(
 
     private static TaskSubscriber ReadSubscriber(IRow row) =>
         new(
-            new(row.Text("person")),
-            new(row.Text("organisation")),
+            new PersonId(row.Text("person")),
+            new OrganisationId(row.Text("organisation")),
             MailFrequencyNames.Parse(row.Text("pace")),
             row.TextOrNull("address") ?? "",
             row.Text("language"),

@@ -105,7 +105,7 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
             return await (isDoubtful ? _doubtful : _sound).CallWhenSlotIsFree(
                 async within =>
                 {
-                    using var message = CreateRequest(HttpMethod.Post, new(callback));
+                    using var message = CreateRequest(HttpMethod.Post, new Uri(callback));
                     var bytes = content.Bytes.AsMemory();
                     message.Content = new ReadOnlyMemoryContent(bytes);
                     message.Content.Headers.ContentType = MediaTypeHeaderValue.Parse(content.MediaType);

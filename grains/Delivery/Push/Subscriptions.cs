@@ -91,7 +91,7 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             $"SELECT id, feed, callback, subscribes, lease, secret, failures FROM push_request WHERE topic = {topic} AND next <= {clock.Now()}",
             row => new PendingRequest(
                 row.Text("id"),
-                new(row.Text("feed")),
+                new FeedId(row.Text("feed")),
                 row.Text("callback"),
                 row.Bool("subscribes"),
                 TimeSpan.FromSeconds(row.Long("lease")),

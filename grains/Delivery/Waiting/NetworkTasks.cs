@@ -44,7 +44,7 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     private WaitingTask? TaskOf(IRow row)
     {
         var profile = JournalJson.Read<NetworkProfile>(row.Text("profile"));
-        var network = NetworkQueries.ToView(new(row.Text("id")), version: 0, profile, clock);
+        var network = NetworkQueries.ToView(new NetworkId(row.Text("id")), version: 0, profile, clock);
         if (network.IsClosed)
         {
             return null;

@@ -180,7 +180,7 @@ internal sealed class WaitingQueries(
     private async Task<IEnumerable<WaitingTask>> HearingTasks(OrganisationId centre, CancellationToken cancellation)
     {
         var coordinates = await GrainFactory.MayEditForAll(
-            new(Person: null, centre, Role.Editor, Scopes: [], Key: null),
+            new Caller(Person: null, centre, Role.Editor, Scopes: [], Key: null),
             cancellation
         );
         var coordinatesFlag = coordinates ? 1L : 0L;
@@ -431,7 +431,7 @@ internal sealed class WaitingQueries(
             if (toCall.Min(it => it.OfferExpires) is { } until)
             {
                 calls.Add(
-                    new(WaitingTypes.Call, activity.Profile.Title, until, Activity: activity.Id)
+                    new WaitingTask(WaitingTypes.Call, activity.Profile.Title, until, Activity: activity.Id)
                     {
                         EnglishTitle = EnglishTitleOf(activity.Profile),
                     }

@@ -33,7 +33,7 @@ internal sealed class WebhookQueries(IReadModel readModel, TimeProvider clock) :
                 """
             ),
             row =>
-                JournalJson.Read<Webhook>(row.Text("data")).ToView(new(row.Text("id")), row.Long("version"), null) with
+                JournalJson.Read<Webhook>(row.Text("data")).ToView(new WebhookId(row.Text("id")), row.Long("version"), null) with
                 {
                     PausedUntil = row.TimeOrNull("rests") is { } until && until > now ? until : null,
                 },

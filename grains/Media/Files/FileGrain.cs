@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using NetworkBackend.Callers;
 using NetworkBackend.Ids;
 using NetworkBackend.Outcomes;
@@ -90,7 +91,7 @@ internal sealed class FileGrain(
             SELECT f.owner AS owner, f.address AS address, (SELECT MAX(n.number) FROM file n WHERE n.address = f.address) AS last
             FROM file f WHERE f.id = {old.Value}
             """,
-            row => new ReplacedFile(new(row.Text("owner")), new(row.Text("address")), (int)row.Long("last")),
+            row => new ReplacedFile(new OrganisationId(row.Text("owner")), new(row.Text("address")), (int)row.Long("last")),
             cancellation
         );
         return files.FirstOrDefault();

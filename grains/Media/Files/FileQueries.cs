@@ -48,7 +48,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             ),
             row => new FileVersionUse(
                 FileTables.ReadAttachedFile(row),
-                new(row.Text("owner")),
+                new OrganisationId(row.Text("owner")),
                 row.TextOrNull("kind") == "update" ? new UpdateId(row.Text("used_by")) : null,
                 (PictureAudience)(row.LongOrNull("audience") ?? 0),
                 row.TextOrNull("kind") is not null && row.Bool("shown")
@@ -162,7 +162,7 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
             );
             return GrainFactory
                 .File(new($"fil-{digest[..24]}"))
-                .Store(new(by, $"desk-file:{digest}", "desk"), draft, cancellation);
+                .Store(new Command(by, $"desk-file:{digest}", "desk"), draft, cancellation);
         }
     }
 

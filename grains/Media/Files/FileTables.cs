@@ -62,7 +62,7 @@ internal static class FileTables
     public static AttachedFile ReadAttachedFile(IRow row) =>
         new(
             new FileId(row.Text("id")),
-            new(row.Text("address")),
+            new FileId(row.Text("address")),
             (int)row.Long("number"),
             row.Text("name"),
             row.Text("media_type"),

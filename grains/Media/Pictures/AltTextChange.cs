@@ -56,7 +56,7 @@ internal sealed class AltTextChange
             var stored = (await grain.Get(cancellation)).Value;
             if (stored is not null && stored.Picture.Caption.Alt != alt)
             {
-                change._requested.Add(new(grain, stored, by, alt));
+                change._requested.Add(new RequestedChange(grain, stored, by, alt));
             }
         }
 

@@ -111,7 +111,7 @@ internal static class StoredPictures
 
         return new(
             new PictureId(id),
-            new(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
+            new PictureCaption(row.Text("picture_alt"), (int)row.Long("picture_x"), (int)row.Long("picture_y")),
             [.. ParseNumbers(row.Text("picture_widths"))],
             (int)row.Long("picture_height")
         );

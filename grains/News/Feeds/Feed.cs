@@ -91,7 +91,7 @@ internal sealed record Feed
         change switch
         {
             EntryLeft left => this with { Pins = PinsWithout(left.Update) },
-            EntryPinned pinned => this with { Pins = PinsWithout(pinned.Update).Add(new(pinned.Update, pinned.Until)) },
+            EntryPinned pinned => this with { Pins = PinsWithout(pinned.Update).Add(new Pin(pinned.Update, pinned.Until)) },
             EntryUnpinned unpinned => this with { Pins = PinsWithout(unpinned.Update) },
             _ => this,
         };

@@ -81,7 +81,7 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
     /// <summary>Sets the deadline to the time when the next pin expires.</summary>
     private static ImmutableArray<Statement> PinExpiryDeadlineStatements(string feed) =>
         [
-            Statement.Of($"DELETE FROM due WHERE stream = {FeedEntries.StreamNameOf(new(feed))}"),
+            Statement.Of($"DELETE FROM due WHERE stream = {FeedEntries.StreamNameOf(new FeedId(feed))}"),
             Statement.Of(
                 $"INSERT INTO due (stream, at) SELECT 'feed/f:' || feed, min(pinned_until) FROM feed_entry WHERE feed = {feed} AND pinned_until IS NOT NULL GROUP BY feed"
             ),

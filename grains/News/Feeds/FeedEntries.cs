@@ -106,7 +106,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         CancellationToken cancellation
     )
     {
-        var rows = await ListOlderEntries(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation);
+        var rows = await ListOlderEntries(new FeedQuery(feed, Selection.All, new FeedCursor(place), limit), withBodies: false, cancellation);
         return [.. rows.Select(it => it.Entry)];
     }
 
@@ -334,7 +334,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         {
             Pins = await readModel.Query(
                 $"SELECT update_id, pinned_until FROM feed_entry WHERE feed = {feed.Value} AND pinned_until IS NOT NULL ORDER BY stands, place",
-                row => new Pin(new(row.Text("update_id")), row.Time("pinned_until")),
+                row => new Pin(new UpdateId(row.Text("update_id")), row.Time("pinned_until")),
                 cancellation
             ),
         };

@@ -46,7 +46,7 @@ internal sealed class FeedQueries(
         CancellationToken cancellation
     )
     {
-        FeedQuery query = new(feed, selection, new(Arrival: before), limit);
+        FeedQuery query = new(feed, selection, new FeedCursor(Arrival: before), limit);
         var (rows, next) = await pager.ReadPageByArrival(query, withBodies: false, cancellation);
         return new([.. rows.Select(it => it.Entry)], next?.Arrival);
     }
@@ -142,7 +142,7 @@ internal sealed class FeedQueries(
                 && (by.IsOperator || await IsMember(by, network, cancellation)),
             (_, ["centres", var centre]) => await GrainFactory.CentreQueries.Missing([new(centre)], cancellation) is [],
             (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
-            (_, ["networks", var network]) => await NetworkExists(new(network), cancellation),
+            (_, ["networks", var network]) => await NetworkExists(new NetworkId(network), cancellation),
             (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
             _ => true,
         };

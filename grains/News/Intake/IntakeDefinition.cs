@@ -47,7 +47,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
                 .. InsertKeyStatements(applied.Id, taken.Update, taken.Keys),
                 SourceNotices.InsertStatement(
                     "source.item_held",
-                    new(applied.Id),
+                    new OrganisationId(applied.Id),
                     taken.Source.Value,
                     taken.Update.Value,
                     applied.At
@@ -67,7 +67,7 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
                 ),
                 SourceNotices.InsertStatement(
                     "source.merge_proposed",
-                    new(applied.Id),
+                    new OrganisationId(applied.Id),
                     proposed.Source.Value,
                     pair.Imported.Value,
                     applied.At

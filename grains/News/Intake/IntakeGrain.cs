@@ -151,7 +151,7 @@ internal sealed partial class IntakeGrain(
             .Update(update)
             .Import(
                 CommandWithNewId($"import:{update}", SystemEditor),
-                new(Centre, item.Source, item.Text, item.Link, item.Published, item.IsHeld, abandoned, item.Picture)
+                new ImportedNews(Centre, item.Source, item.Text, item.Link, item.Published, item.IsHeld, abandoned, item.Picture)
                 {
                     Media = item.Media,
                 },

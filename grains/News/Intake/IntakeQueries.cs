@@ -1,3 +1,4 @@
+using NetworkBackend.Updates;
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Members;
@@ -34,8 +35,8 @@ internal sealed class IntakeQueries(IReadModel readModel) : Grain, IIntakeQuerie
             """,
             row => new MergeProposal(
                 row.Long("seq"),
-                new(row.Text("update_id")),
-                new(row.Text("into_id")),
+                new UpdateId(row.Text("update_id")),
+                new UpdateId(row.Text("into_id")),
                 row.Time("at")
             ),
             cancellation

@@ -10,7 +10,7 @@ internal sealed class PageExport(HistoricalStates<EditablePage, PageEvent> pages
         pages.ReadPublicSlice(
             range,
             it => it.Exists,
-            it => lookup.BuildView(it.Stream, new(it.Id), new(it.StateAtPosition, it.Version), cancellation),
+            it => lookup.BuildView(it.Stream, new PageId(it.Id), new(it.StateAtPosition, it.Version), cancellation),
             it => it.Texts.Sum(text => text.Title.Length + text.Body.Length),
             cancellation
         );

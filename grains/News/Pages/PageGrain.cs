@@ -28,7 +28,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         Command command,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
-    ) => WritePageContent(command, new(texts, ErasesEarlier: true), centre: null, cancellation);
+    ) => WritePageContent(command, new PageChange(texts, ErasesEarlier: true), centre: null, cancellation);
 
     public Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation) =>
         WritePageContent(command, change, centre: null, cancellation);
@@ -63,7 +63,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         OrganisationId? centre,
         ImmutableArray<UpdateText> texts,
         CancellationToken cancellation
-    ) => WritePageContent(command, new(texts), centre, cancellation);
+    ) => WritePageContent(command, new PageChange(texts), centre, cancellation);
 
     public async Task<Outcome<ImmutableArray<TextVersion>>> Versions(
         Caller by,
@@ -108,7 +108,7 @@ internal sealed class PageGrain(IJournal<EditablePage, PageEvent> journal, PageL
         if ((await Get(cancellation)).Value is { } page)
         {
             var texts = page.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, Body: "")] : page.Texts;
-            await Revise(command, new(texts), cancellation);
+            await Revise(command, new PageChange(texts), cancellation);
         }
     }
 

@@ -1,3 +1,4 @@
+using NetworkBackend.Updates;
 using NetworkBackend.Changes;
 using NetworkBackend.Shared.Journals;
 
@@ -15,7 +16,7 @@ internal sealed class RecommendationsExport(
         var slice = await recommendations.ReadPublicSlice(
             range,
             it => !it.Items.IsEmpty,
-            it => RecommendationsGrain.BuildView(store, it.Stream, new(it.Id), it.Version, it.StateAtPosition, cancellation),
+            it => RecommendationsGrain.BuildView(store, it.Stream, new UpdateId(it.Id), it.Version, it.StateAtPosition, cancellation),
             it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),
             cancellation
         );

@@ -86,7 +86,7 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
         CancellationToken cancellation
     ) =>
         await store.Append(
-            new(
+            new AppendRequest(
                 Stream: journal.Stream,
                 ExpectedVersion: version,
                 Events: [],

@@ -1,3 +1,4 @@
+using NetworkBackend.Updates;
 using System.Collections.Immutable;
 using NetworkBackend.Intake;
 using NetworkBackend.Sources.Cleaning;
@@ -41,7 +42,7 @@ internal sealed record SourceDocumentChanges(
             var names = StoredKeyPrefixes.ToStoredKeys(source, keys[i], pages[i]);
             if (repetitions.IsRepeated(items[i], keys[i]) || !found.TryAdd(names[0], (items[i], names)))
             {
-                repeated.Add(new(items[i].Url, DropCodes.Repeated));
+                repeated.Add(new DroppedFeedItem(items[i].Url, DropCodes.Repeated));
             }
         }
 
@@ -75,7 +76,7 @@ internal sealed record SourceDocumentChanges(
         new(
             source,
             keys,
-            new(
+            new UpdateText(
                 item.Language is { } language && Source.SupportedLanguages.Contains(language) ? language : settings.Language,
                 item.Title,
                 item.MarkdownBody

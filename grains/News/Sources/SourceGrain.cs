@@ -255,7 +255,7 @@ internal sealed partial class SourceGrain(
 
         var intake = GrainFactory.Intake(state.Centre);
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.NewOrChangedItems.Length);
-        var items = await pictures.Add(state.Centre, new(state.Settings!.Address), reading.NewOrChangedItems, reading.PictureUrlsByKey);
+        var items = await pictures.Add(state.Centre, new Uri(state.Settings!.Address), reading.NewOrChangedItems, reading.PictureUrlsByKey);
         foreach (var item in items)
         {
             var takenAs = await intake.Take(item with { SourceMoved = reading.NextPollRecord.Moved }, CancellationToken.None);

@@ -87,7 +87,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
                     Command command = new(Caller.System, $"source:picture:{id}", "");
                     var stored = await grains
                         .Picture(id)
-                        .Store(command, centre, new(""), files, CancellationToken.None);
+                        .Store(command, centre, new PictureCaption(""), files, CancellationToken.None);
                     return stored.Succeeded ? id : null;
                 }
             }
@@ -104,7 +104,7 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     {
         const string Accept = "image/jpeg, image/png, image/webp, image/gif";
         var fetched = await fetcher.Fetch(
-            new(address, ETag: null, LastModified: null, Accept) { MaxBytes = Largest },
+            new FetchRequest(address, ETag: null, LastModified: null, Accept) { MaxBytes = Largest },
             deadline
         );
         return fetched is FetchResult.Content content ? await encode!(content.Body.ToArray(), deadline) : [];

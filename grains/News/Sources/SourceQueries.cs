@@ -26,7 +26,7 @@ internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQuerie
 
         return await readModel.Query(
             $"SELECT id, version, data FROM source_row WHERE centre = {centre.Value} AND id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
-            row => JournalJson.Read<Source>(row.Text("data")).ToView(new(row.Text("id")), row.Long("version")),
+            row => JournalJson.Read<Source>(row.Text("data")).ToView(new SourceId(row.Text("id")), row.Long("version")),
             cancellation
         );
     }

@@ -40,7 +40,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     {
         var known = DropStaleValidators(settings, before);
         var result = await fetcher.Fetch(
-            new(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
+            new FetchRequest(new Uri(settings.Address), known.ETag, known.LastModified, Accept),
             cancellation
         );
         diagnostics.CountOutboundCall(
@@ -115,7 +115,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             contentType,
             known.ETag,
             known.LastModified,
-            new(settings.Address),
+            new Uri(settings.Address),
             LinkHeaderTargets: [],
             MovedTo: null,
             FreshFor: null
@@ -225,7 +225,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         var record = after with
         {
             Times = times,
-            Next = PollSchedule.NextPollTime(new(id.Value, 0, null, result.FreshFor, after.Rhythm, usual), now),
+            Next = PollSchedule.NextPollTime(new PollContext(id.Value, 0, null, result.FreshFor, after.Rhythm, usual), now),
         };
         var silentSince =
             times.Length > 0 && UsualInterval.IsUnusuallySilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
@@ -254,7 +254,7 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
                 Failures = failures,
                 Error = new(code, detail, now),
                 Next = PollSchedule.NextPollTime(
-                    new(id.Value, failures, retryAfter, FreshFor: null, before.Rhythm, UsualItemInterval: null),
+                    new PollContext(id.Value, failures, retryAfter, FreshFor: null, before.Rhythm, UsualItemInterval: null),
                     now
                 ),
             },

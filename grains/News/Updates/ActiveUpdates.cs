@@ -45,7 +45,7 @@ internal sealed class ActiveUpdates : ISingleton
 internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : IScoped, IDisposable
 {
     private readonly LinkedListNode<Action> _node = new(() =>
-        context.Deactivate(new(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory"))
+        context.Deactivate(new DeactivationReason(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory"))
     );
 
     public void MarkUsed() => all.MarkUsed(_node);

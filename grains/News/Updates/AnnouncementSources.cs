@@ -105,14 +105,14 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
               THEN u.announced_activity ELSE {ListedActivity} END AS announced_activity
             FROM update_row u WHERE u.id = @p0
             """;
-        return QuerySource(new(Sql, [update.Value, organisation.Value]), cancellation);
+        return QuerySource(new Statement(Sql, [update.Value, organisation.Value]), cancellation);
     }
 
     /// <summary>The source, also if it is unlisted.</summary>
     public Task<Announced?> FindSourceIncludingUnlisted(UpdateId update, CancellationToken cancellation)
     {
         const string Sql = $"SELECT announced_activity, {JointText} FROM update_row u WHERE u.id = @p0";
-        return QuerySource(new(Sql, [update.Value]), cancellation);
+        return QuerySource(new Statement(Sql, [update.Value]), cancellation);
     }
 
     private async Task<Announced?> QuerySource(Statement query, CancellationToken cancellation) =>

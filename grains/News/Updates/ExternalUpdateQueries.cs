@@ -55,5 +55,5 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
     }
 
     private static ExternalUpdateSummary SummaryOf(IRow row) =>
-        new(row.Text("external_id"), new(row.Text("id")), row.ReadEnum<UpdateState>("state"), row.Bool("locked"));
+        new(row.Text("external_id"), new UpdateId(row.Text("id")), row.ReadEnum<UpdateState>("state"), row.Bool("locked"));
 }

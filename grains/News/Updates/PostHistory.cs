@@ -119,7 +119,7 @@ internal sealed record PostHistory
         var addedBy = WriterByPart;
         if (Update.Hashes.Picture is { } lead)
         {
-            addedBy = addedBy.SetItem(new(PostPart.Picture, lead.Value), change.Writer);
+            addedBy = addedBy.SetItem(new PostPart(PostPart.Picture, lead.Value), change.Writer);
         }
 
         return this with

@@ -46,7 +46,7 @@ internal sealed class PostRevision
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
-    private bool IsAddedByOthers(string kind, string value) => History.WriterByPart.GetValueOrDefault(new(kind, value)) != _by;
+    private bool IsAddedByOthers(string kind, string value) => History.WriterByPart.GetValueOrDefault(new PostPart(kind, value)) != _by;
 
     private ImmutableArray<T>? MergeLabels<T>(
         string kind,
@@ -61,7 +61,7 @@ internal sealed class PostRevision
         }
 
         var kept = stored.Where(it => IsAddedByOthers(kind, $"{it}")).ToList();
-        var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new(kind, $"{it}")));
+        var wanted = sent.Value.Where(it => !History.RemovedByStaff.Contains(new PostPart(kind, $"{it}")));
         ImmutableArray<T> labels = [.. kept.Union(wanted).Take(most)];
 
         // Two writers would otherwise take turns at sorting them.

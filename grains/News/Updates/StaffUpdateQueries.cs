@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.Shared.Journals;
@@ -150,11 +151,11 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         return new(
             id,
             status,
-            new(row.Text("owner")),
+            new OrganisationId(row.Text("owner")),
             row.TextOrNull("title"),
             row.TextOrNull("writer"),
             at ?? dated,
-            new(dated, id),
+            new UpdateCursor(dated, id),
             row.TextOrNull("english_title")
         )
         {

@@ -19,11 +19,11 @@ internal sealed class UpdateExport(
                 // Anybody can ask for an export at an earlier position.
                 var isSuperseded = past.StateAtPosition.Revision < past.CurrentState.OldestRevisionFor(Caller.Public);
                 var view = await UpdateViews.Create(
-                    new(past.Id),
-                    new(isSuperseded ? past.CurrentState : past.StateAtPosition, past.Version),
+                    new UpdateId(past.Id),
+                    new Versioned<Update>(isSuperseded ? past.CurrentState : past.StateAtPosition, past.Version),
                     Caller.Public,
                     past.Stream,
-                    new(store),
+                    new UpdateTexts(store),
                     cancellation
                 );
                 return await sources.AddSourceToView(view, Caller.Public, cancellation);

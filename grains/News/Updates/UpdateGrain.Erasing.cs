@@ -26,7 +26,7 @@ internal sealed partial class UpdateGrain
             var reason = WrittenText.ToStored("", "Et bilde er slettet.");
             var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
             return before.RedactionOfPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
-                ? new(redaction, new([reason], [.. ErasureStatementsFor(redaction)]))
+                ? new(redaction, new AppendExtras([reason], [.. ErasureStatementsFor(redaction)]))
                 : new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents);
         }
     }
@@ -95,7 +95,7 @@ internal sealed partial class UpdateGrain
             var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
             return new(
                 redactions.ToImmutableArray<UpdateEvent>(),
-                new([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
+                new AppendExtras([.. texts, reason], [.. redactions.SelectMany(ErasureStatementsFor)])
             );
         }
     }
@@ -162,7 +162,7 @@ internal sealed partial class UpdateGrain
                 Task.FromResult(
                     new ErasurePlan<UpdateEvent>(
                         Decision.AlreadySo,
-                        new([reason], ErasedTexts.DeleteReplacedStatements(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!]))
+                        new AppendExtras([reason], ErasedTexts.DeleteReplacedStatements(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!]))
                     )
                 ),
             it => it.ReasonHash!,

@@ -202,6 +202,6 @@ internal sealed partial class UpdateGrain
         var files = await lookup.FindFiles(past.Update.Owner, past.Update.Hashes.AllFiles, cancellation);
         var sent = await lookup.FindFiles(past.Update.Owner, change.Files ?? [], cancellation);
         files = files.RemoveAll(file => sent.Any(it => it.Address == file.Address && it.Id != file.Id));
-        return await TryRevise(command, change, new(past, stored with { Files = files }, by), cancellation);
+        return await TryRevise(command, change, new PostRevision(past, stored with { Files = files }, by), cancellation);
     }
 }

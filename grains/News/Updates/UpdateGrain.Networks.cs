@@ -26,7 +26,7 @@ internal sealed partial class UpdateGrain
             var extras = AppendExtras.SkipIfNoEvents with { Texts = [withdrawal, reason] };
             return Record(
                 command,
-                it => it.RemoveNetwork(new(removal.Network, reason.Hash), new(withdrawal.Hash, Clock.Now())),
+                it => it.RemoveNetwork(new UpdateNetworkRemoved(removal.Network, reason.Hash), new UpdateWithdrawn(withdrawal.Hash, Clock.Now())),
                 extras,
                 cancellation
             );

@@ -62,7 +62,7 @@ internal sealed partial class UpdateGrain
     )
     {
         var (content, texts) = UpdateTexts.ToHashesAndTexts(
-            new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
+            new UpdateContent([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
         );
         var identity = externalId is null ? null : WrittenText.ToSalted(externalId);
         var context = await lookup.LoadPublisherContext(owner, [owner], networks: [], cancellation);

@@ -204,7 +204,7 @@ internal sealed partial class UpdateGrain(
                 Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"),
                 Expected = null,
             };
-            outcome = await Redact(step, new(revision, [], reason), cancellation);
+            outcome = await Redact(step, new RedactionRequest(revision, [], reason), cancellation);
         }
 
         return outcome;
@@ -214,14 +214,14 @@ internal sealed partial class UpdateGrain(
     {
         await KeepRemovedPostAway(news.Owner, [news.Text], news.Source, externalId: null, cancellation);
         var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
-            new([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
+            new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
         );
         var link = news.Link is null ? null : WrittenText.ToStored("", news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
         return await RecordAndView(
             command,
             (it, _) => it.Import(news, from, hashes, Clock.Now()),
-            new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], SkipsEmptyCommand: true),
+            new AppendExtras([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], SkipsEmptyCommand: true),
             cancellation
         );
     }

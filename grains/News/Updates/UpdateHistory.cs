@@ -52,7 +52,7 @@ internal sealed class UpdateHistory(
             var beginnings = await UnredactedTexts().ReadTitlesAndSummaries(journal.Stream, state.Hashes, cancellation);
             var writer = recorded.ToAuthorship();
             page.Add(
-                new(
+                new RevisionSummary(
                     state.Revision,
                     writer.At,
                     state.IsInvolved(by) ? writer.Person : null,
@@ -254,7 +254,7 @@ internal sealed class UpdateHistory(
             if (recorded.Version > version)
             {
                 var by = recorded.ToAuthorship();
-                changes.Enqueue(new(recorded.Type, by.At, by.Person, by.Organisation, after.FieldsChangedSince(before)));
+                changes.Enqueue(new ChangeSince(recorded.Type, by.At, by.Person, by.Organisation, after.FieldsChangedSince(before)));
             }
 
             if (changes.Count > MostChanges)

@@ -77,12 +77,12 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
 
             // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
             MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
-            InvitationEnded when state.Others.ConsentOf(new(removal.Subject)) is not null => new InvitationTakenBack(
-                new(removal.Subject)
+            InvitationEnded when state.Others.ConsentOf(new OrganisationId(removal.Subject)) is not null => new InvitationTakenBack(
+                new OrganisationId(removal.Subject)
             ),
-            ConsentEnded => EndConsent(state, new(removal.Subject)),
+            ConsentEnded => EndConsent(state, new OrganisationId(removal.Subject)),
             RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
-            NetworkRemoved => LeaveNetwork(state, new(removal.Subject), context.Now),
+            NetworkRemoved => LeaveNetwork(state, new NetworkId(removal.Subject), context.Now),
             _ => Decision.AlreadySo,
         };
 

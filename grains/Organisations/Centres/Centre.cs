@@ -127,7 +127,7 @@ internal sealed record Centre
             _ when successor == id || !context.IsSuccessorOpen => CentreRefusals.NoSuccessor,
             _ when context.HasUpcomingItems => CentreRefusals.ExpectsPeople,
             _ when context.HasNewsSources => CentreRefusals.HasSources,
-            _ => new CentreClosed(new(Closing?.At ?? now, successor)),
+            _ => new CentreClosed(new CentreClosing(Closing?.At ?? now, successor)),
         };
 
     /// <summary>Opens the centre again.</summary>

@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using NetworkBackend.Changes;
 using NetworkBackend.OpenDoors;
 
@@ -15,7 +16,7 @@ internal sealed class CentreExport(
         var slice = await centres.ReadPublicSlice(
             range,
             it => it.Profile is not { Name: "" },
-            it => CentreQueries.ToView(new(it.Id), it.Version, it.StateAtPosition, clock),
+            it => CentreQueries.ToView(new OrganisationId(it.Id), it.Version, it.StateAtPosition, clock),
             cancellation
         );
         if (slice.Items.IsEmpty)

@@ -1,3 +1,4 @@
+using NetworkBackend.OpenDoors;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Members;
 using NetworkBackend.Shared.Journals;
@@ -63,7 +64,7 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
         var changed = JournalJson.Read<CentreMessage>(message);
         return changed.Successor is { } successor
             ? PassLeadsToSuccessor(id, successor)
-            : grains.Hours(id).FollowContact(new(version, changed.Telephone, changed.Address), CancellationToken.None);
+            : grains.Hours(id).FollowContact(new ContactChanged(version, changed.Telephone, changed.Address), CancellationToken.None);
     }
 
     private async Task PassLeadsToSuccessor(OrganisationId closed, OrganisationId successor)

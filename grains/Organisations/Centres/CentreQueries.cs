@@ -26,10 +26,10 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         );
 
     public async Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation) =>
-        (await Shown(new(("c.id =", centre.Value)), 1, cancellation)).FirstOrDefault();
+        (await Shown(new Conditions(("c.id =", centre.Value)), 1, cancellation)).FirstOrDefault();
 
     public Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation) =>
-        Shown(new(("c.id >", after)), limit, cancellation);
+        Shown(new Conditions(("c.id >", after)), limit, cancellation);
 
     public Task<ImmutableArray<CentreView>> List(
         CentreKind? kind,
@@ -144,7 +144,7 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
             Profile = JournalJson.Read<CentreProfile>(row.Text("profile")),
             Closing = row.TextOrNull("closing") is { } closing ? JournalJson.Read<CentreClosing>(closing) : null,
         };
-        return ToView(new(row.Text("id")), row.Long("version"), centre, clock);
+        return ToView(new OrganisationId(row.Text("id")), row.Long("version"), centre, clock);
     }
 
     private static CentreNotice ReadNotice(IRow row) =>

@@ -20,7 +20,7 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
     public Decision<CentreEvent> RepeatRemoval(Centre state, Removal removal, RemovalContext context) =>
         (removal.Kind, state.Closing) switch
         {
-            (ClosedDown, null) => new CentreClosed(new(context.Now, Successor: null)),
+            (ClosedDown, null) => new CentreClosed(new CentreClosing(context.Now, Successor: null)),
             (SucceededBy, { } closing) when closing.Successor?.Value != removal.Subject => new CentreClosed(
                 closing with
                 {

@@ -97,7 +97,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         by switch
         {
             { Person: { } person, Organisation: { } organisation } => await RoleOfStaff(
-                new(person, organisation),
+                new StaffAccount(person, organisation),
                 by.Generation,
                 cancellation
             ),
@@ -155,7 +155,7 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
     private static KeyView ReadKey(IRow row) =>
         new(
-            new(row.Text("id")),
+            new KeyId(row.Text("id")),
             JournalJson.Read<KeyRequest>(row.Text("request")) with
             {
                 Label = row.TextOrNull("label") ?? "",

@@ -12,7 +12,7 @@ internal sealed class MemberEdits : IEditedTexts<Member, MemberEvent>
     private static readonly ImmutableArray<TextField<MemberProfile>> erasable = MemberProfileFields.All.Erasable();
 
     public Statement AddEmptiedFieldTask(Member state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(new(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
+        RemovalRows.AddStaffTask(new OrganisationId(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
 
     public IEnumerable<MemberEvent> RedactionEvents(ImmutableArray<string> hashes) => [new MemberRedacted(hashes)];
 

@@ -16,7 +16,7 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
                 $"SELECT id, version, profile FROM member_row WHERE {where} ORDER BY id LIMIT {where.AddParameter((long)limit)}"
             ),
             row => new MemberView(
-                new(row.Text("id")),
+                new OrganisationId(row.Text("id")),
                 row.Long("version"),
                 JournalJson.Read<MemberProfile>(row.Text("profile"))
             ),

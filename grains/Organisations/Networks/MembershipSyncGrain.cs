@@ -72,7 +72,7 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         GrainFactory
             .Membership(Network, entry.Member)
             .Sync(
-                new(command.By, $"{command.Id}/{entry.Member}", command.Fingerprint),
+                new Command(command.By, $"{command.Id}/{entry.Member}", command.Fingerprint),
                 entry.Role,
                 entry.Since,
                 cancellation

@@ -9,7 +9,7 @@ internal sealed class NetworkExport(HistoricalStates<Network, NetworkEvent> netw
         networks.ReadPublicSlice(
             range,
             _ => true,
-            it => NetworkQueries.ToView(new(it.Id), it.Version, it.StateAtPosition.Profile!, clock),
+            it => NetworkQueries.ToView(new NetworkId(it.Id), it.Version, it.StateAtPosition.Profile!, clock),
             cancellation
         );
 }

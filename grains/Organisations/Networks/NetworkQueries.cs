@@ -61,7 +61,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     )
     {
         MembershipFilter any = new(State: null, Role: null) { SeenBy = by };
-        var found = await ListMemberships(network, any, new(("member =", member.Value)), limit: 1, cancellation);
+        var found = await ListMemberships(network, any, new Conditions(("member =", member.Value)), limit: 1, cancellation);
         return found is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
@@ -164,7 +164,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             row =>
                 JournalJson
                     .Read<Membership>(row.Text("membership"))
-                    .ToView(new(row.Text("network")), organisation, row.Long("version")),
+                    .ToView(new NetworkId(row.Text("network")), organisation, row.Long("version")),
             cancellation
         );
 
@@ -212,7 +212,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         static (Membership, Participant) Read(IRow row)
         {
             var (name, kind) = ReadNameAndKind(row);
-            Participant participant = new(new(row.Text("member")), name, kind, Role: "member", Periods: []);
+            Participant participant = new(new OrganisationId(row.Text("member")), name, kind, Role: "member", Periods: []);
             return (JournalJson.Read<Membership>(row.Text("membership")), participant);
         }
     }
@@ -345,7 +345,7 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     }
 
     private NetworkView ReadNetwork(IRow row) =>
-        ToView(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock);
+        ToView(new NetworkId(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock);
 
     private static (string Name, string Kind) ReadNameAndKind(IRow row)
     {

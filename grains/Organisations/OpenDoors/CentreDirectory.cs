@@ -52,7 +52,7 @@ internal sealed class CentreDirectory(
             var left = openings.RemoveAll(it => it.Closes <= now);
             if (!left.IsEmpty)
             {
-                yield return new(centre, new(day, left, Reason: null));
+                yield return new(centre, new DoorDay(day, left, Reason: null));
             }
         }
     }

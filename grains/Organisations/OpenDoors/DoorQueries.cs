@@ -73,7 +73,7 @@ internal sealed class DoorQueries(IReadModel readModel, ICentreDirectorySource c
             where.ToStatement($"SELECT centre, hours FROM opening_hours WHERE {where}"),
             row =>
                 HoursSummary.Format(JournalJson.Read<CentreHours>(row.Text("hours")), today) is { } text
-                    ? new HoursLine(new(row.Text("centre")), text)
+                    ? new HoursLine(new OrganisationId(row.Text("centre")), text)
                     : null,
             cancellation
         );

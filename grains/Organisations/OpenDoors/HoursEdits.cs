@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using NetworkBackend.DeclaredTexts;
 using NetworkBackend.Restores;
@@ -13,7 +14,7 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
     private static readonly ImmutableArray<TextField<CentreHours>> erasable = CentreHoursFields.All.Erasable();
 
     public Statement AddEmptiedFieldTask(OpeningHours state, RemovalContext context, string field) =>
-        RemovalRows.AddStaffTask(new(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
+        RemovalRows.AddStaffTask(new OrganisationId(context.ResourceId), RestoreTaskTypes.Texts, context.Stream, field);
 
     public IEnumerable<string> TextHashesOf(OpeningHours state) => state.Hours is { } hours ? HoursTexts.HashesIn(hours) : [];
 

@@ -11,7 +11,7 @@ internal sealed class HoursExport(HistoricalStates<OpeningHours, HoursEvent> hou
         hours.ReadPublicSlice(
             range,
             isPublic: it => it.Hours is not null,
-            view: it => LoadCurrentHours(new(it.Id), cancellation),
+            view: it => LoadCurrentHours(new OrganisationId(it.Id), cancellation),
             sizeOfTexts: _ => 0,
             cancellation
         );

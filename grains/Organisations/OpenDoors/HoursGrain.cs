@@ -113,7 +113,7 @@ internal sealed class HoursGrain(
     {
         // One version of the centre can bring two messages: what the profile has anew, and what staff have confirmed.
         var id = $"hours:{Id}:follow@{changed.CentreVersion}:{changed.Telephone}:{changed.Address}";
-        return Record(new(Caller.System, id, ""), it => it.FollowContact(changed), AppendExtras.SkipIfNoEvents, cancellation);
+        return Record(new Command(Caller.System, id, ""), it => it.FollowContact(changed), AppendExtras.SkipIfNoEvents, cancellation);
     }
 
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
@@ -148,7 +148,7 @@ internal sealed class HoursGrain(
         var today = Today;
         var kept = HoursTexts.HashesIn(hours with { Week = hours.Week.WithoutExpiredExceptions(today) });
         await Record(
-            new(Caller.System, $"hours:{Id}:tidy@{version}", "", version),
+            new Command(Caller.System, $"hours:{Id}:tidy@{version}", "", version),
             it => it.ForgetPastExceptions(today),
             AppendExtras.None with
             {

@@ -26,8 +26,8 @@ internal static class Seasons
         var isBeforeEaster = today >= easter.AddDays(-7 * WeeksBeforeEaster) && today < easter;
         return today.Month switch
         {
-            12 => new(Season.Christmas, new(today.Year, 12, 24), new(today.Year + 1, 1, 1)),
-            6 or 7 => new(Season.Summer, new(today.Year, 7, 1), new(today.Year, 7, 31)),
+            12 => new(Season.Christmas, new DateOnly(today.Year, 12, 24), new DateOnly(today.Year + 1, 1, 1)),
+            6 or 7 => new(Season.Summer, new DateOnly(today.Year, 7, 1), new DateOnly(today.Year, 7, 31)),
             _ when isBeforeEaster => new(Season.Easter, easter.AddDays(-6), easter.AddDays(1)),
             _ => null,
         };

@@ -27,7 +27,7 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
         var links = await readModel.Query(
             $"SELECT person, organisation, credential FROM identity WHERE identity = {KeyedHashOf(identity)} OR identity = {identity}",
             row => new IdentityLink(
-                new(row.Text("person")),
+                new PersonId(row.Text("person")),
                 row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null,
                 row.Text("credential")
             ),

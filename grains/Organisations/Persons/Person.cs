@@ -177,7 +177,7 @@ internal sealed record Person
             _ when IsErased => PersonRefusals.Erased,
             _ when correction.Name is not null && string.IsNullOrWhiteSpace(correction.Name) => PersonRefusals.NoName,
             _ when correction is { Name: null, Email: null } => Decision.AlreadySo,
-            _ when PersonDetailsFields.All.Check(new(correction.Name ?? "", correction.Email)) is { } tooLong =>
+            _ when PersonDetailsFields.All.Check(new PersonDetails(correction.Name ?? "", correction.Email)) is { } tooLong =>
                 tooLong,
             _ => new PersonCorrected(),
         };

@@ -63,7 +63,7 @@ internal sealed class PersonGrain(
         var outcome = await Record(
             command,
             it => it.CorrectDetails(command.By, Id, correction, operates),
-            new([], personal),
+            new AppendExtras([], personal),
             cancellation
         );
         return await LoadView(outcome, command.By, cancellation);
@@ -160,7 +160,7 @@ internal sealed class PersonGrain(
             .. Registrants.Erase(Id),
         ];
         var operates = await HasOperatorKey(command.By, cancellation);
-        var outcome = await Record(command, it => it.Erase(command.By, Id, operates), new([], personal), cancellation);
+        var outcome = await Record(command, it => it.Erase(command.By, Id, operates), new AppendExtras([], personal), cancellation);
         return await LoadView(outcome, command.By, cancellation);
     }
 
@@ -183,7 +183,7 @@ internal sealed class PersonGrain(
         var outcome = await Record(
             command,
             it => it.LinkIdentity(command.By, Id, issuer, linked, operates, clock.Now()),
-            new([], link),
+            new AppendExtras([], link),
             cancellation
         );
         return await LoadView(outcome, command.By, cancellation);
@@ -200,7 +200,7 @@ internal sealed class PersonGrain(
         var outcome = await Record(
             command,
             it => it.UnlinkIdentity(command.By, Id, issuer, operates),
-            new([], [unlink]),
+            new AppendExtras([], [unlink]),
             cancellation
         );
         return await LoadView(outcome, command.By, cancellation);
@@ -287,7 +287,7 @@ internal sealed class PersonGrain(
             INSERT INTO person (id, name, email) VALUES ({Id.Value}, {details.Name}, {details.Email}) ON CONFLICT (id) DO NOTHING
             """
         );
-        return await LoadView(await Record(command, decide, new([], [personal]), cancellation), command.By, cancellation);
+        return await LoadView(await Record(command, decide, new AppendExtras([], [personal]), cancellation), command.By, cancellation);
     }
 
     private async Task<Outcome<PersonView>> Grant(
@@ -305,7 +305,7 @@ internal sealed class PersonGrain(
         var outcome = await Record(
             command,
             it => it.GrantRole(command.By, organisation, role, context),
-            new([], rules),
+            new AppendExtras([], rules),
             cancellation
         );
         return await LoadView(outcome, command.By, cancellation);

@@ -44,7 +44,7 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             ORDER BY a.person LIMIT {(long)limit}
             """,
             row => new StaffView(
-                new(row.Text("person")),
+                new PersonId(row.Text("person")),
                 row.TextOrNull("name") is null ? null : ReadDetails(row),
                 RoleName.Parse(row.Text("role"))
             )

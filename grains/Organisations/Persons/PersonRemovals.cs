@@ -42,14 +42,14 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     public Decision<PersonEvent> RepeatRemoval(Person state, Removal removal, RemovalContext context) =>
         removal.Kind switch
         {
-            RoleRemoved when RoleSubjectsOf(state).Contains(removal.Subject) => LowerRole(removal, new(context.ResourceId)),
+            RoleRemoved when RoleSubjectsOf(state).Contains(removal.Subject) => LowerRole(removal, new PersonId(context.ResourceId)),
             SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => UnlinkIdentity(
                 removal.Subject,
                 context.ResourceId
             ),
-            AddressEnded => EndSignInAddress(state, new(removal.Subject)),
-            EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(new(removal.Subject)),
-            SignedOut when state.IsRegistered => RepeatSignOutEverywhere(removal, new(context.ResourceId)),
+            AddressEnded => EndSignInAddress(state, new SignInAddressId(removal.Subject)),
+            EarlierSignInsEnded when state.IsRegistered => new SignInsEnded(new OrganisationId(removal.Subject)),
+            SignedOut when state.IsRegistered => RepeatSignOutEverywhere(removal, new PersonId(context.ResourceId)),
             _ => Decision.AlreadySo,
         };
 
@@ -83,7 +83,7 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
 
     private static Decision<PersonEvent> RepeatSignOutEverywhere(Removal removal, PersonId person)
     {
-        StaffAccount account = new(person, new(removal.SubjectParts[0]));
+        StaffAccount account = new(person, new OrganisationId(removal.SubjectParts[0]));
         KeyId? keptSession = KeyId.TryFrom(removal.SubjectParts[1], out var session) ? session : null;
         return Person.EndCredentials(account, keptSession);
     }

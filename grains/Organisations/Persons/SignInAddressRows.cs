@@ -49,7 +49,7 @@ internal static class SignInAddressRows
     ) =>
         readModel.Query(
             $"SELECT organisation, address FROM sign_in_address WHERE person = {person.Value} ORDER BY organisation, address",
-            row => new PersonSignInAddress(new(row.Text("organisation")), row.Text("address")),
+            row => new PersonSignInAddress(new OrganisationId(row.Text("organisation")), row.Text("address")),
             cancellation
         );
 

@@ -23,7 +23,7 @@ internal sealed class Selector(ICentreDirectorySource copy, IReadModel readModel
 
         var closed = await readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE closing IS NOT NULL",
-            row => new CentreWithHours(new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
+            row => new CentreWithHours(new OrganisationId(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
             cancellation
         );
         var houses = (await copy.CurrentDirectory(cancellation)).CentresById.Values.AddRange(closed);

@@ -66,7 +66,7 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
         {
             _timer ??= this.RegisterGrainTimer(
                 Poll,
-                new()
+                new GrainTimerCreationOptions()
                 {
                     DueTime = TimeSpan.Zero,
                     Period = rest,

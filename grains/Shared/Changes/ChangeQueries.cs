@@ -37,7 +37,7 @@ internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQuerie
         ImmutableArray<string> types,
         int limit,
         CancellationToken cancellation
-    ) => Read(new(seq, types, null, IsCoalesced: false, limit), cancellation);
+    ) => Read(new ChangeSelection(seq, types, null, IsCoalesced: false, limit), cancellation);
 
     public Task<ImmutableArray<ChangeEntry>> Read(ChangeSelection selection, CancellationToken cancellation) =>
         ChangeSequence.ReadChanges(readModel, selection, cancellation);

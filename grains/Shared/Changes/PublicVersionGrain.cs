@@ -35,7 +35,7 @@ internal sealed class PublicVersionGrain(
         var interval = IPublicVersionGrain.PollInterval;
         this.RegisterGrainTimer(
             PollForCommits,
-            new()
+            new GrainTimerCreationOptions()
             {
                 DueTime = interval,
                 Period = interval,

@@ -85,7 +85,7 @@ internal sealed class Diagnostics : IDisposable
                 { Replayed: true } => "replayed",
                 _ => "done",
             };
-            _decisions.Add(1, new("concept", concept), new("outcome", result), new("code", outcome.Refusal?.Code));
+            _decisions.Add(1, new KeyValuePair<string, object?>("concept", concept), new KeyValuePair<string, object?>("outcome", result), new KeyValuePair<string, object?>("code", outcome.Refusal?.Code));
         }
     }
 
@@ -136,7 +136,7 @@ internal sealed class Diagnostics : IDisposable
     /// <summary>Counts a call to a server that users have named.</summary>
     /// <param name="as">source, subscriber or webhook.</param>
     /// <param name="result">ok, or an error code.</param>
-    public void CountOutboundCall(string @as, string result) => _calls.Add(1, new("as", @as), new("result", result));
+    public void CountOutboundCall(string @as, string result) => _calls.Add(1, new KeyValuePair<string, object?>("as", @as), new KeyValuePair<string, object?>("result", result));
 
     public void Dispose()
     {

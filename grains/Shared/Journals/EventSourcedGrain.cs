@@ -82,7 +82,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         if (!Exists)
         {
             leaving?.Dispose();
-            leaving = this.RegisterGrainTimer(DeactivateIfUnknown, new() { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan });
+            leaving = this.RegisterGrainTimer(DeactivateIfUnknown, new GrainTimerCreationOptions() { DueTime = leaveDelay, Period = Timeout.InfiniteTimeSpan });
         }
     }
 

@@ -174,7 +174,7 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
 
         return hashes.IsEmpty || history.Count == 0
             ? []
-            : [.. _definition.RepeatedErasureEvents(new(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
+            : [.. _definition.RepeatedErasureEvents(new RepeatedErasure<TState, TEvent>(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
     }
 
     public Task MarkDelivered(long version, CancellationToken cancellation)

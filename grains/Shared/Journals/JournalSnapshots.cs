@@ -58,7 +58,7 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
         try
         {
             await store.Save(
-                new()
+                new Snapshot()
                 {
                     Version = durable.Version,
                     Form = definition.SnapshotFormatVersion,

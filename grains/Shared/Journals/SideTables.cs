@@ -25,7 +25,7 @@ internal static class SideTables
         CancellationToken cancellation
     ) =>
         await store.Append(
-            new(
+            new AppendRequest(
                 Stream: "beside",
                 ExpectedVersion: 0,
                 Events: [],

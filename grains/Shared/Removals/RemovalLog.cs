@@ -64,7 +64,7 @@ internal sealed class RemovalLog<TState, TEvent>(
             }
 
             var after = decision.Events.Aggregate(before, definition.With);
-            var steps = removals?.RemovalsIn(new(before, decision.Events, after, command.By, Today)) ?? [];
+            var steps = removals?.RemovalsIn(new Transition<TState, TEvent>(before, decision.Events, after, command.By, Today)) ?? [];
             var rows = steps
                 .Concat(stepsOfEdit?.Invoke(after) ?? [])
                 .Select(it => RemovalRows.LogRemoval(journal.Stream, it, clock.Now()));
@@ -96,7 +96,7 @@ internal sealed class RemovalLog<TState, TEvent>(
         string[] hashes = [.. edited.TextHashesOf(state)];
         if (removal.Kind == VersionsErased)
         {
-            return new(Decision.AlreadySo, new([], RemovalRows.WithoutErasureLogging([ErasedTexts.EraseAllExcept(stream, hashes)])));
+            return new(Decision.AlreadySo, new AppendExtras([], RemovalRows.WithoutErasureLogging([ErasedTexts.EraseAllExcept(stream, hashes)])));
         }
 
         var texts = await store.ReadTexts(stream, hashes, cancellation);
@@ -163,7 +163,7 @@ internal sealed class RemovalLog<TState, TEvent>(
             var left = concept.FieldTextsOf(after, all, Today).ToArray();
             var fields = versions.SelectMany(it => FieldText.FieldsWithRemovedWords(concept.FieldTextsOf(it, stored, Today), left));
             var steps = fields.Distinct().Select(it => new Removal(WordsRemoved, it));
-            return concept.KeepsEarlierVersions ? steps.Append(new(VersionsErased)) : steps;
+            return concept.KeepsEarlierVersions ? steps.Append(new Removal(VersionsErased)) : steps;
         };
     }
 }

@@ -33,7 +33,7 @@ internal sealed record SearchCriterion(
             {
                 if (words.Length > 0)
                 {
-                    wanted.Add(new([.. words.Select(it => it.Word)], Forms: [], IsPrefix: false, Parts: []));
+                    wanted.Add(new SearchCriterion([.. words.Select(it => it.Word)], Forms: [], IsPrefix: false, Parts: []));
                 }
 
                 continue;

@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using System.Globalization;
 using NetworkBackend.Callers;
@@ -90,7 +91,7 @@ internal sealed class SearchQueries(
     {
         var closed = await readModel.Query(
             $"SELECT id FROM centre_row WHERE closing IS NOT NULL AND id > ''",
-            row => new Clause.Term(SearchLabels.CentreTerm(new(row.Text("id")))),
+            row => new Clause.Term(SearchLabels.CentreTerm(new OrganisationId(row.Text("id")))),
             cancellation
         );
         Clause.Term isPage = new(SearchLabels.KindTerm(ThingKind.Page));
@@ -149,7 +150,7 @@ internal sealed class SearchQueries(
             row.TimeOrNull("dated"),
             JournalJson.Read<ImmutableArray<SearchDocumentText>>(row.Text("texts")),
             JournalJson.Read<SearchDocumentLabels>(row.Text("labels")),
-            new(tier, row.Long("number"))
+            new SearchCursor(tier, row.Long("number"))
         );
 
     /// <summary>The stored texts of the results, by stream and hash.</summary>

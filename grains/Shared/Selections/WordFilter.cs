@@ -1,3 +1,4 @@
+using NetworkBackend.Members;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using NetworkBackend.Search;
@@ -85,8 +86,8 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     private static IEnumerable<string> LabelTermsOf(Criterion criterion) =>
         criterion.LabelKind switch
         {
-            Criterion.Centre => criterion.LabelValues.Select(it => SearchLabels.CentreTerm(new(it))),
-            Criterion.Member => criterion.LabelValues.Select(it => SearchLabels.MemberTerm(new(it))),
+            Criterion.Centre => criterion.LabelValues.Select(it => SearchLabels.CentreTerm(new OrganisationId(it))),
+            Criterion.Member => criterion.LabelValues.Select(it => SearchLabels.MemberTerm(new OrganisationId(it))),
             Criterion.Network => criterion.LabelValues.Select(it => SearchLabels.NetworkTerm(new(it))),
             Criterion.Topic => criterion.LabelValues.Select(SearchLabels.TopicTerm),
             Criterion.Tag => criterion.LabelValues.Select(SearchLabels.TagTerm),

@@ -97,7 +97,7 @@ internal static class WeeklyDates
         {
             if (joined.Count == 0 || time.Starts - joined[^1].Starts > joined[^1].Length)
             {
-                joined.Add(new(time.Starts, time.Ends));
+                joined.Add(new TimeOfDay(time.Starts, time.Ends));
                 continue;
             }
 
@@ -105,7 +105,7 @@ internal static class WeeklyDates
             if (together > TimeSpan.FromDays(1))
             {
                 joined[^1] = joined[^1] with { Ends = time.Starts };
-                joined.Add(new(time.Starts, time.Ends));
+                joined.Add(new TimeOfDay(time.Starts, time.Ends));
             }
             else if (together > joined[^1].Length)
             {

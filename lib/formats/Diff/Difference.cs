@@ -45,7 +45,7 @@ internal static class Difference
         {
             if (passage.Before >= x && passage.After >= y)
             {
-                script.MarkDifferencesIn(new(x, passage.Before, y, passage.After));
+                script.MarkDifferencesIn(new Box(x, passage.Before, y, passage.After));
                 (x, y) = passage;
                 while (x < old.TokenIds.Length && y < young.TokenIds.Length && old.TokenIds[x] == young.TokenIds[y])
                 {
@@ -55,7 +55,7 @@ internal static class Difference
             }
         }
 
-        script.MarkDifferencesIn(new(x, old.TokenIds.Length, y, young.TokenIds.Length));
+        script.MarkDifferencesIn(new Box(x, old.TokenIds.Length, y, young.TokenIds.Length));
         return JoinAdjacentChanges(before, after, ChangedRanges(script, old, young));
     }
 

@@ -57,7 +57,7 @@ internal sealed partial class SentenceDifference
             [.. old.Select(it => numbers[before[it].Text])],
             [.. current.Select(it => numbers[after[it].Text])]
         );
-        script.MarkDifferencesIn(new(0, old.Length, 0, current.Length));
+        script.MarkDifferencesIn(new Box(0, old.Length, 0, current.Length));
         var kept = old.Where((_, i) => !script.Removed[i]).Zip(current.Where((_, i) => !script.Added[i])).ToArray();
 
         // Of several equal sentences, the unchanged one is most likely the one that has kept its place.

@@ -108,7 +108,7 @@ internal sealed class InlineText
     private string Render()
     {
         StringBuilder markdown = new();
-        WriteMarkdown(markdown, 0, _characters.Count, new(_addresses));
+        WriteMarkdown(markdown, 0, _characters.Count, new Queue<string>(_addresses));
         return markdown.ToString();
     }
 

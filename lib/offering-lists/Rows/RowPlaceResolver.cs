@@ -63,7 +63,7 @@ internal sealed partial class RowPlaceResolver(CentreProfile? centre, IReadOnlyD
         if (address.Length == 0 && (NamesOnlinePlace(place) || (place.Length == 0 && NamesOnlinePlace(town))))
         {
             return new(
-                new(Town: null, Truncate(place.Length > 0 ? place : town, LongestVenue), Address: null, Facilities: [])
+                new OfferingPlace(Town: null, Truncate(place.Length > 0 ? place : town, LongestVenue), Address: null, Facilities: [])
             );
         }
 

@@ -108,7 +108,7 @@ internal static partial class ListText
         List<(int, string[])> rows = [];
         using var reader = CsvReader.FromText(
             text + "\n",
-            new()
+            new CsvReaderOptions()
             {
                 Separator = separator,
                 HasHeader = false,

@@ -84,5 +84,5 @@ internal sealed record ListedPeriod(DateOnly? FirstDay, DateOnly? LastDay, RowQu
         );
 
     private static ListedPeriod FromQuestion(Unclear kind, params string[] about) =>
-        new(FirstDay: null, LastDay: null, new(kind, [.. about]));
+        new(FirstDay: null, LastDay: null, new RowQuestion(kind, [.. about]));
 }

@@ -53,7 +53,7 @@ internal sealed partial record ParsedSchedule(WeeklyTimes Times, RowQuestion? Qu
     public static bool MentionsEveryWeek(string text) => EveryWeekPattern().IsMatch(text);
 
     public static ParsedSchedule FromQuestion(Unclear kind, params ImmutableArray<string> about) =>
-        new(WeeklyTimes.None, new(kind, about));
+        new(WeeklyTimes.None, new RowQuestion(kind, about));
 
     /// <summary>In lower case, with one kind of dash and single blanks.</summary>
     private static string Normalise(string typed)

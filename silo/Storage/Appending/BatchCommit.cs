@@ -91,7 +91,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
 
         if (batch.Events is [.., var newest])
         {
-            journal.RememberNewest(new(newest.Position, newest.Hash));
+            journal.RememberNewest(new KnownEvent(newest.Position, newest.Hash));
         }
     }
 
@@ -115,7 +115,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     {
         if (items[item] is StatementItem alone)
         {
-            batch.OtherStatements.Add(new(item, Expectation.Nothing, alone.Statement));
+            batch.OtherStatements.Add(new BatchStatement(item, Expectation.Nothing, alone.Statement));
             results[item] = new AppendResult.Appended(0);
             return position;
         }
@@ -130,14 +130,14 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         var (version, last) = tails.TryGetValue(request.Stream, out var tail) ? (tail.Version, tail.Position) : (0, 0);
         if (request.CommandToRemember is { } command)
         {
-            batch.Commands.Add(new(item, request.Stream, command, version, last, at));
+            batch.Commands.Add(new CommandRow(item, request.Stream, command, version, last, at));
         }
 
         batch.Texts.AddRange(request.Texts.Select(text => new TextRow(item, request.Stream, text)));
         batch.OtherStatements.AddRange(request.ExtraStatements.Select(statement => BatchStatement.ForEventRow(item, statement, last)));
         if (request.OutboxJson is { } tell)
         {
-            batch.OutboxMessages.Add(new(item, request.Stream, version, tell, at));
+            batch.OutboxMessages.Add(new OutboxRow(item, request.Stream, version, tell, at));
         }
 
         results[item] = new AppendResult.Appended(last);
@@ -151,7 +151,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         {
             Add(
                 item,
-                new(
+                new HashedEvent(
                     Stream: request.Stream,
                     Version: ++version,
                     Type: change.Type,
@@ -178,7 +178,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             var version = (tails.GetValueOrDefault(change.Stream)?.Version ?? 0) + 1;
             Add(
                 item,
-                new(
+                new HashedEvent(
                     Stream: change.Stream,
                     Version: version,
                     Type: change.Type,
@@ -204,7 +204,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             : HashedEvent.Beginning;
         var hash = hashed.ComputeHash(key, previous);
         batch.Events.Add(
-            new(item, position, hashed, hash, previous, FollowsEventInBatch: written.Contains((hashed.Stream, hashed.Version - 1)))
+            new EventRow(item, position, hashed, hash, previous, FollowsEventInBatch: written.Contains((hashed.Stream, hashed.Version - 1)))
         );
         batch.OtherStatements.AddRange(rows.Select(statement => BatchStatement.ForEventRow(item, statement, position)));
         written.Add((hashed.Stream, hashed.Version));
@@ -213,7 +213,7 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
             hashed.Version,
             position,
             hash,
-            new(hashed.CommandId ?? string.Empty, hashed.At)
+            new Predecessor(hashed.CommandId ?? string.Empty, hashed.At)
         );
     }
 

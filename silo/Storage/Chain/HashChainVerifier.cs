@@ -24,7 +24,7 @@ internal sealed class HashChainVerifier(IDatabase database, JournalKey key)
     public async Task<VerifiedChainPage> VerifyNextPage(ChainLink last, string? only, CancellationToken cancellation)
     {
         var page = await database.Read(
-            new(only is null ? all : ofOne, [only ?? last.Stream, last.Version, Page]),
+            new Statement(only is null ? all : ofOne, [only ?? last.Stream, last.Version, Page]),
             row =>
                 (
                     Position: row.Long("position"),
@@ -52,7 +52,7 @@ internal sealed class HashChainVerifier(IDatabase database, JournalKey key)
                     events,
                     streams,
                     Payloads: [],
-                    new(position, hashed.Stream, hashed.Version, defect),
+                    new JournalBreak(position, hashed.Stream, hashed.Version, defect),
                     IsLastPage: true
                 );
             }

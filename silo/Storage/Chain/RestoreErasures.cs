@@ -135,10 +135,10 @@ internal sealed partial class RestoreErasures(
                 Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {erasure.ErasedId}"),
                 Statement.Of($"DELETE FROM identity WHERE person = {erasure.ErasedId}"),
                 Statement.Of($"DELETE FROM attention WHERE person = {erasure.ErasedId}"),
-                SignInAddressRows.EraseForPerson(new(erasure.ErasedId)),
-                UnsavedTextGrain.EraseForPerson(new(erasure.ErasedId)),
+                SignInAddressRows.EraseForPerson(new PersonId(erasure.ErasedId)),
+                UnsavedTextGrain.EraseForPerson(new PersonId(erasure.ErasedId)),
                 .. Registrants.Erase(new PersonId(erasure.ErasedId)),
-                .. KeyLabels.EraseForPerson(new(erasure.ErasedId)),
+                .. KeyLabels.EraseForPerson(new PersonId(erasure.ErasedId)),
             ],
             Erasure.Text =>
             [

@@ -34,7 +34,7 @@ internal sealed class TextVerifier(IDatabase database)
     {
         var (hash, stream) = after.Split(' ') is [var one, var other] ? (one, other) : ("", "");
         var page = await ReadAndCompare(
-            new($"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2", [hash, stream, Page]),
+            new Statement($"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2", [hash, stream, Page]),
             cancellation
         );
         return FirstBreakIn(page) is { } found
@@ -54,7 +54,7 @@ internal sealed class TextVerifier(IDatabase database)
         {
             var places = string.Join(", ", Enumerable.Range(1, some.Length).Select(place => $"@p{place}"));
             var page = await ReadAndCompare(
-                new($"{Select} WHERE stream = @p0 AND hash IN ({places})", [stream, .. some]),
+                new Statement($"{Select} WHERE stream = @p0 AND hash IN ({places})", [stream, .. some]),
                 cancellation
             );
             if (FirstBreakIn(page) is { } found)

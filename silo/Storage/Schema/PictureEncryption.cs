@@ -33,7 +33,7 @@ internal static class PictureEncryption
                 await session.Execute($"DELETE FROM picture_file WHERE picture = {id}");
             }
 
-            await session.Execute(StoredPictures.StoreFilesStatements(new(id), files));
+            await session.Execute(StoredPictures.StoreFilesStatements(new PictureId(id), files));
             FailurePoint.TriggerIfSelected("picture-encrypted");
         }
     }

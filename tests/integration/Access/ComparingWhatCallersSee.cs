@@ -17,7 +17,7 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
         HashSet<string> there =
         [
             .. ApiConcepts.Operations.All.Select(it => it.Name),
-            .. gateway.DeskPages.Select(it => it.Name),
+            .. gateway.DeskPages.Select(it => it.PermissionName),
         ];
         Assert.True(
             there.IsSubsetOf(known),

@@ -116,8 +116,8 @@ public sealed class TryingTheDemo : IAsyncLifetime
     {
         var codes = (await gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(none))!;
         using Visitor second = new(gateway.Public.Http.BaseAddress!);
-        await second.Open(DemoSignInPages.LinkFor(codes, "nb"));
-        await newcomer.Open(DemoSignInPages.LinkFor(codes, "nn"));
+        await second.Open(DemoSignInPages.SignInPathFor(codes, "nb"));
+        await newcomer.Open(DemoSignInPages.SignInPathFor(codes, "nn"));
         await newcomer.Press("Logg inn");
         await newcomer.Follow("Fjell");
         Assert.Equal(
@@ -127,7 +127,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
 
         await second.Press("Logg inn");
         Assert.Equal((401, ""), (second.Status, second.Cookies));
-        await newcomer.Open(DemoSignInPages.LinkFor(codes, "nb"));
+        await newcomer.Open(DemoSignInPages.SignInPathFor(codes, "nb"));
         Assert.Equal("/desk/eksempel-mjosa?sprak=nb", newcomer.Address);
     }
 

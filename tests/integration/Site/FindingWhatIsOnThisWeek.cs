@@ -14,7 +14,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
 {
     private static readonly string[] everyDay = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
-    private static DateTime Tomorrow => NorwegianDates.Local(TestClock.Now).Date.AddDays(1);
+    private static DateTime Tomorrow => NorwegianDates.ToLocal(TestClock.Now).Date.AddDays(1);
 
     [Fact]
     public async Task offerings_and_activities_stand_in_one_list_by_day()
@@ -139,7 +139,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     /// <summary>A Monday so many days from now at most, as in the address.</summary>
-    private static string Week(int days) => PageQuery.NameOf(DateOnly.FromDateTime(Tomorrow.AddDays(days - 1)));
+    private static string Week(int days) => PageQuery.ToQueryValue(DateOnly.FromDateTime(Tomorrow.AddDays(days - 1)));
 
     private static string Title(IElement row) => row.QuerySelector("a")!.TextContent;
 
@@ -164,7 +164,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     /// <summary>An activity of tomorrow evening with four seats.</summary>
     private async Task Activity(string owner, string title)
     {
-        var starts = NorwegianDates.Midnight(Tomorrow.AddHours(20));
+        var starts = NorwegianDates.StartOfDay(Tomorrow.AddHours(20));
         var planned = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(owner, starts, starts.AddHours(1), title, kind: "gathering", seats: 4)

@@ -116,7 +116,7 @@ public class LookingForHelp(RunningGateway gateway)
     public async Task what_is_on_tomorrow_has_a_date_on_paper_and_a_door()
     {
         var centre = await gateway.Centre();
-        var starts = NorwegianDates.Midnight(NorwegianDates.Local(TestClock.Now).Date.AddDays(1).AddHours(12));
+        var starts = NorwegianDates.StartOfDay(NorwegianDates.ToLocal(TestClock.Now).Date.AddDays(1).AddHours(12));
         var planned = await gateway.Operator.Post(
             "/v1/activities",
             ExampleItems.Activity(centre, starts, starts.AddHours(1), "Kaffe", kind: "gathering")

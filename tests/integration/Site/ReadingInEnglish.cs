@@ -120,7 +120,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     private async Task SignInToDemo()
     {
         var codes = await gateway.Services.GetRequiredService<DemoLeader>().IssueSignInLink(CancellationToken.None);
-        await reader.Open(DemoSignInPages.LinkFor(codes!, "en"));
+        await reader.Open(DemoSignInPages.SignInPathFor(codes!, "en"));
         await reader.Press("Sign in");
     }
 
@@ -128,10 +128,10 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     {
         var site = await gateway
             .Services.GetRequiredService<SiteDirectory>()
-            .WithNames(new(SiteWords.English, "", "/", default), CancellationToken.None);
+            .WithCentresAndNetworks(new(SiteWords.English, "", "/", default), CancellationToken.None);
         string[] names =
         [
-            .. site.Names.Values.Concat(site.Networks.Select(it => it.Profile.Name)).OrderByDescending(it => it.Length),
+            .. site.OrganisationNames.Values.Concat(site.Networks.Select(it => it.Profile.Name)).OrderByDescending(it => it.Length),
         ];
         Dictionary<string, string> faults = [];
         var pages = 0;

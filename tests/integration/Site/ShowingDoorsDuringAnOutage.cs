@@ -172,13 +172,13 @@ public class ShowingDoorsDuringAnOutage
             await service.StartAsync(CancellationToken.None);
             gateway.Set(Fault.None);
             await Waiting.Until(() => keeper.CurrentCopy is not null);
-            var forecast = keeper.CurrentCopy!.Forecast;
+            var forecast = keeper.CurrentCopy!.OpeningForecast;
             gateway.Step(TimeSpan.FromMinutes(30));
-            await Waiting.Until(() => keeper.CurrentCopy.Confirmed > TestClock.OrdinaryDay.AddMinutes(30));
-            Assert.Same(forecast, keeper.CurrentCopy.Forecast);
+            await Waiting.Until(() => keeper.CurrentCopy.ConfirmedAt > TestClock.OrdinaryDay.AddMinutes(30));
+            Assert.Same(forecast, keeper.CurrentCopy.OpeningForecast);
 
             (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, IfMatch.Any)).IsStatus(200);
-            await Waiting.Until(() => keeper.CurrentCopy.Centre(new("hamar"))?.Closing is not null);
+            await Waiting.Until(() => keeper.CurrentCopy.FindCentre(new("hamar"))?.Closing is not null);
             await service.StopAsync(CancellationToken.None);
             gateway.Set(Fault.Refuses);
             Lacks(await Copied(gateway, "/sentre"), "Sagatun");

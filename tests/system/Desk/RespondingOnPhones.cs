@@ -86,7 +86,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
 
     private async Task Ask(Phone lead)
     {
-        var today = NorwegianDates.Local(server.Clock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var today = NorwegianDates.ToLocal(server.Clock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         await lead.Follow("Felles tekster");
         await lead.Follow("Ny høring");
         await Assertions.Expect(lead.Page.Locator("[name=tittel]")).ToBeFocusedAsync();
@@ -195,7 +195,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     public sealed class EmptyServer : RunningGateway
     {
         internal StillClock Clock { get; } =
-            new(NorwegianDates.Midnight(TestClock.Now.Date.AddDays(1)).AddHours(17).ToUniversalTime());
+            new(NorwegianDates.StartOfDay(TestClock.Now.Date.AddDays(1)).AddHours(17).ToUniversalTime());
 
         protected override void Add(IServiceCollection services) => services.AddSingleton<TimeProvider>(Clock);
     }

@@ -303,7 +303,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
 
     private Task<string> Read(string path) => site.Public.Http.GetStringAsync(path);
 
-    private static string Id(string name) => SiteLinks.Slug(name);
+    private static string Id(string name) => SiteLinks.Slugify(name);
 
     private static string Day(int ahead) =>
         TestClock.Now.AddDays(ahead).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);

@@ -27,7 +27,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
         );
         var page = await context.NewPageAsync();
         var codes = await site.Services.GetRequiredService<DemoLeader>().IssueSignInLink(CancellationToken.None);
-        await page.GotoAsync(site.Address + DemoSignInPages.LinkFor(codes!, "nb"));
+        await page.GotoAsync(site.Address + DemoSignInPages.SignInPathFor(codes!, "nb"));
         await Examine(page);
         await SignIn(page);
         await SignInAsOperator(page, site);

@@ -22,7 +22,7 @@ internal sealed class DeskKeys(Server server, string page)
     private ProgramPurpose[] NamedPurposes =>
         [
             .. ProgramPurpose.All.Where(it =>
-                text.Contains($"*{it.Name(DeskWords.In("en"))}*", StringComparison.Ordinal)
+                text.Contains($"*{it.Label(DeskWords.ForLanguage("en"))}*", StringComparison.Ordinal)
             ),
         ];
 
@@ -95,7 +95,7 @@ internal sealed class DeskKeys(Server server, string page)
         var centre = key.GetProperty("organisation").GetString()!;
         var scopes = key.GetProperty(scopesField).Deserialize<ImmutableArray<string>>();
         KeyRequest request = new("Manual", new(centre), Role.Editor, Person: null, scopes, Expires: null);
-        var purposes = ProgramPurpose.Of(request);
+        var purposes = ProgramPurpose.MatchingKey(request);
         Assert.Empty(purposes.Except(NamedPurposes));
         return Make(centre, [.. purposes]);
     }
@@ -105,7 +105,7 @@ internal sealed class DeskKeys(Server server, string page)
         Assert.True(purposes.Length > 0, $"{page} uses a key that it does not tell its reader to get at the desk.");
         using var leader = await SignInLeader(Operator, centre);
         await leader.Open($"/desk/{centre}/programmer");
-        await leader.Press("Lag nøkkel", ("navn", "Manual"), ("formal", purposes.Select(it => it.Value).ToArray()));
+        await leader.Press("Lag nøkkel", ("navn", "Manual"), ("formal", purposes.Select(it => it.FormValue).ToArray()));
         return leader.Page.QuerySelector("input[data-copy]")!.GetAttribute("value")!;
     }
 }

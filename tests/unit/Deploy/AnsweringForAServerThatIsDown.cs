@@ -12,10 +12,10 @@ public partial class AnsweringForAServerThatIsDown
     public void has_the_help_numbers_of_the_site_in_all_languages_and_no_others() =>
         Assert.Equal(
             HelpNumbers
-                .In("nb")
-                .Concat(HelpNumbers.In("nn"))
-                .Concat(HelpNumbers.In("en"))
-                .Select(it => $"<li><a href=\"{it.Link}\">{it.Number}</a> {it.Sentence}</li>"),
+                .ForLanguage("nb")
+                .Concat(HelpNumbers.ForLanguage("nn"))
+                .Concat(HelpNumbers.ForLanguage("en"))
+                .Select(it => $"<li><a href=\"{it.TelUri}\">{it.DisplayNumber}</a> {it.LongLabel}</li>"),
             page.Split('\n').Where(it => it.Contains("tel:", StringComparison.Ordinal))
         );
 

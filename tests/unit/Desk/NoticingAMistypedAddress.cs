@@ -17,7 +17,7 @@ public class NoticingAMistypedAddress
     ]
     [InlineData("lise@gmail", "lise@gmail.com"), InlineData("lise@hotmial", "lise@hotmail.com")]
     public void asks_whether_another_was_meant(string typed, string meant) =>
-        Assert.Equal(meant, MistypedAddress.MeantBy(typed));
+        Assert.Equal(meant, MistypedAddress.SuggestCorrection(typed));
 
     [Theory]
     [
@@ -27,5 +27,5 @@ public class NoticingAMistypedAddress
         InlineData("kari@live.se")
     ]
     [InlineData(null), InlineData("@")]
-    public void leaves_others_alone(string? typed) => Assert.Null(MistypedAddress.MeantBy(typed));
+    public void leaves_others_alone(string? typed) => Assert.Null(MistypedAddress.SuggestCorrection(typed));
 }

@@ -69,7 +69,7 @@ public class OpeningAPrivateLinkAfterwards
     [InlineData(RegistrationState.Waitlisted, false)]
     [InlineData(RegistrationState.Cancelled, false)]
     public void asks_only_those_with_a_seat_how_it_was(RegistrationState registration, bool isAsked) =>
-        Assert.Equal(isAsked, Page(ActivityState.Held, registration).IsAsked);
+        Assert.Equal(isAsked, Page(ActivityState.Held, registration).CanEvaluate);
 
     [Theory]
     [InlineData(ActivityState.Full, RegistrationState.Waitlisted, -1, false)]
@@ -82,5 +82,5 @@ public class OpeningAPrivateLinkAfterwards
         RegistrationState registration,
         int hoursAfter,
         bool isOver
-    ) => Assert.Equal(isOver, Page(activity, registration).IsOverWithoutThem(ends.AddHours(hoursAfter)));
+    ) => Assert.Equal(isOver, Page(activity, registration).IsOverWithoutAttendance(ends.AddHours(hoursAfter)));
 }

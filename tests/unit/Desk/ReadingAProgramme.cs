@@ -9,7 +9,7 @@ public class ReadingAProgramme
     private static readonly DateTime ends = new(2027, 4, 28, 14, 0, 0);
 
     private static string[] Read(string text, TimeSpan moved = default) =>
-        ProgrammeText.Read(text, starts + moved, ends + moved, moved) is (var sessions, null)
+        ProgrammeParser.Parse(text, starts + moved, ends + moved, moved) is (var sessions, null)
             ? [.. sessions.Select(it => $"{it.Starts:d.M. HH.mm}-{it.Ends:HH.mm} {it.Title}")]
             : [];
 
@@ -74,7 +74,7 @@ public class ReadingAProgramme
     [Fact]
     public void a_january_date_after_a_december_course_is_in_the_next_year()
     {
-        var (sessions, _) = ProgrammeText.Read("5. januar 18–20 Fest", new(2026, 12, 1), new(2026, 12, 15), default);
+        var (sessions, _) = ProgrammeParser.Parse("5. januar 18–20 Fest", new(2026, 12, 1), new(2026, 12, 15), default);
 
         Assert.Equal(2027, sessions[0].Starts.Year);
     }
@@ -88,10 +88,10 @@ public class ReadingAProgramme
     [InlineData("10–11 Velkomen\n14–15 Tur", "A-")]
     public void a_corrected_line_keeps_its_own_room(string text, string rooms)
     {
-        var lines = ProgrammeText.Read("10–11 Velkomen\n11–12 Om bolg\n11–12 Arbeid", starts, ends, default).Sessions;
-        var stored = ProgrammeLines.Inherit(lines, []).Zip("ABC", (it, room) => it with { Room = $"{room}" });
+        var lines = ProgrammeParser.Parse("10–11 Velkomen\n11–12 Om bolg\n11–12 Arbeid", starts, ends, default).Sessions;
+        var stored = ProgrammeLines.MatchStoredSessions(lines, []).Zip("ABC", (it, room) => it with { Room = $"{room}" });
 
-        var saved = ProgrammeLines.Inherit(ProgrammeText.Read(text, starts, ends, default).Sessions, [.. stored]);
+        var saved = ProgrammeLines.MatchStoredSessions(ProgrammeParser.Parse(text, starts, ends, default).Sessions, [.. stored]);
 
         Assert.Equal(rooms, string.Concat(saved.Select(it => it.Room ?? "-")));
     }
@@ -99,5 +99,5 @@ public class ReadingAProgramme
     [Theory]
     [InlineData("Først kaffe"), InlineData("10 på topp"), InlineData("10.00–11.00"), InlineData("10.00–25.00 Kaffe")]
     public void names_the_line_that_it_does_not_understand(string line) =>
-        Assert.Equal(line, ProgrammeText.Read($"10.00–11.00 Velkommen\n{line}", starts, ends, default).Wrong);
+        Assert.Equal(line, ProgrammeParser.Parse($"10.00–11.00 Velkommen\n{line}", starts, ends, default).Wrong);
 }

@@ -17,7 +17,7 @@ public class ShowingChangedParagraphs
     [InlineData("En to.\nTre\nfire.\nFem seks.\nSju åtte.\n", "Tre\nfire.\n")]
     public void unchanged_paragraphs_are_left_out(string after, string shown)
     {
-        var runs = ChangedParagraphs.Of(Difference.RunsBetween(Before, after));
+        var runs = ChangedParagraphs.Extract(Difference.RunsBetween(Before, after));
 
         Assert.Equal(shown, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
     }
@@ -25,12 +25,12 @@ public class ShowingChangedParagraphs
     [Fact]
     public void a_changed_cell_is_shown_with_its_row()
     {
-        var runs = ChangedParagraphs.Of(Difference.RunsBetween(Table(502), Table(520)));
+        var runs = ChangedParagraphs.Extract(Difference.RunsBetween(Table(502), Table(520)));
 
         Assert.Equal("Hamar | 502520 | fast", string.Concat(runs.Select(it => it.Text)).Trim());
 
         static string Table(int amount) =>
-            ReadableChanges.Lines(
+            ReadableChanges.ToPlainText(
                 $"| Sted | Kr | Slag |\n|---|--:|---|\n| Hamar | {amount} | fast |\n| Bodø | 9 | ny |"
             );
     }

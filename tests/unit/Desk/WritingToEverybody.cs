@@ -72,19 +72,19 @@ public class WritingToEverybody
         Assert.Equal(
             "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Ny%20tid%20%26%20sted&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
             List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example")
-                .WriteToAll("Ny tid & sted", "https://a.example/b")
+                .MailtoAllLink("Ny tid & sted", "https://a.example/b")
         );
 
     [Fact]
     public void leaves_only_those_without_an_address_to_call() =>
-        Assert.Equal(["Person 1"], List("ola@senteret.example", null).ToRing.Select(it => it.Details!.Name));
+        Assert.Equal(["Person 1"], List("ola@senteret.example", null).ToCall.Select(it => it.Details!.Name));
 
     [Fact]
     public void gives_no_link_that_a_mail_program_would_cut()
     {
         var list = List([.. Enumerable.Range(0, 100).Select(it => $"person{it}@senteret.example")]);
 
-        Assert.Null(list.WriteToAll("Ny tid & sted", "https://a.example/b"));
-        Assert.Equal(100, list.Addresses.Length);
+        Assert.Null(list.MailtoAllLink("Ny tid & sted", "https://a.example/b"));
+        Assert.Equal(100, list.RecipientAddresses.Length);
     }
 }

@@ -31,7 +31,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Equal(expected, string.Join(' ', faults.Recent));
+        Assert.Equal(expected, string.Join(' ', faults.RecentFaults));
     }
 
     [Theory, InlineData("192.0.2.7, 127.0.0.1", ""), InlineData("192.0.2.7, 10.0.0.7", "Scheme")]
@@ -43,7 +43,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Equal(expected, string.Join(' ', faults.Recent));
+        Assert.Equal(expected, string.Join(' ', faults.RecentFaults));
     }
 
     [Theory]
@@ -57,7 +57,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Equal(expected, string.Join(' ', faults.Recent));
+        Assert.Equal(expected, string.Join(' ', faults.RecentFaults));
         Assert.Equal(IPAddress.Parse(peer), http.Connection.RemoteIpAddress);
     }
 
@@ -72,7 +72,7 @@ public class NoticingAWrongProxy
 
         await Handle(http);
 
-        Assert.Empty(faults.Recent);
+        Assert.Empty(faults.RecentFaults);
     }
 
     [
@@ -88,7 +88,7 @@ public class NoticingAWrongProxy
 
         await Handle(http, $"http://{publicHost}");
 
-        Assert.Empty(faults.Recent);
+        Assert.Empty(faults.RecentFaults);
     }
 
     [Fact]
@@ -96,7 +96,7 @@ public class NoticingAWrongProxy
     {
         await Handle(Forwarded("127.0.0.1"), $"http://{Site}");
 
-        Assert.Equal(ProxyFault.Scheme, Assert.Single(faults.Recent));
+        Assert.Equal(ProxyFault.Scheme, Assert.Single(faults.RecentFaults));
     }
 
     [Fact]

@@ -14,19 +14,19 @@ public class AddressingPages
     [InlineData("Čállit ođđa áššiid", "callit-odda-assiid")]
     [InlineData("17. mai 2026", "17-mai-2026")]
     [InlineData("🎉🎉", "")]
-    public void have_the_title_in_them(string title, string slug) => Assert.Equal(slug, SiteLinks.Slug(title));
+    public void have_the_title_in_them(string title, string slug) => Assert.Equal(slug, SiteLinks.Slugify(title));
 
     [Fact]
     public void stay_short_and_end_after_a_word()
     {
-        var slug = SiteLinks.Slug(string.Join(' ', Enumerable.Repeat("regionalt brukerstyrt senter", 20)));
+        var slug = SiteLinks.Slugify(string.Join(' ', Enumerable.Repeat("regionalt brukerstyrt senter", 20)));
         Assert.InRange(slug.Length, 40, 80);
         Assert.Contains(slug.Split('-')[^1], "regionalt brukerstyrt senter".Split(' '));
     }
 
     [Fact]
     public void are_the_id_alone_where_a_title_has_no_letters() =>
-        Assert.Equal($"/nyheter/{id}", new SiteLinks("").Of(id, "🎉"));
+        Assert.Equal($"/nyheter/{id}", new SiteLinks("").PathOf(id, "🎉"));
 
     [Theory]
     [
@@ -36,21 +36,21 @@ public class AddressingPages
     ]
     public void have_a_counterpart_in_the_other_languages(string bokmal, string nynorsk)
     {
-        Assert.Equal(nynorsk, SiteLinks.In(SiteWords.Nynorsk, bokmal));
-        Assert.Equal(bokmal, SiteLinks.In(SiteWords.Bokmal, nynorsk));
-        Assert.Equal($"/en{nynorsk[3..]}", SiteLinks.In(SiteWords.English, nynorsk));
+        Assert.Equal(nynorsk, SiteLinks.PathInLanguage(SiteWords.Nynorsk, bokmal));
+        Assert.Equal(bokmal, SiteLinks.PathInLanguage(SiteWords.Bokmal, nynorsk));
+        Assert.Equal($"/en{nynorsk[3..]}", SiteLinks.PathInLanguage(SiteWords.English, nynorsk));
     }
 
     [Theory]
     [InlineData("upd-aaaaaaaaaaaa")]
     [InlineData("en-tittel-upd-aaaaaaaaaaaa")]
     [InlineData("om-upd-bbbbbbbbbbbb-og-mer-upd-aaaaaaaaaaaa")]
-    public void lead_by_their_id(string part) => Assert.Equal(id, SiteLinks.IdIn<UpdateId>(part, "upd"));
+    public void lead_by_their_id(string part) => Assert.Equal(id, SiteLinks.ExtractId<UpdateId>(part, "upd"));
 
     [Theory]
     [InlineData("en-tittel")]
     [InlineData("xupd-aaaaaaaaaaaa")]
     [InlineData("upd-AAAAAAAAAAAA")]
     [InlineData("upd-aaaaaaaaaaaa-")]
-    public void lead_nowhere_without_one(string part) => Assert.Null(SiteLinks.IdIn<UpdateId>(part, "upd"));
+    public void lead_nowhere_without_one(string part) => Assert.Null(SiteLinks.ExtractId<UpdateId>(part, "upd"));
 }

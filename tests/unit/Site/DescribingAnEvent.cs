@@ -13,7 +13,7 @@ public class DescribingAnEvent
         "/",
         new(2026, 12, 1, 12, 0, 0, TimeSpan.Zero)
     );
-    private static readonly EventData meeting = new(
+    private static readonly SchemaOrgEvent meeting = new(
         "Fagdag <b>",
         site.Now,
         site.Now.AddHours(2),
@@ -24,7 +24,7 @@ public class DescribingAnEvent
     [Fact]
     public void has_an_address_also_where_nobody_wrote_one()
     {
-        var place = Read(meeting with { Place = "Salen" }).GetProperty("location");
+        var place = Read(meeting with { PlaceName = "Salen" }).GetProperty("location");
         Assert.Equal(("Place", "Salen", "Norge"), (Text(place, "@type"), Text(place, "name"), Text(place, "address")));
     }
 
@@ -34,9 +34,9 @@ public class DescribingAnEvent
         var json = Read(
             meeting with
             {
-                Place = "Salen",
-                Address = "Storgata 1, Hamar",
-                OnlineAt = "https://network.example/aktiviteter/1",
+                PlaceName = "Salen",
+                PlaceAddress = "Storgata 1, Hamar",
+                OnlineUrl = "https://network.example/aktiviteter/1",
             }
         );
         Assert.Equal(
@@ -49,16 +49,16 @@ public class DescribingAnEvent
     [Fact]
     public void leaves_out_what_is_unknown()
     {
-        var json = Read(meeting with { OnlineAt = "https://network.example/aktiviteter/1" });
+        var json = Read(meeting with { OnlineUrl = "https://network.example/aktiviteter/1" });
         Assert.False(json.TryGetProperty("description", out _));
         Assert.Equal("VirtualLocation", Text(json.GetProperty("location"), "@type"));
     }
 
     [Fact]
     public void stays_within_its_element_of_the_page() =>
-        Assert.DoesNotContain("<", meeting.Write(site), StringComparison.Ordinal);
+        Assert.DoesNotContain("<", meeting.ToJsonLd(site), StringComparison.Ordinal);
 
-    private static JsonElement Read(EventData data) => JsonDocument.Parse(data.Write(site)).RootElement;
+    private static JsonElement Read(SchemaOrgEvent data) => JsonDocument.Parse(data.ToJsonLd(site)).RootElement;
 
     private static string? Text(JsonElement of, string name) => of.GetProperty(name).GetString();
 }

@@ -34,7 +34,7 @@ internal static class DoorPages
         where TPage : IComponent
     {
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
-        var page = await renderer.Render<TPage>(new(SiteWords.Bokmal, "", "/", now), model);
+        var page = await renderer.RenderSitePage<TPage>(new(SiteWords.Bokmal, "", "/", now), model);
         return new HtmlParser().ParseDocument(page.Content!).QuerySelector("main")!;
     }
 

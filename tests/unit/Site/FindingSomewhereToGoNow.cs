@@ -142,7 +142,7 @@ public class FindingSomewhereToGoNow
     [InlineData("Torget 2, inngang bak", "Torget 2, inngang bak")]
     [InlineData("Torget 2", "Torget 2")]
     public void a_row_leaves_out_only_the_town_that_its_heading_has(string address, string shown) =>
-        Assert.Equal(shown, StreetAddress.Within("Bergen", address));
+        Assert.Equal(shown, StreetAddress.ShortenWithinTown("Bergen", address));
 
     private static async Task AssertEvening(
         OfferingView[] offerings,
@@ -182,7 +182,7 @@ public class FindingSomewhereToGoNow
                 var street = directory.OpenCentresAt(now);
                 var list = await List(street, home, now);
                 var search = await Render<SearchPage>(
-                    new ShownResults(home, Found: [], More: null, Suggestions: []) { Near = From(street, home) },
+                    new ShownResults(home, SearchResults: [], NextPageUrl: null, SuggestedQueries: []) { NearPlace = From(street, home) },
                     now
                 );
                 var nearest = isLit ? "vert" : "fjern";
@@ -191,7 +191,7 @@ public class FindingSomewhereToGoNow
                 Assert.Equal(isLit, list.RowOf("vert")!.ClassList.Contains("open"));
                 Assert.Equal($"/sentre/{nearest}", list.QuerySelector("section > p > b + a")!.GetAttribute("href"));
                 Assert.NotNull(search.RowOf(nearest));
-                Assert.Equal(isLit, TownOnMap.All(street.InDisplayOrder).Any(it => it.Name == near && it.IsOpen));
+                Assert.Equal(isLit, TownOnMap.FromCentres(street.InDisplayOrder).Any(it => it.Name == near && it.HasOpenCentre));
                 Assert.Equal(isLit, street.CentresToVisit([]).Any(it => it.Centre == host.Id));
             }
         }

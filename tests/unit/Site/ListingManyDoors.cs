@@ -27,10 +27,10 @@ public class ListingManyDoors
             Telephone: null,
             distance
         );
-        ShownCentres model = new(Place: null, Near: null, [.. Enumerable.Repeat(door, doors)]);
+        ShownCentres model = new(TypedPlace: null, NearPlace: null, [.. Enumerable.Repeat(door, doors)]);
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
 
-        var page = await renderer.Render<CentresPage>(new(SiteWords.English, "", "/sentre", now), model);
+        var page = await renderer.RenderSitePage<CentresPage>(new(SiteWords.English, "", "/sentre", now), model);
 
         Assert.Equal(shown, page.Content.AsSpan().Count("/sentre/huset"));
         Assert.Equal(shown < doors, page.Content!.Contains("All centres and opening hours", StringComparison.Ordinal));
@@ -78,7 +78,7 @@ public class ListingManyDoors
             ]);
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
 
-        var page = await renderer.Render<CentresPage>(
+        var page = await renderer.RenderSitePage<CentresPage>(
             new(SiteWords.Bokmal, "", "/sentre", now),
             new ShownCentres("Hamar", near, near.Doors)
         );

@@ -57,7 +57,7 @@ public class SayingWhatIsOpen
     public void names_midnight(string opens, string said) =>
         Assert.Equal(
             said,
-            SiteWords.Bokmal.HoursOf(new(new(2026, 12, 21), [new(At(opens), At("2026-12-22T00:00"))], null))
+            SiteWords.Bokmal.DescribeHours(new(new(2026, 12, 21), [new(At(opens), At("2026-12-22T00:00"))], null))
         );
 
     [Fact]
@@ -84,7 +84,7 @@ public class SayingWhatIsOpen
 
         var found = CentreOpeningStatus.ComputeAt(house with { Hours = house.Hours! with { Visits = visits } }, [], At(now));
 
-        Assert.Equal($"Ring før du kommer{opening}", SiteWords.Bokmal.StateOf(found, At(now)).Replace('\u00a0', ' '));
+        Assert.Equal($"Ring før du kommer{opening}", SiteWords.Bokmal.DescribeOpeningStatus(found, At(now)).Replace('\u00a0', ' '));
         Assert.Equal((DoorState.RingFirst, false, At(changesAt)), (found.State, found.CanWalkIn, found.ChangesAt));
     }
 
@@ -100,7 +100,7 @@ public class SayingWhatIsOpen
         ];
         Assert.Equal(
             ["24.–26. desember: Stengt, jul", "28. desember: 10–14"],
-            SiteWords.Bokmal.Exceptions(days).AsEnumerable()
+            SiteWords.Bokmal.DescribeExceptions(days).AsEnumerable()
         );
     }
 
@@ -108,13 +108,13 @@ public class SayingWhatIsOpen
     public void is_right_until_the_first_door_changes() =>
         Assert.Equal(
             noon.AddHours(1),
-            new SitePage("").RightUntilChange(door, door with { ChangesAt = noon.AddHours(1) }).RightUntil
+            new SitePage("").ValidUntilStatusChanges(door, door with { ChangesAt = noon.AddHours(1) }).ValidUntil
         );
 
     [Fact]
     public void lights_a_town_on_the_map_if_one_door_there_is_open()
     {
-        var towns = TownOnMap.All([
+        var towns = TownOnMap.FromCentres([
             door,
             door with
             {
@@ -129,17 +129,17 @@ public class SayingWhatIsOpen
                 Town = "Ukjent",
             },
         ]);
-        Assert.Equal([("Tromsø", false), ("Hamar", true)], towns.Select(it => (it.Name, it.IsOpen)));
+        Assert.Equal([("Tromsø", false), ("Hamar", true)], towns.Select(it => (it.Name, it.HasOpenCentre)));
     }
 
     [Fact]
     public void a_city_keeps_its_place_on_the_map_beside_a_smaller_town() =>
-        Assert.Equal("Oslo", TownOnMap.All([door with { Town = "Asker" }, door with { Town = "Oslo" }]).Single().Name);
+        Assert.Equal("Oslo", TownOnMap.FromCentres([door with { Town = "Asker" }, door with { Town = "Oslo" }]).Single().Name);
 
     private static DoorDay Closed(int day) => new(new(2026, 12, day), [], "jul");
 
     /// <summary>The time of day stays on one line with its word.</summary>
-    private static string Say(Door of) => SiteWords.Bokmal.StateOf(of, noon).Replace('\u00a0', ' ');
+    private static string Say(Door of) => SiteWords.Bokmal.DescribeOpeningStatus(of, noon).Replace('\u00a0', ' ');
 
     private static DateTimeOffset At(string local) =>
         new(DateTime.Parse(local, CultureInfo.InvariantCulture), TimeSpan.FromHours(1));

@@ -10,7 +10,7 @@ public class TextsOfTheInterface
     private static readonly InterfaceWords[] all =
     [
         .. SiteWords.All,
-        .. SiteWords.All.Select(it => DeskWords.In(it.Language)),
+        .. SiteWords.All.Select(it => DeskWords.ForLanguage(it.Language)),
     ];
 
     private static readonly MethodInfo[] ofConcepts =

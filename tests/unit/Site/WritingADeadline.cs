@@ -33,7 +33,7 @@ public class WritingADeadline
         var mail = MailAt(deadline).Compose([new(WaitingTypes.Hearing, "Ny lov", deadline)]);
         var letter = ResponseDocumentModel.Of(AResponse.Rich with { DocumentDate = new(IsSubmitted: false, deadline) });
 
-        Assert.Equal(onPages, NorwegianDates.Deadline(deadline, SiteWords.In("nb"), now: deadline));
+        Assert.Equal(onPages, NorwegianDates.FormatDeadline(deadline, SiteWords.ForLanguage("nb"), now: deadline));
         Assert.Contains($"Frist: {inMail}\n", mail.Text, StringComparison.Ordinal);
         Assert.Contains(("Høringsfrist", inLetter), letter.HeaderFacts);
     }

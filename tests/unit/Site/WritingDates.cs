@@ -14,20 +14,20 @@ public class WritingDates
     [InlineData("2026-03-04T23:30:00Z", "torsdag 5. mars kl. 0.30")]
     [InlineData("2027-07-03T16:05:00Z", "lørdag 3. juli 2027 kl. 18.05")]
     public void says_the_day_and_the_time_by_norwegian_clocks(string at, string said) =>
-        Assert.Equal(said, NorwegianDates.DayAndTime(At(at), SiteWords.Bokmal, now));
+        Assert.Equal(said, NorwegianDates.FormatDateAndTime(At(at), SiteWords.Bokmal, now));
 
     [Fact]
     public void uses_the_words_of_the_language() =>
         Assert.Equal(
             "laurdag 3. juli 2027 kl. 18",
-            NorwegianDates.DayAndTime(At("2027-07-03T16:00:00Z"), SiteWords.Nynorsk, now)
+            NorwegianDates.FormatDateAndTime(At("2027-07-03T16:00:00Z"), SiteWords.Nynorsk, now)
         );
 
     [Theory]
     [InlineData("2026-03-05T17:00:00Z", "2026-03-05T19:30:00Z", "torsdag 5. mars kl. 18–20.30")]
     [InlineData("2026-03-05T08:00:00Z", "2026-03-06T14:00:00Z", "torsdag 5. mars kl. 9 – fredag 6. mars kl. 15")]
     public void says_from_when_until_when(string from, string to, string said) =>
-        Assert.Equal(said, NorwegianDates.Span(At(from), At(to), SiteWords.Bokmal, now));
+        Assert.Equal(said, NorwegianDates.FormatDateTimeRange(At(from), At(to), SiteWords.Bokmal, now));
 
     [Theory]
     [InlineData("2022", "2022")]
@@ -38,7 +38,7 @@ public class WritingDates
     [InlineData("2018-12-30/2019-01-02", "30. desember 2018 – 2. januar 2019")]
     [InlineData("våren", "våren")]
     public void says_a_period_in_words(string period, string said) =>
-        Assert.Equal(said, NorwegianDates.Period(period, SiteWords.Bokmal));
+        Assert.Equal(said, NorwegianDates.FormatPeriod(period, SiteWords.Bokmal));
 
     private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 }

@@ -19,14 +19,14 @@ public class WritingEnglish
         "Saturday 3 July 2027 at 09:05 – Sunday 4 July 2027 at 12:00"
     )]
     public void names_the_month_and_keeps_norwegian_time(string from, string to, string said) =>
-        Assert.Equal(said, NorwegianDates.Span(At(from), At(to), english, At("2026-03-01T12:00Z")));
+        Assert.Equal(said, NorwegianDates.FormatDateTimeRange(At(from), At(to), english, At("2026-03-01T12:00Z")));
 
     [Theory]
     [InlineData("2022-05", "May 2022")]
     [InlineData("2018-10-30/2018-10-31", "30–31 October 2018")]
     [InlineData("2018-10-30/2018-11-02", "30 October – 2 November 2018")]
     public void has_no_point_after_a_day(string period, string said) =>
-        Assert.Equal(said, NorwegianDates.Period(period, english));
+        Assert.Equal(said, NorwegianDates.FormatPeriod(period, english));
 
     [Theory]
     [InlineData("2026-12-23T23:00Z", "Open day and night, Christmas Eve")]
@@ -40,7 +40,7 @@ public class WritingEnglish
             "Julaftan",
             ReasonInEnglish: "Christmas Eve"
         );
-        Assert.Equal(said, english.HoursOf(day));
+        Assert.Equal(said, english.DescribeHours(day));
     }
 
     [Theory]
@@ -53,7 +53,7 @@ public class WritingEnglish
     ]
     public void is_understood_in_a_programme(string day)
     {
-        var read = ProgrammeText.Read(
+        var read = ProgrammeParser.Parse(
             $"{day}\n10:00 to 11:30 Welcome",
             new(2027, 5, 4, 9, 0, 0),
             new(2027, 5, 5, 16, 0, 0),
@@ -69,7 +69,7 @@ public class WritingEnglish
     public void marks_what_people_wrote_and_keeps_it_text() =>
         Assert.Equal(
             "Closed, <span lang=\"no\">på &lt;tur&gt;</span>",
-            LanguageMarks.Html("Closed, på <tur>", "no", null, "jul", "på <tur>").Value
+            LanguageMarks.MarkUserText("Closed, på <tur>", "no", null, "jul", "på <tur>").Value
         );
 
     [Theory]
@@ -83,7 +83,7 @@ public class WritingEnglish
         InlineData("https://help.example/om", "https://help.example/om")
     ]
     public void leads_from_help_to_english_pages(string typed, string address) =>
-        Assert.Equal(address, new SiteLinks("/en").Localised(typed));
+        Assert.Equal(address, new SiteLinks("/en").WithLanguagePrefix(typed));
 
     private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 }

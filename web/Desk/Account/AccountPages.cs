@@ -13,14 +13,14 @@ namespace NetworkBackend.Web.Desk.Account;
 
 /// <summary>The model of a person's account page.</summary>
 /// <param name="Name">The person's name; null for an operator without a person.</param>
-/// <param name="Sessions">Their sessions and passkeys, newest first.</param>
-/// <param name="Mail">Their e-mail preferences.</param>
-/// <param name="SignIn">Their sign-in address.</param>
+/// <param name="SessionsAndPasskeys">Their sessions and passkeys, newest first.</param>
+/// <param name="MailPreferences">Their e-mail preferences.</param>
+/// <param name="SignInEmail">Their sign-in address.</param>
 public sealed record AccountModel(
     string? Name,
-    ImmutableArray<KeyView> Sessions,
-    MailChoice Mail,
-    OwnSignInAddress SignIn
+    ImmutableArray<KeyView> SessionsAndPasskeys,
+    MailChoice MailPreferences,
+    OwnSignInAddress SignInEmail
 );
 
 /// <summary>The account page of a signed-in person.</summary>
@@ -31,25 +31,25 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     public static DeskMenuEntry Menu { get; } =
         new(11, links => links.Account, at => at.Words.Me)
         {
-            Help = words => words.HelpWithAccount,
-            IsMore = true,
-            IsFor = _ => true,
+            HelpTopics = words => words.HelpWithAccount,
+            IsInMoreMenu = true,
+            IsVisibleTo = _ => true,
         };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("accountPage", "GET", DeskLinks.Routes.Account, Role.Reader, Show),
-        new("askToMakePasskey", "POST", DeskLinks.Routes.Account.PasskeyChallenge, Role.Reader, AskForPasskey) { NeedsRecentSignIn = true },
-        new("addPasskey", "POST", DeskLinks.Routes.Account.Passkey, Role.Reader, AddPasskey) { NeedsRecentSignIn = true },
-        new("chooseMail", "POST", DeskLinks.Routes.Account.Mail, Role.Reader, ChooseMail),
-        new("signOutElsewhere", "POST", DeskLinks.Routes.Account, Role.Reader, SignOutElsewhere),
+        new("askToMakePasskey", "POST", DeskLinks.Routes.Account.PasskeyChallenge, Role.Reader, StartPasskeyRegistration) { NeedsRecentSignIn = true },
+        new("addPasskey", "POST", DeskLinks.Routes.Account.AddPasskeyForm, Role.Reader, CompletePasskeyRegistration) { NeedsRecentSignIn = true },
+        new("chooseMail", "POST", DeskLinks.Routes.Account.MailPreferencesForm, Role.Reader, SaveMailPreferences),
+        new("signOutElsewhere", "POST", DeskLinks.Routes.Account, Role.Reader, RevokeSessionOrPasskey),
     ];
 
     /// <summary>Suggests the e-mail address from the person's registration until they choose one.</summary>
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var details = await Details(request, cancellation);
+        var details = await ReadOwnDetails(request, cancellation);
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
         var signIn = await grains.SignInAddresses.Own(request.By, cancellation);
@@ -62,53 +62,53 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             },
             signIn
         );
-        return await renderer.Desk<AccountPage>(request.At, model);
+        return await renderer.RenderDeskPage<AccountPage>(request.Context, model);
     }
 
-    private async Task<DeskResponse> ChooseMail(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SaveMailPreferences(DeskRequest request, CancellationToken cancellation)
     {
         MailChoice choice = new(
-            request.Choice("epostvalg", MailPace.Never),
-            request.Email("epost"),
-            request.At.Words.Language
+            request.ReadChoice("epostvalg", MailPace.Never),
+            request.ReadEmail("epost"),
+            request.Context.Words.Language
         );
         var chosen = await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
         return chosen.Succeeded
-            ? DeskResponse.To(request.At.Links.Account, SharedMessages.Saved)
-            : await Show(request.With(chosen.Refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Account, SharedMessages.Saved)
+            : await Show(request.WithError(chosen.Refusal), cancellation);
     }
 
     /// <summary>Starts the registration of a passkey.</summary>
-    private async Task<DeskResponse> AskForPasskey(DeskRequest request, CancellationToken cancellation) =>
-        DeskResponse.Of(
-            await passkeys.AskToMake(
+    private async Task<DeskResponse> StartPasskeyRegistration(DeskRequest request, CancellationToken cancellation) =>
+        DeskResponse.FromPasskeyChallenge(
+            await passkeys.BeginRegistration(
                 request,
-                (await Details(request, cancellation))?.Name ?? request.At.Words.MayDo(request.By.Role),
+                (await ReadOwnDetails(request, cancellation))?.Name ?? request.Context.Words.RoleLabel(request.By.Role),
                 cancellation
             )
         );
 
     /// <summary>Completes the registration of a passkey.</summary>
-    private async Task<DeskResponse> AddPasskey(DeskRequest request, CancellationToken cancellation) =>
-        await passkeys.Keep(request, cancellation) is null
-            ? await Show(request.With(request.At.Words.NoPasskey), cancellation)
-            : DeskResponse.To(SignInPages.Wanted(request) ?? request.At.Links.Account, AccountMessages.PasskeySaved);
+    private async Task<DeskResponse> CompletePasskeyRegistration(DeskRequest request, CancellationToken cancellation) =>
+        await passkeys.CompleteRegistration(request, cancellation) is null
+            ? await Show(request.WithError(request.Context.Words.NoPasskey), cancellation)
+            : DeskResponse.Redirect(SignInPages.ReadReturnPath(request) ?? request.Context.Links.Account, AccountMessages.PasskeySaved);
 
     /// <summary>Revokes another session or a passkey, e.g. of a lost telephone.</summary>
-    private async Task<DeskResponse> SignOutElsewhere(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> RevokeSessionOrPasskey(DeskRequest request, CancellationToken cancellation)
     {
-        var ended = KeyId.TryFrom(request.Text("enhet"), out var session)
-            ? await grains.ApiKey(session).Revoke(request.Command(), cancellation)
+        var ended = KeyId.TryFrom(request.ReadText("enhet"), out var session)
+            ? await grains.ApiKey(session).Revoke(request.CreateCommand(), cancellation)
             : null;
         return ended is { Succeeded: false, Refusal: var refusal }
-            ? await Show(request.With(refusal), cancellation)
-            : DeskResponse.To(request.At.Links.Account, SharedMessages.Saved);
+            ? await Show(request.WithError(refusal), cancellation)
+            : DeskResponse.Redirect(request.Context.Links.Account, SharedMessages.Saved);
     }
 
     /// <summary>
     /// The caller's name and e-mail address. A session cannot read a person who also acts for another organisation, but it sees the colleagues, as they all do.
     /// </summary>
-    private async Task<PersonDetails?> Details(DeskRequest request, CancellationToken cancellation)
+    private async Task<PersonDetails?> ReadOwnDetails(DeskRequest request, CancellationToken cancellation)
     {
         if (request.By.Person is not { } person)
         {

@@ -7,16 +7,16 @@ internal static class AccountPaths
 {
     extension(DeskLinks links)
     {
-        public AccountLinks Account => new($"{links.Home}/meg");
+        public AccountLinks Account => new($"{links.HomePath}/meg");
     }
 }
 
 /// <summary>The page of a person's settings, and its forms.</summary>
 internal sealed record AccountLinks(string Path) : DeskAddress(Path)
 {
-    public string Mail => $"{Path}/epost";
+    public string MailPreferencesForm => $"{Path}/epost";
 
-    public string Passkey => $"{Path}/passnokkel";
+    public string AddPasskeyForm => $"{Path}/passnokkel";
 
-    public string PasskeyChallenge => $"{Passkey}/start";
+    public string PasskeyChallenge => $"{AddPasskeyForm}/start";
 }

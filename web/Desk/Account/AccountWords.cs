@@ -9,7 +9,7 @@ internal static class AccountWords
     {
         public string Me => words["Meg", "Meg", "Me"];
         public string YourMail => words["Varsler på e-post", "Varsel på e-post", "Notifications by e-mail"];
-        public string HowNextTime(string name) => words[
+        public string NextSignInQuestion(string name) => words[
             $"Hvordan vil du logge inn neste gang, {name}?",
             $"Korleis vil du logge inn neste gong, {name}?",
             $"How will you sign in next time, {name}?"];

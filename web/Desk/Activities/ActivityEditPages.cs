@@ -22,20 +22,20 @@ namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The model of an activity's edit form.</summary>
 /// <param name="Activity">The stored activity; null for a new one.</param>
-/// <param name="Elsewhere">The caller's other centres, where the same activity can take place again.</param>
+/// <param name="OtherOwnCentres">The caller's other centres, where the same activity can take place again.</param>
 /// <param name="IsCourse">True if the caller has said that a new activity takes place several times.</param>
 public sealed record ActivityFormModel(
     ActivityView? Activity,
     Form<ActivityProfile> Form,
-    ImmutableArray<OrganisationId> Elsewhere,
+    ImmutableArray<OrganisationId> OtherOwnCentres,
     bool IsCourse
 ) : IFormModel<ActivityProfile>
 {
     /// <summary>True if a task has led here to complete the form.</summary>
-    public bool IsAsked { get; init; }
+    public bool IsOpenedFromTask { get; init; }
 
     /// <summary>The networks that it can name.</summary>
-    public NetworkChoice Networks { get; init; } = NetworkChoice.None;
+    public NetworkChoice NetworkOptions { get; init; } = NetworkChoice.None;
 
     /// <summary>Its days, once it is public.</summary>
     public ImmutableArray<Occurrence> Days { get; init; } = [];
@@ -64,197 +64,197 @@ internal sealed class ActivityEditPages(
     public ImmutableArray<DeskPage> Pages =>
     [
         new("newActivityPage", "GET", DeskLinks.Routes.NewActivity, Role.Editor, ShowNew),
-        new("proposeActivity", "POST", DeskLinks.Routes.NewActivity, Role.Editor, Save) { Buttons = buttons },
-        new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclear),
+        new("proposeActivity", "POST", DeskLinks.Routes.NewActivity, Role.Editor, Save) { AllowedButtonValues = buttons },
+        new("unclearPage", "GET", DeskLinks.Routes.UnclearActivities, Role.Reader, ShowUnclearActivities),
         new("activityPage", "GET", ActivityLinks.Route, Role.Reader, Show),
-        new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { Buttons = buttons },
-        new("moveActivity", "POST", ActivityLinks.Route.Step, Role.Editor, With(Find, Move))
-            { Publishes = ProceedingsPages.PublicWithReport, Buttons = ActivityButtons.Steps },
-        new("startAgain", "POST", ActivityLinks.Route.StartAgain, Role.Editor, With(Find, StartAgain)),
-        new("changeDates", "POST", ActivityLinks.Route.Dates, Role.Editor, With(Find, ChangeDates))
-            { Buttons = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
+        new("saveActivity", "POST", ActivityLinks.Route, Role.Editor, Save) { AllowedButtonValues = buttons },
+        new("moveActivity", "POST", ActivityLinks.Route.ChangeState, Role.Editor, Resolving(FindOwnActivity, ChangeState))
+            { FindPublicTexts = ProceedingsPages.TextsPublishedWithReport, AllowedButtonValues = ActivityButtons.StepButtons },
+        new("startAgain", "POST", ActivityLinks.Route.ProposeAgain, Role.Editor, Resolving(FindOwnActivity, ProposeAgain)),
+        new("changeDates", "POST", ActivityLinks.Route.DatePoll, Role.Editor, Resolving(FindOwnActivity, ChangeDatePoll))
+            { AllowedButtonValues = [ActivityButtons.ProposeDate, ActivityButtons.AnswerDates] },
 
         // Earlier releases had a page of its own for changes.
-        new("shapePage", "GET", ActivityLinks.Route.LegacyEdit, Role.Editor, With(Find, ToForm)),
-        new("changeShape", "POST", ActivityLinks.Route.LegacyEdit, Role.Editor, SayFormHasMoved)
-            { Buttons = [ActivityButtons.LegacyApply] },
+        new("shapePage", "GET", ActivityLinks.Route.LegacyEdit, Role.Editor, Resolving(FindOwnActivity, RedirectToForm)),
+        new("changeShape", "POST", ActivityLinks.Route.LegacyEdit, Role.Editor, ShowFormMovedNotice)
+            { AllowedButtonValues = [ActivityButtons.LegacyApply] },
     ];
 
     private DeskHandler Show =>
         (request, cancellation) =>
-            renderer.Shows<PlanningPage, ActivityFormModel>(Load)(SaveResult.Describe(request), cancellation);
+            renderer.ShowHandler<PlanningPage, ActivityFormModel>(LoadFormModel)(SaveResult.CompleteSuccessMessage(request), cancellation);
 
     private DeskHandler Save =>
         (request, cancellation) =>
-            editor.Saves<PlanningPage, ActivityFormModel>(Load, writer.Write)(
-                PendingStep.Continue(request),
+            editor.SaveHandler<PlanningPage, ActivityFormModel>(LoadFormModel, writer.ValidateAndSave)(
+                PendingStep.ApplyTo(request),
                 cancellation
             );
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
-        request.At.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
-            ? await renderer.Desk<NoOpenNetworkPage>(request.At)
-            : await Show(await OfferingDates.Begin(grains, request, cancellation), cancellation);
+        request.Context.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty
+            ? await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context)
+            : await Show(await OfferingDateActivity.PrefillForm(grains, request, cancellation), cancellation);
 
-    private async Task<DeskResponse> ShowUnclear(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<UnclearPage>(
-            request.At,
+    private async Task<DeskResponse> ShowUnclearActivities(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.RenderDeskPage<UnclearPage>(
+            request.Context,
             await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation)
         );
 
-    private async Task<ActivityFormModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<ActivityFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        var activity = await Find(request, cancellation);
+        var activity = await FindOwnActivity(request, cancellation);
         var stored = activity is null ? null : new[] { activity.Profile.Network }.OfType<NetworkId>();
         var open = activity is null
             ? await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)
             : await grains.Activity(activity.Id).OpenNetworks(request.By, cancellation);
-        var networks = await NetworkChoice.Among(request, open, stored, cancellation);
-        if (activity is null && request.Values.ContainsKey("id"))
+        var networks = await NetworkChoice.LoadAmong(request, open, stored, cancellation);
+        if (activity is null && request.RouteValues.ContainsKey("id"))
         {
             return null;
         }
 
         var id = activity?.Id.Value ?? DeskLinks.New;
-        var typed = await UnsavedForms.WithText(request, $"{request.At.Links.Activity(new(id))}#aktivitet-{id}");
+        var typed = await UnsavedForms.WithUnsavedText(request, $"{request.Context.Links.Activity(new(id))}#aktivitet-{id}");
         var days = activity is null ? [] : (await grains.AgendaQueries.OfActivity(activity.Id, cancellation)).OrEmpty();
-        var picture = await PictureUploads.Fields(request.At, activity?.Profile.Picture, cancellation);
-        var form = ActivityForm.Of(typed, activity, networks).AddEach(picture);
-        var isCourse = request.Query.ContainsKey("ganger") || CourseDates.Numbers.Any(it => typed.Has($"dato-{it}"));
-        return new(activity, form, [.. StartingAgain.Elsewhere(request)], isCourse)
+        var picture = await PictureUploads.LoadFields(request.Context, activity?.Profile.Picture, cancellation);
+        var form = ActivityForm.Build(typed, activity, networks).AddFields(picture);
+        var isCourse = request.Query.ContainsKey("ganger") || CourseDates.DateInputNumbers.Any(it => typed.HasField($"dato-{it}"));
+        return new(activity, form, [.. ActivityRepetition.OtherOwnCentres(request)], isCourse)
         {
-            IsAsked = request.Query.ContainsKey("rett"),
-            Networks = networks,
+            IsOpenedFromTask = request.Query.ContainsKey("rett"),
+            NetworkOptions = networks,
             Days = days,
         };
     }
 
-    private static Task<DeskResponse> ToForm(DeskRequest request, ActivityView activity, CancellationToken _) =>
-        Task.FromResult(DeskResponse.To(request.At.Links.Activity(activity.Id).Edit));
+    private static Task<DeskResponse> RedirectToForm(DeskRequest request, ActivityView activity, CancellationToken _) =>
+        Task.FromResult(DeskResponse.Redirect(request.Context.Links.Activity(activity.Id).Edit));
 
-    private Task<DeskResponse> SayFormHasMoved(DeskRequest request, CancellationToken cancellation) =>
-        Show(request.With(request.At.Words.FormHasMoved), cancellation);
+    private Task<DeskResponse> ShowFormMovedNotice(DeskRequest request, CancellationToken cancellation) =>
+        Show(request.WithError(request.Context.Words.FormHasMoved), cancellation);
 
-    private static ActivityStep StepIn(DeskRequest request) =>
-        request.Button == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
+    private static ActivityStep RequestedStep(DeskRequest request) =>
+        request.PressedButton == ActivityButtons.Open ? ActivityStep.Open : ActivityStep.Confirm;
 
     /// <summary>Confirms the activity, opens registration, overrules a closing, records that it was held, or publishes its report.</summary>
-    private async Task<DeskResponse> Move(DeskRequest request, ActivityView activity, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeState(DeskRequest request, ActivityView activity, CancellationToken cancellation)
     {
         if (
-            request.Button == ActivityButtons.GoAhead
-            && await AskAboutHost(request, activity.Id, cancellation) is { } question
+            request.PressedButton == ActivityButtons.GoAhead
+            && await AskIfHostAgreed(request, activity.Id, cancellation) is { } question
         )
         {
             return question;
         }
 
         var grain = grains.Activity(activity.Id);
-        var moved = request.Button switch
+        var moved = request.PressedButton switch
         {
-            ActivityButtons.MarkHeld or ActivityButtons.SaveCount => await Hold(request, grain, cancellation),
-            ActivityButtons.GoAhead or ActivityButtons.Undo when HoursForm.Day(request.Line("dag")) is { } day =>
+            ActivityButtons.MarkHeld or ActivityButtons.SaveCount => await RecordAsHeld(request, grain, cancellation),
+            ActivityButtons.GoAhead or ActivityButtons.Undo when HoursForm.ParseDate(request.ReadLine("dag")) is { } day =>
                 await grain.GoOn(
-                    request.Command(),
+                    request.CreateCommand(),
                     day,
-                    goesOn: request.Button == ActivityButtons.GoAhead,
+                    goesOn: request.PressedButton == ActivityButtons.GoAhead,
                     cancellation
                 ),
-            ActivityButtons.PublishReport => await grain.Report(request.Command(), null, cancellation),
+            ActivityButtons.PublishReport => await grain.Report(request.CreateCommand(), null, cancellation),
             ActivityButtons.Open or ActivityButtons.Confirm => await grain.Change(
-                request.Command(),
+                request.CreateCommand(),
                 null,
                 ActivityChange.None with
                 {
-                    Then = StepIn(request),
+                    Then = RequestedStep(request),
                 },
                 cancellation
             ),
-            _ => request.At.Words.UnknownButton,
+            _ => request.Context.Words.UnknownButton,
         };
         await grains.Mailer.LookNow(cancellation);
         return moved.Succeeded
-            ? DeskResponse.To(request.At.Links.Activity(activity.Id), SharedMessages.Saved)
-            : await Show(request.With(moved.Refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)
+            : await Show(request.WithError(moved.Refusal), cancellation);
     }
 
-    private static async Task<Outcome<ActivityView>> Hold(
+    private static async Task<Outcome<ActivityView>> RecordAsHeld(
         DeskRequest request,
         IActivityGrain activity,
         CancellationToken cancellation
     )
     {
-        if (!HeadCountFields.AreReadable(request))
+        if (!HeadCountFields.AreCountsValid(request))
         {
-            return DeskWords.Unreadable(request.At.Words.NotANumberOfPeople);
+            return DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople);
         }
 
         var counted = HeadCountFields.Read(request);
-        if (request.Button == ActivityButtons.SaveCount)
+        if (request.PressedButton == ActivityButtons.SaveCount)
         {
-            return await activity.HoldCounted(request.Command(), basedOn: null, counted, cancellation);
+            return await activity.HoldCounted(request.CreateCommand(), basedOn: null, counted, cancellation);
         }
 
         // Empty fields must not remove a count that a colleague has just entered.
         var isEmpty = counted is { Physical: null, Digital: null };
-        return await activity.HoldAndAsk(request.Command(), basedOn: null, isEmpty ? null : counted, cancellation);
+        return await activity.HoldAndAsk(request.CreateCommand(), basedOn: null, isEmpty ? null : counted, cancellation);
     }
 
-    private async Task<DeskResponse?> AskAboutHost(DeskRequest request, ActivityId id, CancellationToken cancellation)
+    private async Task<DeskResponse?> AskIfHostAgreed(DeskRequest request, ActivityId id, CancellationToken cancellation)
     {
         var days = (await grains.AgendaQueries.OfActivity(id, cancellation)).OrEmpty();
         var house = days.LastOrDefault()?.Place.House;
-        return await HostQuestion.Ask(renderer, request, house, request.At.Links.Activity(id));
+        return await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Activity(id));
     }
 
-    private Task<DeskResponse> StartAgain(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
-        StartingAgain.Propose(grains, request, activity, refused => Show(refused, cancellation), cancellation);
+    private Task<DeskResponse> ProposeAgain(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
+        ActivityRepetition.ProposeCopy(grains, request, activity, refused => Show(refused, cancellation), cancellation);
 
     /// <summary>Proposes a date, records which dates suit the organisation, or chooses one.</summary>
-    private async Task<DeskResponse> ChangeDates(
+    private async Task<DeskResponse> ChangeDatePoll(
         DeskRequest request,
         ActivityView activity,
         CancellationToken cancellation
     )
     {
         var grain = grains.Activity(activity.Id);
-        var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.Machine(date.Starts) == request.Text("velg"));
+        var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.FormatRfc3339(date.Starts) == request.ReadText("velg"));
         var changed = await Change();
         return changed.Succeeded
-            ? DeskResponse.To(request.At.Links.Activity(activity.Id), SharedMessages.Saved)
-            : await Show(request.With(changed.Refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Activity(activity.Id), SharedMessages.Saved)
+            : await Show(request.WithError(changed.Refusal), cancellation);
 
         async Task<Outcome<ActivityView>> Change()
         {
             if (chosen is not null)
             {
-                return await grain.ChooseDate(request.Command(), chosen.Starts, cancellation);
+                return await grain.ChooseDate(request.CreateCommand(), chosen.Starts, cancellation);
             }
 
-            if (request.Has("velg"))
+            if (request.HasField("velg"))
             {
-                return request.At.Words.UnknownButton;
+                return request.Context.Words.UnknownButton;
             }
 
-            if (request.Has("dato-fra"))
+            if (request.HasField("dato-fra"))
             {
                 return await grain.AddDate(
-                    request.Command(),
-                    new(request.Time("dato-fra"), request.Time("dato-til"), null),
+                    request.CreateCommand(),
+                    new ActivityTime(request.ReadTime("dato-fra"), request.ReadTime("dato-til"), null),
                     cancellation
                 );
             }
 
             var suitable = activity
                 .Dates.Select(date => date.Starts)
-                .Where(date => request.Form["passer"].Contains(NorwegianDates.Machine(date)));
-            return await grain.AnswerDates(request.Command(), request.Organisation, [.. suitable], cancellation);
+                .Where(date => request.SubmittedFields["passer"].Contains(NorwegianDates.FormatRfc3339(date)));
+            return await grain.AnswerDates(request.CreateCommand(), request.Organisation, [.. suitable], cancellation);
         }
     }
 
-    private async Task<ActivityView?> Find(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<ActivityId>() is { } id
+    private async Task<ActivityView?> FindOwnActivity(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id
         && (await grains.Activity(id).Get(request.By, cancellation)).Value is { } activity
         && activity.OrganisersAndMembers().Any(centre => centre.Id == request.Organisation)
             ? activity

@@ -27,61 +27,61 @@ internal static class ActivityForm
     /// <param name="request">The request, with what is typed and not saved.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
     /// <param name="networks">The networks that the form offers.</param>
-    public static Form<ActivityProfile> Of(DeskRequest request, ActivityView? activity, NetworkChoice? networks = null)
+    public static Form<ActivityProfile> Build(DeskRequest request, ActivityView? activity, NetworkChoice? networks = null)
     {
-        var words = request.At.Words;
-        var profile = activity?.Profile ?? Blank(request.At);
+        var words = request.Context.Words;
+        var profile = activity?.Profile ?? BlankProfile(request.Context);
         var isDraft = activity is null or { State: ActivityState.Proposed };
         Form<ActivityProfile> form = new(profile)
         {
-            Version = activity?.Revision ?? 0,
-            Stream = ("activity", $"{activity?.Id}"),
-            History = new(ActivityVersions.Name, $"{activity?.Id}"),
+            StoredVersion = activity?.Revision ?? 0,
+            EventStreamKey = ("activity", $"{activity?.Id}"),
+            VersionHistoryKey = new(ActivityVersions.Name, $"{activity?.Id}"),
             IsPublic = !isDraft,
-            Publishes = it => !isDraft || Publishes(it),
+            IsPublicAfter = it => !isDraft || IsPublishRequest(it),
         };
-        form.Text(ActivityProfileFields.Title, words.Title, "tittel")
-            .Text(ActivityProfileFields.Summary, request.At.Site.Words.WhatHappens, "om")
-            .Add(Field.Hidden("tilbud", profile.Offering?.Value), WithOffering)
-            .Add(SourceTexts.FieldOf(activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []))
-            .Folded(Form.Unplaced)
-            .AddEach(new ScheduleFields(request, activity).Fields)
+        form.AddText(ActivityProfileFields.Title, words.Title, "tittel")
+            .AddText(ActivityProfileFields.Summary, request.Context.Site.Words.WhatHappens, "om")
+            .Add(Field.Hidden("tilbud", profile.Offering?.Value), WithOfferingFromForm)
+            .Add(SourceTexts.HiddenDigestField(activity?.Programme.SelectMany(it => ShownSessionFields.All.Values(it)) ?? []))
+            .BeginFold(Form.Unplaced)
+            .AddFields(new ScheduleFields(request, activity).Fields)
             .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
-            .Add(networks?.OneOf(request.At, profile.Network), (activityProfile, typed) =>
+            .Add(networks?.SingleChoiceField(request.Context, profile.Network), (activityProfile, typed) =>
                 activityProfile with
                 {
-                    Network = NetworkChoice.ChosenIn(typed),
+                    Network = NetworkChoice.ReadChosen(typed),
                 }
             );
-        AddWhere(form, request, activity);
-        AddHowToJoin(form, words, activity);
-        AddWithWhom(form, request, activity);
-        AddTheRest(form.Folded(words.MoreChoices), request.At, activity, profile);
-        return form.Folded(Form.Unplaced);
+        AddLocationFields(form, request, activity);
+        AddAccessFields(form, words, activity);
+        AddPartnerFields(form, request, activity);
+        AddOptionalFields(form.BeginFold(words.MoreChoices), request.Context, activity, profile);
+        return form.BeginFold(Form.Unplaced);
     }
 
     /// <summary>Pages and scripts of earlier releases have two buttons, with and without sign-up.</summary>
-    public static bool Publishes(DeskRequest request) =>
-        request.Button is ActivityButtons.Publish or ActivityButtons.Open or ActivityButtons.Confirm;
+    public static bool IsPublishRequest(DeskRequest request) =>
+        request.PressedButton is ActivityButtons.Publish or ActivityButtons.Open or ActivityButtons.Confirm;
 
-    private static void AddWhere(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
+    private static void AddLocationFields(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
     {
-        var words = request.At.Words;
+        var words = request.Context.Words;
 
         // A place that a restore has brought back is not filled in, so that nobody confirms it unread.
         var known = activity is { Doubts.IsScheduleLost: true } ? null : activity;
         List<(string, string)> formats = [("Physical", words.No), ("Hybrid", words.OnlineToo)];
-        if (request.Text("format") == "Digital")
+        if (request.ReadText("format") == "Digital")
         {
             formats.Add(("Digital", words.OnlyOnline)); // unsaved text of release 0.6
         }
 
         var format = activity?.Format == ActivityFormat.Hybrid ? "Hybrid" : "Physical";
-        form.Add(LocationField.OfActivity(request, known), WithLocation)
-            .Text(ActivityProfileFields.Place, words.RoomOrAddress, "sted", field =>
+        form.Add(LocationField.ToActivityField(request, known), WithLocation)
+            .AddText(ActivityProfileFields.Place, words.RoomOrAddress, "sted", field =>
                 field with
                 {
-                    Values = known?.Profile.Place ?? "",
+                    StoredValues = known?.Profile.Place ?? "",
                 }
             )
             .Add(Field.Radios(words.CanPeopleJoinOnline, "format", formats, format))
@@ -90,55 +90,55 @@ internal static class ActivityForm
         ActivityProfile WithLocation(ActivityProfile profile, DeskRequest typed) =>
             profile with
             {
-                Location = LocationField.In(typed) ?? profile.Location,
+                Location = LocationField.Read(typed) ?? profile.Location,
                 Place = known?.Profile.Place,
             };
     }
 
-    private static void AddHowToJoin(Form<ActivityProfile> form, DeskWords words, ActivityView? activity)
+    private static void AddAccessFields(Form<ActivityProfile> form, DeskWords words, ActivityView? activity)
     {
-        var ways = Field.All<OfferingAccess>(words.Of);
+        var ways = Field.EnumOptions<OfferingAccess>(words.DescribeAspects);
         var online = activity?.Format == ActivityFormat.Hybrid ? activity.Pools.LastOrDefault() : null;
         var questions = (activity?.Profile.Questions ?? []).Select(it => $"{it}");
-        form.Add(Field.Radios(words.HowToJoin, "adgang", ways, activity?.Profile.Access?.ToString()), WithAccess)
+        form.Add(Field.Radios(words.HowToJoin, "adgang", ways, activity?.Profile.Access?.ToString()), WithAccessFromForm)
             .Add(Field.Number(words.HowManySeats, "plasser", activity?.Pools.FirstOrDefault()?.Capacity))
             .Add(Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity))
             .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
-            .Text(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
+            .AddText(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
             .Add(
-                Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.All<SignUpQuestion>(words.Of), questions),
-                (it, typed) => it with { Questions = typed.Choices<SignUpQuestion>("sporsmal") }
+                Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.EnumOptions<SignUpQuestion>(words.DescribeAspects), questions),
+                (it, typed) => it with { Questions = typed.ReadChoices<SignUpQuestion>("sporsmal") }
             );
     }
 
-    private static void AddWithWhom(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
+    private static void AddPartnerFields(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
     {
-        var at = request.At;
+        var at = request.Context;
         var stored = (activity?.Profile.Partners ?? []).Select(it => it.Id.Value).ToArray();
-        var partners = at.Partners.IntersectBy(stored.Concat(request.Form["partner"]), it => it.Value).ToArray();
+        var partners = at.PartnerOptions.IntersectBy(stored.Concat(request.SubmittedFields["partner"]), it => it.Value).ToArray();
         var asked = (activity?.Members ?? [])
             .Where(it => it.Consent is not (ConsentState.Declined or ConsentState.Withdrawn))
             .Concat(activity?.Organisers ?? []);
-        var others = at.OtherOrganisations.ExceptBy(asked.Select(it => it.Id.Value), it => it.Value);
-        form.Add(Field.Organisations(at.Words.WithWhom, "spor", others.Except(partners)))
-            .Add(OnlyNamed(request))
-            .Add(Field.Checkboxes(at.Words.WhoContributes, "partner", partners, stored), WithPartners);
+        var others = at.OtherOrganisationOptions.ExceptBy(asked.Select(it => it.Id.Value), it => it.Value);
+        form.Add(Field.OrganisationCheckboxes(at.Words.WithWhom, "spor", others.Except(partners)))
+            .Add(NamedOnlyCheckboxes(request))
+            .Add(Field.Checkboxes(at.Words.WhoContributes, "partner", partners, stored), WithPartnersFromForm);
     }
 
     /// <summary>A box for each chosen member. Without a script, one box stands for those yet to be chosen.</summary>
-    private static Field OnlyNamed(DeskRequest request)
+    private static Field NamedOnlyCheckboxes(DeskRequest request)
     {
-        var at = request.At;
-        var boxes = request.Members("spor").Select(it => (it.Value, at.Words.OnlyName(at.Site.NameOf(it)))).ToList();
-        if (boxes.Count == 0 || request.Form[TypedActivity.OnlyNames].Contains(TypedActivity.AllMembers))
+        var at = request.Context;
+        var boxes = request.TickedMembers("spor").Select(it => (it.Value, at.Words.NameOnlyLabel(at.Site.NameOf(it)))).ToList();
+        if (boxes.Count == 0 || request.SubmittedFields[SubmittedActivityForm.OnlyNames].Contains(SubmittedActivityForm.AllMembers))
         {
-            boxes.Insert(0, (TypedActivity.AllMembers, at.Words.OnlyNameMembers));
+            boxes.Insert(0, (SubmittedActivityForm.AllMembers, at.Words.OnlyNameMembers));
         }
 
-        return Field.Checkboxes("", TypedActivity.OnlyNames, boxes);
+        return Field.Checkboxes("", SubmittedActivityForm.OnlyNames, boxes);
     }
 
-    private static void AddTheRest(
+    private static void AddOptionalFields(
         Form<ActivityProfile> form,
         DeskContext at,
         ActivityView? activity,
@@ -146,23 +146,23 @@ internal static class ActivityForm
     )
     {
         var words = at.Words;
-        var programme = Field.Text(words.ProgrammeHint, "program") with { IsPublic = true };
+        var programme = Field.TextArea(words.ProgrammeHint, "program") with { IsPublic = true };
         if (activity is not null)
         {
             programme = programme with
             {
-                Values = ProgrammeLines.Of(activity, words),
-                Translations = [.. SiteWords.All.Select(it => ProgrammeLines.Of(activity, it))],
+                StoredValues = ProgrammeLines.Format(activity, words),
+                ValueInEachLanguage = [.. SiteWords.All.Select(it => ProgrammeLines.Format(activity, it))],
             };
         }
 
         var reason = Field.For(ShapeChangeFields.Reason, words.LastReason, "siste-grunn", activity?.Reason);
-        var kinds = Field.All<ActivityKind>(at.Site.Words.Of);
+        var kinds = Field.EnumOptions<ActivityKind>(at.Site.Words.DisplayName);
         var shares =
             from centre in activity is { Organisers.Length: > 1 } ? activity.Organisers : []
             let held = activity!.Pools[0].Shares.FirstOrDefault(it => it.Centre == centre.Id)?.Seats
             select Field.Number(at.Site.NameOf(centre.Id), $"holdt-{centre.Id}", held, min: 0);
-        form.Text(ActivityProfileFields.Price, at.Site.Words.Price, "pris")
+        form.AddText(ActivityProfileFields.Price, at.Site.Words.Price, "pris")
             .Add(Field.For(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
             .Add(programme)
             .Add(activity?.Reason is null ? null : reason)
@@ -177,26 +177,26 @@ internal static class ActivityForm
             .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"), (activityProfile, typed) =>
                 activityProfile with
                 {
-                    Kind = typed.Choice("slag", activityProfile.Kind),
+                    Kind = typed.ReadChoice("slag", activityProfile.Kind),
                 }
             )
-            .Tags(ActivityProfileFields.Tags, words)
-            .Topics(at, profile.Topics, (it, topics) => it with { Topics = topics })
+            .AddTags(ActivityProfileFields.Tags, words)
+            .AddTopics(at, profile.Topics, (it, topics) => it with { Topics = topics })
             .Add(Field.Number(words.CertificateAfter, "bevis", activity?.CertificateAfter, max: 366))
-            .Folded(words.KeepSeats)
-            .AddEach(shares);
+            .BeginFold(words.KeepSeats)
+            .AddFields(shares);
     }
 
-    private static ActivityProfile WithOffering(ActivityProfile profile, DeskRequest request) =>
+    private static ActivityProfile WithOfferingFromForm(ActivityProfile profile, DeskRequest request) =>
         profile with
         {
-            Offering = OfferingId.TryFrom(request.Text("tilbud"), out var offering) ? offering : null,
+            Offering = OfferingId.TryFrom(request.ReadText("tilbud"), out var offering) ? offering : null,
         };
 
-    private static ActivityProfile WithAccess(ActivityProfile profile, DeskRequest request) =>
-        request.Choices<OfferingAccess>("adgang") is [var access] ? profile with { Access = access } : profile;
+    private static ActivityProfile WithAccessFromForm(ActivityProfile profile, DeskRequest request) =>
+        request.ReadChoices<OfferingAccess>("adgang") is [var access] ? profile with { Access = access } : profile;
 
-    private static ActivityProfile Blank(DeskContext at) =>
+    private static ActivityProfile BlankProfile(DeskContext at) =>
         new(
             ActivityKind.Gathering,
             Title: "",
@@ -212,10 +212,10 @@ internal static class ActivityForm
         );
 
     /// <summary>Partners from before keep their role, and centres stay, because the form does not list them.</summary>
-    private static ActivityProfile WithPartners(ActivityProfile profile, DeskRequest request)
+    private static ActivityProfile WithPartnersFromForm(ActivityProfile profile, DeskRequest request)
     {
-        var byTick = request.At.Site.Partners.ToLookup(
-            it => request.Form["partner"].Contains(it.Id.Value),
+        var byTick = request.Context.Site.MemberOrganisations.ToLookup(
+            it => request.SubmittedFields["partner"].Contains(it.Id.Value),
             it => it.Id
         );
         var added = byTick[true]

@@ -77,7 +77,7 @@ internal static class ActivityFormWords
             "De som ikke er sentre, skal bare nevnes som samarbeidspartnere",
             "Dei som ikkje er senter, skal berre nemnast som samarbeidspartnarar",
             "Those that are not centres should only be named as partners"];
-        public string OnlyName(string member) => words[
+        public string NameOnlyLabel(string member) => words[
             $"{member} skal bare nevnes som samarbeidspartner",
             $"{member} skal berre nemnast som samarbeidspartnar",
             $"{member} should only be named as a partner"];

@@ -6,13 +6,13 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <summary>The addresses of activities.</summary>
 internal static class ActivityPaths
 {
-    public static string Door(ActivityId id, string code) => $"/dor/{id}/{code}";
+    public static string DoorLinkPath(ActivityId id, string code) => $"/dor/{id}/{code}";
 
     public static string EvaluationForm(ActivityId id) => $"/evaluering/{id}";
 
     extension(DeskLinks links)
     {
-        public string Activities => $"{links.Home}/aktiviteter";
+        public string Activities => $"{links.HomePath}/aktiviteter";
 
         public string NewActivity => $"{links.Activities}/{DeskLinks.New}";
 
@@ -31,31 +31,31 @@ internal sealed record ActivityLinks(string Path) : DeskAddress(Path)
 
     public string Edit => $"{Path}?rett=ja";
 
-    public string Step => $"{Path}/trinn";
+    public string ChangeState => $"{Path}/trinn";
 
-    public string Answer => $"{Path}/svar";
+    public string AnswerInvitation => $"{Path}/svar";
 
-    public string Dates => $"{Path}/datoer";
+    public string DatePoll => $"{Path}/datoer";
 
-    public string StartAgain => $"{Path}/igjen";
+    public string ProposeAgain => $"{Path}/igjen";
 
     public string LegacyEdit => $"{Path}/endre";
 
-    public string Attendance => $"{Path}/folk";
+    public string AttendanceList => $"{Path}/folk";
 
-    public string AttendanceSheet => $"{Path}/deltakere.csv";
+    public string AttendanceCsv => $"{Path}/deltakere.csv";
 
-    public string PartnerList => $"{Path}/vare";
+    public string PartnerSignUpList => $"{Path}/vare";
 
     public string Certificates => $"{Path}/kursbevis";
 
     public string Evaluation => $"{Path}/lapper";
 
-    public string Report => $"{Path}/rapport.docx";
+    public string ReportDocx => $"{Path}/rapport.docx";
 
     public string Minutes => $"{Path}/referat";
 
-    public string Notes(object part) => $"{Minutes}/{part}";
+    public string GroupNotes(object part) => $"{Minutes}/{part}";
 
-    public string Certificate(RegistrationId registration) => $"{Attendance}/{registration}/kursbevis.docx";
+    public string Certificate(RegistrationId registration) => $"{AttendanceList}/{registration}/kursbevis.docx";
 }

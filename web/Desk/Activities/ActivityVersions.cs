@@ -10,43 +10,43 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The versions of an activity's texts and programme. Its times and seats are no texts, and stay as they are.</summary>
-internal sealed class ActivityVersions(IGrainFactory grains) : IWrittenTogether
+internal sealed class ActivityVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "aktivitet";
 
-    public string Kind => Name;
+    public string PathSegment => Name;
 
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Id<ActivityId>() is not { } id
-            || (await Versions(long.MaxValue, 1)).First() is not { } last
+            request.RouteId<ActivityId>() is not { } id
+            || (await Versions(long.MaxValue, 1)).FirstOrNull() is not { } last
             || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
         )
         {
             return null;
         }
 
-        var form = ActivityForm.Of(request, activity);
-        return new(activity.Profile.Title, request.At.Links.Activity(id), last.Number)
+        var form = ActivityForm.Build(request, activity);
+        return new(activity.Profile.Title, request.Context.Links.Activity(id), last.Number)
         {
-            Expected = activity.Revision,
-            IsOpen = activity.State is not (ActivityState.Held or ActivityState.Reported),
+            ExpectedVersion = activity.Revision,
+            IsEditable = activity.State is not (ActivityState.Held or ActivityState.Reported),
             IsPublic = form.IsPublic,
-            Before = async (before, limit) =>
+            ListVersionsBefore = async (before, limit) =>
                 (await Versions(before, limit))
                     .OrEmpty()
                     .Select(it => new VersionInList(it.Number, it.By, it.IsErased)),
-            Read = async number =>
-                (await Versions(number + 1, 1)).First() is not { IsErased: false } earlier
+            ReadVersion = async number =>
+                (await Versions(number + 1, 1)).FirstOrNull() is not { IsErased: false } earlier
                     ? null
                     : new(
                         [
-                            .. form.TextsOf(earlier.Profile),
-                            Field.Text(
-                                request.At.Site.Words.Programme,
+                            .. form.TextFieldsOfVersion(earlier.Profile),
+                            Field.TextArea(
+                                request.Context.Site.Words.Programme,
                                 "program",
-                                ProgrammeLines.Of(earlier.Programme, earlier.Starts, request.At.Words)
+                                ProgrammeLines.Format(earlier.Programme, earlier.Starts, request.Context.Words)
                             ),
                         ],
                         async (command, expected) =>
@@ -59,9 +59,9 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IWrittenTogether
 
         ActivityChange Back(ActivityVersion earlier) =>
             new(
-                form.Restore(earlier.Profile),
+                form.RestoreTexts(earlier.Profile),
                 Time: null,
-                activity.Starts is { } starts ? ProgrammeLines.Moved(earlier.Programme, earlier.Starts, starts) : null,
+                activity.Starts is { } starts ? ProgrammeLines.ShiftSessions(earlier.Programme, earlier.Starts, starts) : null,
                 Organisers: null,
                 Pools: null,
                 Rules: null

@@ -17,7 +17,7 @@ internal static class ActivityWords
             "Hvor mange ganger, med en uke mellom?",
             "Kor mange gonger, med ei veke mellom?",
             "How many times, a week apart?"];
-        public string TimeNumber(int number) => words[$"{number}. gang", $"{number}. gong", $"Session {number}"];
+        public string SessionLabel(int number) => words[$"{number}. gang", $"{number}. gong", $"Session {number}"];
         public string WrongCourseDates => words[
             $"Skriv når første gang begynner og slutter, innenfor ett døgn. De andre datoene må komme etter. Høyst {CourseDates.MostWeeks} ganger.",
             $"Skriv når første gongen byrjar og sluttar, innanfor eitt døgn. Dei andre datoane må kome etter. Høgst {CourseDates.MostWeeks} gonger.",
@@ -114,7 +114,7 @@ internal static class ActivityWords
             "The programme, if you have one. One line for each item: 10:00–11:00 Welcome. For several days, put the date on a line above"];
 
         /// <summary>What to do about a line of the programme that has no time.</summary>
-        public string ProgrammeLine(string line) => words[
+        public string ProgrammeLineError(string line) => words[
             $"Vi forstår ikke «{line}» i programmet. Skriv hvert punkt på en egen linje, slik: 10.00–11.00 Velkommen. Skriv datoer slik: 10. februar",
             $"Vi forstår ikkje «{line}» i programmet. Skriv kvart punkt på ei eiga linje, slik: 10.00–11.00 Velkomen. Skriv datoar slik: 10. februar",
             $"We do not understand ‘{line}’ in the programme. Put each item on its own line, with the 24-hour clock: 13:00–14:00 Welcome. Write dates as 10 February"];
@@ -134,13 +134,13 @@ internal static class ActivityWords
         public string ForTheOrganisers => words[
             "Beskjed til dem som arrangerer", "Beskjed til dei som arrangerer", "Message to the organisers"];
 
-        public string WhereOf(ActivityFormat format) =>
+        public string FormatLabel(ActivityFormat format) =>
             format switch { ActivityFormat.Physical => words.InTheRoom, ActivityFormat.Digital => words.OverTheNet, _ => words.BothWays };
 
-        public string TitleOfList(ActivityState state) =>
+        public string AttendanceListTitle(ActivityState state) =>
             state is ActivityState.Held or ActivityState.Reported ? words["Hvem kom?", "Kven kom?", "Who came?"] : words.WhoComes;
 
-        public string StateOf(ActivityView activity, DateTimeOffset now) => activity.State switch
+        public string StateLabel(ActivityView activity, DateTimeOffset now) => activity.State switch
         {
             ActivityState.Open or ActivityState.Full when !activity.TakesSignUps(now) => words.SignUpHasClosed,
             ActivityState.Proposed => words["Utkast", "Utkast", "Draft"],

@@ -8,7 +8,7 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>The list for the door as a spreadsheet that Excel opens with Norwegian settings.</summary>
+/// <summary>The check-in list as a spreadsheet that Excel opens with Norwegian settings.</summary>
 internal static class AttendanceSheet
 {
     // csharpier-ignore
@@ -25,28 +25,28 @@ internal static class AttendanceSheet
     /// <param name="all">The registrations.</param>
     /// <param name="days">The days of an activity over several. Each has a column.</param>
     /// <param name="isEnglish">False for Bokmål, which the desk in Nynorsk also gives.</param>
-    public static byte[] Of(IEnumerable<RegistrationView> all, ImmutableArray<DateOnly> days, bool isEnglish = false)
+    public static byte[] ToCsv(IEnumerable<RegistrationView> all, ImmutableArray<DateOnly> days, bool isEnglish = false)
     {
         var site = isEnglish ? SiteWords.English : SiteWords.Bokmal;
-        return CsvFile.ForExcel(
+        return CsvFile.ToExcelBytes(
             [
                 .. isEnglish ? englishHeadings : headings,
-                .. days.Select(it => NorwegianDates.DayAlone(it.ToDateTime(default), site)),
+                .. days.Select(it => NorwegianDates.FormatDateWithoutYear(it.ToDateTime(default), site)),
             ],
-            Coming(all).Select(it => RowOf(it, days, site))
+            ActiveRegistrations(all).Select(it => RowOf(it, days, site))
         );
     }
 
     private static object[] RowOf(RegistrationView person, ImmutableArray<DateOnly> days, SiteWords site)
     {
         var details = person.Details;
-        var words = DeskWords.In(site.Language);
+        var words = DeskWords.ForLanguage(site.Language);
         var yes = site["Ja", "Ja", "Yes"];
         return
         [
             details?.Name ?? "",
             person.Party,
-            words.RegistrationOf(person.State),
+            words.RegistrationStateLabel(person.State),
             person.Mode == AttendanceMode.Digital ? site.Online : site.InTheRoom,
             person.Organisation?.Value ?? "",
             details?.Phone ?? "",
@@ -66,7 +66,7 @@ internal static class AttendanceSheet
         ];
     }
 
-    /// <summary>The note, and what the same person said who signed up again.</summary>
+    /// <summary>The note, and the notes from the same person's repeated sign-ups.</summary>
     private static string NotesOn(RegistrationView registration, DeskWords words) =>
         string.Join(
             " ",
@@ -80,7 +80,7 @@ internal static class AttendanceSheet
         );
 
     /// <summary>Returns those who come or wait, sorted by name.</summary>
-    public static IEnumerable<RegistrationView> Coming(IEnumerable<RegistrationView> all) =>
+    public static IEnumerable<RegistrationView> ActiveRegistrations(IEnumerable<RegistrationView> all) =>
         all.Where(it => it.State != RegistrationState.Cancelled)
-            .OrderBy(it => it.Details?.Name ?? "", NorwegianOrder.Names);
+            .OrderBy(it => it.Details?.Name ?? "", NorwegianOrder.NameComparer);
 }

@@ -20,7 +20,7 @@ internal static class AttendanceWords
         public string IsHere => words["Har møtt", "Har møtt", "Arrived"];
         public string TickOff => words["Kryss av", "Kryss av", "Tick off"];
         public string Days => words["Dager", "Dagar", "Days"];
-        public string WasThereOn(int there, int all) => words[
+        public string AttendedDays(int there, int all) => words[
             $"Har vært med {there} av {all} dager.",
             $"Har vore med {there} av {all} dagar.",
             $"Has attended {there} of {all} days."];
@@ -113,7 +113,7 @@ internal static class AttendanceWords
                 "Melde seg på ein gong til, og av igjen. Spør om plassen skal bli ledig.",
                 "Signed up a second time, and cancelled that. Ask whether the seat should be freed."],
             _ when again.Party != party => words["Meldte seg på en gang til, da for", "Melde seg på ein gong til, då for", "Signed up a second time, then for"]
-                + $" {words.People(again.Party)}.",
+                + $" {words.PeopleCount(again.Party)}.",
             _ => words[
                 "Meldte seg på en gang til, og har én plass.",
                 "Melde seg på ein gong til, og har éin plass.",
@@ -157,7 +157,7 @@ internal static class AttendanceWords
                 $"The e-mail to {address} did not arrive, and you have no phone number. If the address is wrong, correct it here and we will send it again."],
         };
 
-        public string OwnerReadsIt(string owner) => words[
+        public string OwnerSeesDetailsNotice(string owner) => words[
             $"{owner} ser også navnet og kontaktopplysningene. Si det til den du melder på.",
             $"{owner} ser òg namnet og kontaktopplysningane. Sei det til den du melder på.",
             $"{owner} also sees the name and the contact details. Tell the person you sign up."];

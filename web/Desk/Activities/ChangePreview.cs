@@ -5,24 +5,24 @@ namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>What saving the form of an activity would do.</summary>
 /// <param name="Activity">The activity as it is.</param>
-/// <param name="Outcome">The result of the dry run.</param>
-/// <param name="People">Those who would be told.</param>
-/// <param name="Reason">The reason that staff have typed so far.</param>
-public sealed record ChangePreview(ActivityView Activity, ShapeOutcome Outcome, AffectedPeople People, string Reason)
+/// <param name="DryRunOutcome">The result of the dry run.</param>
+/// <param name="PeopleToNotify">Those who would be told.</param>
+/// <param name="TypedReason">The reason that staff have typed so far.</param>
+public sealed record ChangePreview(ActivityView Activity, ShapeOutcome DryRunOutcome, AffectedPeople PeopleToNotify, string TypedReason)
 {
     /// <summary>The participants who would lose their seats.</summary>
-    public ImmutableArray<ShapeConsequence> Losing => [.. Outcome.Consequences.Where(LosesSeat)];
+    public ImmutableArray<ShapeConsequence> LosingSeats => [.. DryRunOutcome.Consequences.Where(LosesSeat)];
 
     /// <summary>The same people, as far as the caller may see them just now.</summary>
-    public IEnumerable<RegistrationView> KnownLosing =>
-        Losing.Join(People.Mailed.Concat(People.ToRing), it => it.Id, it => it.Id, (_, who) => who);
+    public IEnumerable<RegistrationView> VisiblePeopleLosingSeats =>
+        LosingSeats.Join(PeopleToNotify.ToEmail.Concat(PeopleToNotify.ToCall), it => it.Id, it => it.Id, (_, who) => who);
 
     /// <summary>How many of the others have to choose again.</summary>
-    public int Choosing => Outcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));
+    public int MustChooseAgainCount => DryRunOutcome.Consequences.Count(it => it.HasToChoose && !LosesSeat(it));
 
     /// <summary>How many of the rest get each state.</summary>
-    public IEnumerable<KeyValuePair<RegistrationState, int>> OtherStates =>
-        Outcome.Consequences.Where(it => !it.HasToChoose && !LosesSeat(it)).CountBy(it => it.State);
+    public IEnumerable<KeyValuePair<RegistrationState, int>> OtherStateCounts =>
+        DryRunOutcome.Consequences.Where(it => !it.HasToChoose && !LosesSeat(it)).CountBy(it => it.State);
 
     private static bool LosesSeat(ShapeConsequence change) =>
         change is { Was: not RegistrationState.Waitlisted, State: RegistrationState.Waitlisted };

@@ -17,12 +17,12 @@ internal static class CourseDates
     public const string SkipHolidays = "hopp-over";
 
     /// <summary>The numbers of the times that the form has a date for. Further ones can be written into the programme.</summary>
-    public static IEnumerable<int> Numbers => Enumerable.Range(2, 11);
+    public static IEnumerable<int> DateInputNumbers => Enumerable.Range(2, 11);
 
     /// <summary>Returns the activity with its programme on each date: on the given ones, and then weekly up to the given number.</summary>
-    public static Outcome<NewActivity> Repeat(NewActivity once, DeskRequest request)
+    public static Outcome<NewActivity> RepeatOnDates(NewActivity once, DeskRequest request)
     {
-        if (TimesIn(request) == 1 && FurtherDates(request).Length == 0)
+        if (ReadRepeatCount(request) == 1 && ReadAdditionalDates(request).Length == 0)
         {
             return once;
         }
@@ -30,22 +30,22 @@ internal static class CourseDates
         if (
             once.Time is not { Starts.Local: { } starts, Ends.Local: { } ends }
             || (ends - starts).TotalDays is <= 0 or >= 1
-            || Typed(request) is not { } typed
+            || ReadTypedDates(request) is not { } typed
         )
         {
-            return DeskWords.Unreadable(request.At.Words.WrongCourseDates);
+            return DeskWords.InvalidInputRefusal(request.Context.Words.WrongCourseDates);
         }
 
         // Only sessions say when the days in between begin and end.
         var fillsDay =
             once.Programme.Any(it => it.Starts.Local == starts) && once.Programme.Any(it => it.Ends.Local == ends);
-        var offsets = typed.Concat(Weekly(request)).Select(it => it.ToDateTime(default) - starts.Date).ToArray();
+        var offsets = typed.Concat(FollowingWeeklyDates(request)).Select(it => it.ToDateTime(default) - starts.Date).ToArray();
         var sessions =
             from offset in offsets.Index()
             let whole = new ProgrammeSession(
-                new(null, starts),
-                new(null, ends),
-                request.At.Words.TimeNumber(offset.Index + 1),
+                new Moment(null, starts),
+                new Moment(null, ends),
+                request.Context.Words.SessionLabel(offset.Index + 1),
                 Track: null,
                 Room: null,
                 Speakers: []
@@ -60,57 +60,57 @@ internal static class CourseDates
     }
 
     /// <summary>The dates that follow the typed ones, a week apart.</summary>
-    public static IEnumerable<DateOnly> Weekly(DeskRequest request)
+    public static IEnumerable<DateOnly> FollowingWeeklyDates(DeskRequest request)
     {
-        if (Typed(request) is not { } typed)
+        if (ReadTypedDates(request) is not { } typed)
         {
             return [];
         }
 
-        var skipsHolidays = request.Text(ActivityWriter.IsMeant) == SkipHolidays;
+        var skipsHolidays = request.ReadText(ActivityWriter.IsMeant) == SkipHolidays;
         var weeks = Enumerable.Range(1, 2 * MostWeeks).Select(it => typed[^1].AddDays(7 * it));
-        return weeks.Where(it => !skipsHolidays || !IsHoliday(it)).Take(TimesIn(request)!.Value - typed.Length);
+        return weeks.Where(it => !skipsHolidays || !IsHolidayOrEve(it)).Take(ReadRepeatCount(request)!.Value - typed.Length);
     }
 
     /// <summary>True for public holidays, and for the eves on which many close.</summary>
-    public static bool IsHoliday(DateOnly day) => HolidayOn(day) is not null;
+    public static bool IsHolidayOrEve(DateOnly day) => HolidayOrEveOn(day) is not null;
 
     /// <summary>E.g. "torsdag 6. mai (Kristi himmelfartsdag)".</summary>
-    public static string NameOf(DateOnly day, SiteContext at)
+    public static string DescribeDay(DateOnly day, SiteContext at)
     {
-        var date = $"{at.Words.Of(day.DayOfWeek)} {NorwegianDates.Days(day, day, at.Words, at.Today)}";
-        return HolidayOn(day) is { } name ? $"{date} ({at.Words[name.Bokmal, name.Nynorsk, name.English]})" : date;
+        var date = $"{at.Words.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateRange(day, day, at.Words, at.Today)}";
+        return HolidayOrEveOn(day) is { } name ? $"{date} ({at.Words[name.Bokmal, name.Nynorsk, name.English]})" : date;
     }
 
-    private static NamedDay? HolidayOn(DateOnly day) => PublicHolidays.On(day) ?? PublicHolidays.EveOn(day);
+    private static NamedDay? HolidayOrEveOn(DateOnly day) => PublicHolidays.On(day) ?? PublicHolidays.EveOn(day);
 
-    private static int? TimesIn(DeskRequest request) =>
-        request.Line("ganger").Length == 0 ? 1 : request.Number("ganger");
+    private static int? ReadRepeatCount(DeskRequest request) =>
+        request.ReadLine("ganger").Length == 0 ? 1 : request.ReadNumber("ganger");
 
-    private static DateOnly?[] FurtherDates(DeskRequest request) =>
+    private static DateOnly?[] ReadAdditionalDates(DeskRequest request) =>
         [
-            .. Numbers
-                .Select(it => request.Line($"dato-{it}"))
+            .. DateInputNumbers
+                .Select(it => request.ReadLine($"dato-{it}"))
                 .Where(it => it.Length > 0)
-                .Select(HoursForm.Day)
+                .Select(HoursForm.ParseDate)
                 .Distinct(),
         ];
 
     /// <summary>
     /// The first date and the further ones, in order; null if these or the number of times are impossible.
     /// </summary>
-    private static DateOnly[]? Typed(DeskRequest request)
+    private static DateOnly[]? ReadTypedDates(DeskRequest request)
     {
         if (
-            request.Time("fra")?.Local is not { Year: < 9990 } starts
-            || TimesIn(request) is not (>= 1 and <= MostWeeks)
+            request.ReadTime("fra")?.Local is not { Year: < 9990 } starts
+            || ReadRepeatCount(request) is not (>= 1 and <= MostWeeks)
         )
         {
             return null;
         }
 
         var first = DateOnly.FromDateTime(starts);
-        var dates = FurtherDates(request);
+        var dates = ReadAdditionalDates(request);
         var arePossible = dates.All(it => it > first && it.Value.Year <= first.Year + 1);
         return arePossible ? [first, .. dates.OfType<DateOnly>().Order()] : null;
     }

@@ -15,18 +15,18 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     public const string LaterDaysFollow = "senere-dager";
 
     public IEnumerable<Field> Fields =>
-        course.CourseDays.Select(it => DayFields.Of(it).Show(LabelOf(it), it, Words, hasStart: !IsAskedAgain(it)));
+        course.CourseDays.Select(it => DayFields.Of(it).ToField(LabelOf(it), it, Words, hasStart: !NeedsStartRetyped(it)));
 
     /// <summary>The days that get another date or other hours, or that a draft loses.</summary>
-    public IEnumerable<DayMove> Moves => Rows.Where(it => it.IsChanged).Select(it => it.ToMove());
+    public IEnumerable<DayMove> DayMoves => Rows.Where(it => it.IsChanged).Select(it => it.ToMove());
 
     /// <summary>One more day, by default at the hours of the last one.</summary>
-    public ProgrammeSession? Added
+    public ProgrammeSession? AddedDay
     {
         get
         {
-            var last = Rows[^1].After ?? TypedDay.Of(course.CourseDays[^1]);
-            if (DayFields.Added.Read(request, last) is not { } day)
+            var last = Rows[^1].Typed ?? TypedDay.Of(course.CourseDays[^1]);
+            if (DayFields.ExtraDay.Read(request, last) is not { } day)
             {
                 return null;
             }
@@ -34,9 +34,9 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
             DeskWords words = new(course.Profile.Language);
             var isNumbered =
                 day.Date > last.Date
-                && course.Programme.Any(it => it.Title == words.TimeNumber(Rows.Count))
-                && course.Programme.All(it => it.Title != words.TimeNumber(Rows.Count + 1));
-            var title = isNumbered ? words.TimeNumber(Rows.Count + 1) : words.UnnumberedDay;
+                && course.Programme.Any(it => it.Title == words.SessionLabel(Rows.Count))
+                && course.Programme.All(it => it.Title != words.SessionLabel(Rows.Count + 1));
+            var title = isNumbered ? words.SessionLabel(Rows.Count + 1) : words.UnnumberedDay;
             return new(
                 new Moment(null, day.Starts),
                 new Moment(null, day.Ends),
@@ -49,19 +49,19 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     }
 
     /// <summary>When the first day begins after the changes.</summary>
-    public DateTime? Start => Rows.Min(it => it.After?.Starts);
+    public DateTime? FirstDayStart => Rows.Min(it => it.Typed?.Starts);
 
     /// <summary>What staff have to correct; null for nothing.</summary>
-    public string? Mistake
+    public string? ValidationError
     {
         get
         {
-            if (Rows.FirstOrDefault(it => it.After is null && !IsRemoved(it.Stored)) is { } row)
+            if (Rows.FirstOrDefault(it => it.Typed is null && !IsRemovedFromDraft(it.StoredDay)) is { } row)
             {
-                return $"{LabelOf(row.Stored)}: {Words.SayDateAndHours} {(IsDraft ? "" : Words.HowToCancelDay)}".Trim();
+                return $"{LabelOf(row.StoredDay)}: {Words.SayDateAndHours} {(IsDraft ? "" : Words.HowToCancelDay)}".Trim();
             }
 
-            if (Added is null && !DayFields.Added.IsEmpty(request))
+            if (AddedDay is null && !DayFields.ExtraDay.IsEmpty(request))
             {
                 return $"{Words.OneMoreDate}: {Words.SayDateAndHours}";
             }
@@ -70,11 +70,11 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
         }
     }
 
-    private DeskWords Words => request.At.Words;
+    private DeskWords Words => request.Context.Words;
 
     private bool IsDraft => course.State == ActivityState.Proposed;
 
-    private List<Row> Rows => field ??= ReadRows();
+    private List<DayRow> Rows => field ??= ReadRows();
 
     /// <summary>
     /// True if times were typed into inputs that the form no longer has: a colleague has changed the days, or the page
@@ -82,11 +82,11 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     /// </summary>
     public static bool HasOutdatedInput(DeskRequest request, ActivityView activity)
     {
-        var bases = (request.Sent ?? request.Form)[FormMerge.Base].ToString().Split(' ');
-        var stored = activity.CourseDays.Select(it => DayFields.Of(it).Show("", it, request.At.Words)).ToArray();
+        var bases = (request.FormAsSubmitted ?? request.SubmittedFields)[FormMerge.Base].ToString().Split(' ');
+        var stored = activity.CourseDays.Select(it => DayFields.Of(it).ToField("", it, request.Context.Words)).ToArray();
         var sent = request
-            .Form.Keys.Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
-            .Select(it => new DayFields(it[DayFields.Prefix.Length..]).Show("", day: null, request.At.Words))
+            .SubmittedFields.Keys.Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
+            .Select(it => new DayFields(it[DayFields.Prefix.Length..]).ToField("", day: null, request.Context.Words))
             .ExceptBy(stored.Select(it => it.Name), it => it.Name)
             .ToList();
         if (stored.Length > 0)
@@ -94,28 +94,28 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
             sent.Add(Field.Group("", Field.DateTime("", "fra"), Field.DateTime("", "til")));
         }
 
-        var movesOneDay = HoursForm.Day(request.Line("dag")) is not null;
-        return movesOneDay || sent.Select(it => it.In(request.Form)).Any(IsUnsaved);
+        var movesOneDay = HoursForm.ParseDate(request.ReadLine("dag")) is not null;
+        return movesOneDay || sent.Select(it => it.WithSubmittedValues(request.SubmittedFields)).Any(IsUnsaved);
 
         // A form that is sent twice finds its own change stored.
         bool IsUnsaved(Field typed) =>
             bases.Any(it => it.StartsWith($"{typed.Name}:", StringComparison.Ordinal))
-            && !bases.Contains($"{typed.Name}:{typed.Digest}")
-            && stored.All(it => it.Digest != typed.Digest);
+            && !bases.Contains($"{typed.Name}:{typed.ValueDigest}")
+            && stored.All(it => it.ValueDigest != typed.ValueDigest);
     }
 
     /// <summary>
     /// The new dates that nobody has typed. In a draft, copying or choosing a date may have computed them.
     /// </summary>
-    public IEnumerable<DateOnly> ComputedDates(bool publishes)
+    public IEnumerable<DateOnly> AutomaticallyComputedDates(bool publishes)
     {
-        var dates = Rows.Skip(1).Where(it => it.After is not null && !it.HasTypedDate).Select(it => it.After!.Date);
+        var dates = Rows.Skip(1).Where(it => it.Typed is not null && !it.HasTypedDate).Select(it => it.Typed!.Date);
         return publishes ? dates : dates.Except(course.CourseDays.Select(it => it.Day));
     }
 
-    private List<Row> ReadRows()
+    private List<DayRow> ReadRows()
     {
-        List<Row> rows = [];
+        List<DayRow> rows = [];
         (TypedDay Before, TypedDay After)? example = null;
         foreach (var day in course.CourseDays)
         {
@@ -123,15 +123,15 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
             var before = TypedDay.Of(day);
             var typed = inputs.Read(request, before);
             var after = typed;
-            if (typed is not null && request.Has(LaterDaysFollow))
+            if (typed is not null && request.HasField(LaterDaysFollow))
             {
-                var followed = example is var (from, to) ? before.ChangedLike(from, to) : before;
+                var followed = example is var (from, to) ? before.WithSameChange(from, to) : before;
                 var date = typed.Date == before.Date ? followed.Date : typed.Date;
-                after = (followed with { Date = before.Date }).ChangedLike(before, typed with { Date = date });
+                after = (followed with { Date = before.Date }).WithSameChange(before, typed with { Date = date });
                 example = typed == before ? example : (before, after);
             }
 
-            var isConfirmed = IsAskedAgain(day) && inputs.HasStart(request);
+            var isConfirmed = NeedsStartRetyped(day) && inputs.HasStart(request);
             rows.Add(new(day, after, after != before || isConfirmed, HasTypedDate: typed?.Date != before.Date));
         }
 
@@ -139,23 +139,23 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     }
 
     /// <summary>People know the days of a public course, so these are cancelled instead.</summary>
-    private bool IsRemoved(CourseDay day) => IsDraft && !DayFields.Of(day).HasDate(request);
+    private bool IsRemovedFromDraft(CourseDay day) => IsDraft && !DayFields.Of(day).HasDate(request);
 
     /// <summary>
     /// After a restore has lost a change, the next start is empty, so that nobody confirms it unread.
     /// </summary>
-    private bool IsAskedAgain(CourseDay day) =>
+    private bool NeedsStartRetyped(CourseDay day) =>
         course.Doubts.IsScheduleLost
-        && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.At.Site.Now, course.CourseDays[^1]);
+        && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.Context.Site.Now, course.CourseDays[^1]);
 
-    private string LabelOf(CourseDay day) => NorwegianDates.Capital(CourseDates.NameOf(day.Day, request.At.Site));
+    private string LabelOf(CourseDay day) => NorwegianDates.Capitalise(CourseDates.DescribeDay(day.Day, request.Context.Site));
 
     /// <summary>A stored day and what the form makes of it, which is null if that cannot be read.</summary>
-    private sealed record Row(CourseDay Stored, TypedDay? After, bool IsChanged, bool HasTypedDate)
+    private sealed record DayRow(CourseDay StoredDay, TypedDay? Typed, bool IsChanged, bool HasTypedDate)
     {
         public DayMove ToMove() =>
-            After is null
-                ? new(Stored.Day, Starts: null)
-                : new(Stored.Day, new(null, After.Starts)) { Ends = new(null, After.Ends) };
+            Typed is null
+                ? new(StoredDay.Day, Starts: null)
+                : new(StoredDay.Day, new Moment(null, Typed.Starts)) { Ends = new(null, Typed.Ends) };
     }
 }

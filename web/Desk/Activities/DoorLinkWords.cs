@@ -48,10 +48,10 @@ internal static class DoorLinkWords
             "Ask the person who gave it to you for a new one."];
 
         /// <summary>The last day on which the link works.</summary>
-        public string DoorLinkLasts(string day) => words[
+        public string DoorLinkValidUntil(string day) => words[
             $"Den virker til og med {day}.", $"Ho verkar til og med {day}.", $"It works until the end of {day}."];
 
-        public string HaveArrived(int arrived, int all) => words[
+        public string ArrivedCountText(int arrived, int all) => words[
             $"{arrived} av {all} har møtt", $"{arrived} av {all} har møtt", $"{arrived} of {all} arrived"];
     }
 }

@@ -7,16 +7,16 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>The model of the list for volunteers at the door.</summary>
-/// <param name="Door">The activity and who comes.</param>
-/// <param name="Code">The code of the link.</param>
-public sealed record DoorModel(DoorView Door, string Code)
+/// <summary>The model of the volunteers' check-in list.</summary>
+/// <param name="CheckInList">The activity and who comes.</param>
+/// <param name="DoorLinkCode">The code of the link.</param>
+public sealed record CheckInModel(DoorView CheckInList, string DoorLinkCode)
 {
     /// <summary>True after the button that opens the list.</summary>
-    public bool HasOpened { get; init; }
+    public bool IsListOpened { get; init; }
 
     /// <summary>The participants, by name.</summary>
-    public IEnumerable<DoorPerson> People => Door.People.OrderBy(it => it.Name, NorwegianOrder.Names);
+    public IEnumerable<DoorPerson> ParticipantsByName => CheckInList.People.OrderBy(it => it.Name, NorwegianOrder.NameComparer);
 }
 
 /// <summary>The page that the link for the door opens.</summary>
@@ -24,54 +24,54 @@ internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : I
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("volunteersPage", "GET", ActivityPaths.Door(new("{id}"), "{kode}"), Role.None, Show),
-            new("tickOff", "POST", ActivityPaths.Door(new("{id}"), "{kode}"), Role.None, TickOff)
+            new("volunteersPage", "GET", ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"), Role.None, ShowCheckInList),
+            new("tickOff", "POST", ActivityPaths.DoorLinkPath(new ActivityId("{id}"), "{kode}"), Role.None, CheckInParticipant)
             {
-                Buttons = DoorButtons.All,
+                AllowedButtonValues = CheckInButtons.All,
             },
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowCheckInList(DeskRequest request, CancellationToken cancellation)
     {
-        var code = request.Values["kode"];
+        var code = request.RouteValues["kode"];
         return
-            request.Id<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
-            ? await renderer.Desk<DoorPage>(request.At, new DoorModel(door, code) { HasOpened = request.HasOpened })
-            : (await renderer.Desk<DoorLinkEndedPage>(request.At)) with
+            request.RouteId<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
+            ? await renderer.RenderDeskPage<DoorPage>(request.Context, new CheckInModel(door, code) { IsListOpened = request.HasOpenedPage })
+            : (await renderer.RenderDeskPage<DoorLinkEndedPage>(request.Context)) with
             {
-                Status = StatusCodes.Status404NotFound,
+                StatusCode = StatusCodes.Status404NotFound,
                 CountsAsGuess = true,
             };
     }
 
-    private async Task<DeskResponse> TickOff(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> CheckInParticipant(DeskRequest request, CancellationToken cancellation)
     {
-        var button = request.Button;
+        var button = request.PressedButton;
         if (
-            button == DoorButtons.Open
-            || request.Id<ActivityId>() is not { } id
-            || !RegistrationId.TryFrom(request.Text("hvem"), out var who)
+            button == CheckInButtons.Open
+            || request.RouteId<ActivityId>() is not { } id
+            || !RegistrationId.TryFrom(request.ReadText("hvem"), out var who)
         )
         {
-            return DeskResponse.To(request.At.Public(request.Path)) with { OpensPage = button == DoorButtons.Open };
+            return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path)) with { MarksPageOpened = button == CheckInButtons.Open };
         }
 
         var refusal = await grains
             .Activity(id)
             .TickOff(
-                request.Command(),
-                request.Values["kode"],
+                request.CreateCommand(),
+                request.RouteValues["kode"],
                 who,
-                isHere: button != DoorButtons.UndoTick,
+                isHere: button != CheckInButtons.UndoTick,
                 cancellation
             );
         if (refusal is null)
         {
-            return DeskResponse.To($"{request.At.Public(request.Path)}#{who}");
+            return DeskResponse.Redirect($"{request.Context.PublicUrlWithLanguage(request.Path)}#{who}");
         }
 
         // The script shows the page only if the status says that nothing was recorded.
-        var page = await Show(request.With(refusal), cancellation);
-        return page.Status == StatusCodes.Status200OK ? page with { Status = StatusCodes.Status409Conflict } : page;
+        var page = await ShowCheckInList(request.WithError(refusal), cancellation);
+        return page.StatusCode == StatusCodes.Status200OK ? page with { StatusCode = StatusCodes.Status409Conflict } : page;
     }
 }

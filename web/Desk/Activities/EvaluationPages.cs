@@ -12,25 +12,25 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>A paper slip with a one-time evaluation code.</summary>
-/// <param name="QrCode">A QR code with the link to the evaluation, as SVG.</param>
-public sealed record EvaluationSlip(string Code, string QrCode);
+/// <param name="QrCodeSvg">A QR code with the link to the evaluation, as SVG.</param>
+public sealed record EvaluationSlip(string OneTimeCode, string QrCodeSvg);
 
 /// <summary>The model of an activity's evaluation, for organisers.</summary>
 /// <param name="Evaluation">The evaluation; null before it is set up.</param>
 /// <param name="Results">The results, after it has closed.</param>
-/// <param name="Slips">Newly created slips.</param>
+/// <param name="NewSlips">Newly created slips.</param>
 public sealed record EvaluationModel(
     ActivityView Activity,
     EvaluationView? Evaluation,
     EvaluationResults? Results,
-    ImmutableArray<EvaluationSlip> Slips
+    ImmutableArray<EvaluationSlip> NewSlips
 );
 
 /// <summary>The model of the evaluation form.</summary>
 /// <param name="Evaluation">The evaluation, if there is one.</param>
-/// <param name="Code">The one-time code from a slip.</param>
-/// <param name="Link">The code of the participant's private link, if they came from there.</param>
-public sealed record EvaluationFormModel(ActivityView Activity, EvaluationView? Evaluation, string Code, string Link);
+/// <param name="SlipCode">The one-time code from a slip.</param>
+/// <param name="PrivateLinkCode">The code of the participant's private link, if they came from there.</param>
+public sealed record EvaluationFormModel(ActivityView Activity, EvaluationView? Evaluation, string SlipCode, string PrivateLinkCode);
 
 /// <summary>The evaluation form for participants, and the results for organisers.</summary>
 internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -41,129 +41,129 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("slipsPage", "GET", ActivityLinks.Route.Evaluation, Role.Editor, Show),
-            new("changeEvaluation", "POST", ActivityLinks.Route.Evaluation, Role.Editor, Change)
+            new("slipsPage", "GET", ActivityLinks.Route.Evaluation, Role.Editor, ShowOrganiserPage),
+            new("changeEvaluation", "POST", ActivityLinks.Route.Evaluation, Role.Editor, ChangeEvaluation)
             {
-                Buttons = [EvaluationButtons.MakeSlips, EvaluationButtons.Close, DeskButtons.Erase],
+                AllowedButtonValues = [EvaluationButtons.MakeSlips, EvaluationButtons.Close, DeskButtons.Erase],
                 HasPersonalData = true,
             },
-            new("reportFile", "GET", ActivityLinks.Route.Report, Role.Reader, Report),
-            new("evaluationPage", "GET", ActivityPaths.EvaluationForm(new("{id}")), Role.None, Ask),
-            new("answerEvaluation", "POST", ActivityPaths.EvaluationForm(new("{id}")), Role.None, Answer)
+            new("reportFile", "GET", ActivityLinks.Route.ReportDocx, Role.Reader, DownloadReport),
+            new("evaluationPage", "GET", ActivityPaths.EvaluationForm(new ActivityId("{id}")), Role.None, ShowQuestions),
+            new("answerEvaluation", "POST", ActivityPaths.EvaluationForm(new ActivityId("{id}")), Role.None, SubmitAnswers)
             {
                 HasPersonalData = true,
             },
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        await Find(request, request.By, cancellation) is { } activity
-            ? await Page(request, activity, [], cancellation)
-            : DeskResponse.To(request.At.Links.Activities);
+    private async Task<DeskResponse> ShowOrganiserPage(DeskRequest request, CancellationToken cancellation) =>
+        await FindActivity(request, request.By, cancellation) is { } activity
+            ? await RenderOrganiserPage(request, activity, [], cancellation)
+            : DeskResponse.Redirect(request.Context.Links.Activities);
 
     /// <summary>Creates slips to hand out, closes the evaluation and shows its results, or erases an answer or words of it.</summary>
-    private async Task<DeskResponse> Change(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeEvaluation(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Find(request, request.By, cancellation) is not { } activity)
+        if (await FindActivity(request, request.By, cancellation) is not { } activity)
         {
-            return DeskResponse.To(request.At.Links.Activities);
+            return DeskResponse.Redirect(request.Context.Links.Activities);
         }
 
         var evaluation = grains.Evaluation(activity.Id);
-        if (request.Form.ContainsKey("ord"))
+        if (request.SubmittedFields.ContainsKey("ord"))
         {
             var words = request
-                .Line("ord", LongestWords)
+                .ReadLine("ord", LongestWords)
                 .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
             var shortened = await evaluation.RedactWords(
-                request.Command(),
-                request.Text("hva"),
+                request.CreateCommand(),
+                request.ReadText("hva"),
                 [.. words],
-                request.At.Words.ErasedByCentre,
+                request.Context.Words.ErasedByCentre,
                 cancellation
             );
             return shortened.Succeeded
-                ? DeskResponse.To(request.Path, SharedMessages.Saved)
-                : await Page(request.With(shortened.Refusal), activity, [], cancellation);
+                ? DeskResponse.Redirect(request.Path, SharedMessages.Saved)
+                : await RenderOrganiserPage(request.WithError(shortened.Refusal), activity, [], cancellation);
         }
 
-        if (request.Button is EvaluationButtons.Close or DeskButtons.Erase)
+        if (request.PressedButton is EvaluationButtons.Close or DeskButtons.Erase)
         {
             Refusal? refusal;
-            if (request.Button == EvaluationButtons.Close)
+            if (request.PressedButton == EvaluationButtons.Close)
             {
-                refusal = (await evaluation.Close(request.Command(), cancellation)).Refusal;
+                refusal = (await evaluation.Close(request.CreateCommand(), cancellation)).Refusal;
             }
             else
             {
                 var redacted = await evaluation.Redact(
-                    request.Command(),
-                    request.Text("hva"),
-                    request.At.Words.ErasedByCentre,
+                    request.CreateCommand(),
+                    request.ReadText("hva"),
+                    request.Context.Words.ErasedByCentre,
                     cancellation
                 );
                 refusal = redacted.Refusal;
             }
 
-            var done = request.Button == DeskButtons.Erase ? SharedMessages.Deleted : null;
+            var done = request.PressedButton == DeskButtons.Erase ? SharedMessages.Deleted : null;
             return refusal is null
-                ? DeskResponse.To(request.Path, done)
-                : await Page(request.With(refusal), activity, [], cancellation);
+                ? DeskResponse.Redirect(request.Path, done)
+                : await RenderOrganiserPage(request.WithError(refusal), activity, [], cancellation);
         }
 
         var codes = await evaluation.HandOutCodes(
-            request.Command(),
-            Math.Clamp(request.Number("antall") ?? 1, 1, MostSlips),
+            request.CreateCommand(),
+            Math.Clamp(request.ReadNumber("antall") ?? 1, 1, MostSlips),
             cancellation
         );
         if (!codes.Succeeded)
         {
-            return await Page(request.With(codes.Refusal), activity, [], cancellation);
+            return await RenderOrganiserPage(request.WithError(codes.Refusal), activity, [], cancellation);
         }
 
         var slips = codes.Value.Select(code => new EvaluationSlip(
             code,
-            QrCodes.Of($"{request.At.Site.Host}{ActivityPaths.EvaluationForm(activity.Id)}?kode={code}")
+            QrCodes.ToSvg($"{request.Context.Site.PublicOrigin}{ActivityPaths.EvaluationForm(activity.Id)}?kode={code}")
         ));
-        var page = await Page(request, activity, [.. slips], cancellation);
-        return page with { HasSaved = true };
+        var page = await RenderOrganiserPage(request, activity, [.. slips], cancellation);
+        return page with { HasSavedText = true };
     }
 
-    private async Task<DeskResponse> Ask(DeskRequest request, CancellationToken cancellation) =>
-        await Find(request, Caller.Public, cancellation) is { } activity
-            ? await Questions(
+    private async Task<DeskResponse> ShowQuestions(DeskRequest request, CancellationToken cancellation) =>
+        await FindActivity(request, Caller.Public, cancellation) is { } activity
+            ? await RenderQuestions(
                 request,
                 activity,
                 request.Query["kode"].FirstOrDefault() ?? "",
                 request.Query["lenke"].FirstOrDefault() ?? "",
                 cancellation
             )
-            : DeskResponse.To(request.At.Site.Links.Activities);
+            : DeskResponse.Redirect(request.Context.Site.Links.Activities);
 
-    private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SubmitAnswers(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            await Find(request, Caller.Public, cancellation) is not { } activity
+            await FindActivity(request, Caller.Public, cancellation) is not { } activity
             || (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value is not { } asked
         )
         {
-            return DeskResponse.To(request.At.Site.Links.Activities);
+            return DeskResponse.Redirect(request.Context.Site.Links.Activities);
         }
 
         ImmutableArray<EvaluationAnswer> answers =
         [
             .. from question in asked.Questions
-            let typed = request.Text(question.Key, EvaluationAnswerLimits.Text).Trim()
+            let typed = request.ReadText(question.Key, EvaluationAnswerLimits.Text).Trim()
             where typed.Length > 0
             select question.Kind == QuestionKind.Text
                 ? new EvaluationAnswer(question.Key, null, typed)
-                : new EvaluationAnswer(question.Key, request.Number(question.Key) ?? 0, null),
+                : new EvaluationAnswer(question.Key, request.ReadNumber(question.Key) ?? 0, null),
         ];
-        var code = request.Line("kode", 40);
-        var link = request.Line("lenke", 100);
+        var code = request.ReadLine("kode", 40);
+        var link = request.ReadLine("lenke", 100);
         var answered = await grains
             .Evaluation(activity.Id)
             .Answer(
-                request.Command() with
+                request.CreateCommand() with
                 {
                     By = link.Length > 0 ? PrivateLink.Of(link) : Caller.Public,
                 },
@@ -172,20 +172,20 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
                 cancellation
             );
         return answered.Succeeded
-            ? await renderer.Desk<ThanksPage>(request.At, activity)
-            : await Questions(request.With(answered.Refusal), activity, code, link, cancellation);
+            ? await renderer.RenderDeskPage<ThanksPage>(request.Context, activity)
+            : await RenderQuestions(request.WithError(answered.Refusal), activity, code, link, cancellation);
     }
 
-    private async Task<DeskResponse> Report(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<ActivityId>() is { } id
+    private async Task<DeskResponse> DownloadReport(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id
         && (await grains.Proceedings(id).Report(request.By, ActivityFileFormat.Docx, cancellation)).Value is { } file
-            ? DeskResponse.Word(file.Content)
-            : DeskResponse.To(request.At.Links.Activities);
+            ? DeskResponse.WordDocument(file.Content)
+            : DeskResponse.Redirect(request.Context.Links.Activities);
 
-    private async Task<ActivityView?> Find(DeskRequest request, Caller by, CancellationToken cancellation) =>
-        request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(by, cancellation)).Value : null;
+    private async Task<ActivityView?> FindActivity(DeskRequest request, Caller by, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id ? (await grains.Activity(id).Get(by, cancellation)).Value : null;
 
-    private async Task<DeskResponse> Page(
+    private async Task<DeskResponse> RenderOrganiserPage(
         DeskRequest request,
         ActivityView activity,
         ImmutableArray<EvaluationSlip> slips,
@@ -196,21 +196,21 @@ internal sealed class EvaluationPages(IGrainFactory grains, PageRenderer rendere
         var results = asked is { IsClosed: true }
             ? (await grains.Evaluation(activity.Id).Results(request.By, cancellation)).Value
             : null;
-        return await renderer.Desk<EvaluationCodesPage>(
-            request.At,
+        return await renderer.RenderDeskPage<EvaluationCodesPage>(
+            request.Context,
             new EvaluationModel(activity, asked, results, slips)
         );
     }
 
-    private async Task<DeskResponse> Questions(
+    private async Task<DeskResponse> RenderQuestions(
         DeskRequest request,
         ActivityView activity,
         string code,
         string link,
         CancellationToken cancellation
     ) =>
-        await renderer.Desk<EvaluationPage>(
-            request.At,
+        await renderer.RenderDeskPage<EvaluationPage>(
+            request.Context,
             new EvaluationFormModel(
                 activity,
                 (await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation)).Value,

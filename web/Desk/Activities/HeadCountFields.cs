@@ -12,7 +12,7 @@ internal static class HeadCountFields
     private const string Digital = "kom-nett";
     private const int MostPeople = 1_000_000;
 
-    public static Field Of(ActivityView activity, AttendanceMode mode, DeskWords words)
+    public static Field ToField(ActivityView activity, AttendanceMode mode, DeskWords words)
     {
         var counted = activity.Counted?.Of(mode);
         return mode == AttendanceMode.Physical
@@ -20,11 +20,11 @@ internal static class HeadCountFields
             : Field.Number(words.HeadCountOnline, Digital, counted, min: 0, MostPeople);
     }
 
-    public static bool AreReadable(DeskRequest request) =>
-        IsReadable(request, Physical) && IsReadable(request, Digital);
+    public static bool AreCountsValid(DeskRequest request) =>
+        IsCountValidOrEmpty(request, Physical) && IsCountValidOrEmpty(request, Digital);
 
-    public static HeadCount Read(DeskRequest request) => new(request.Number(Physical), request.Number(Digital));
+    public static HeadCount Read(DeskRequest request) => new(request.ReadNumber(Physical), request.ReadNumber(Digital));
 
-    private static bool IsReadable(DeskRequest request, string input) =>
-        request.Line(input).Length == 0 || request.Number(input) <= MostPeople;
+    private static bool IsCountValidOrEmpty(DeskRequest request, string input) =>
+        request.ReadLine(input).Length == 0 || request.ReadNumber(input) <= MostPeople;
 }

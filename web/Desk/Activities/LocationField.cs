@@ -7,7 +7,7 @@ using NetworkBackend.Web.Desk.Offerings;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>Asks whether an activity or an offering is in a centre's house.</summary>
+/// <summary>Asks whether an activity or an offering is on a centre's premises.</summary>
 internal static class LocationField
 {
     public const string Name = "hvor",
@@ -18,7 +18,7 @@ internal static class LocationField
         Elsewhere = "annet",
         OtherHouse = "senter";
 
-    public static Field Of(DeskContext at, Location? stored)
+    public static Field ToField(DeskContext at, Location? stored)
     {
         var words = at.Words;
         List<(string Value, string Label)> options = stored is null ? [("", words.NotChosenYet)] : [];
@@ -30,19 +30,19 @@ internal static class LocationField
         options.AddRange(
             others
                 .Where(it => it != at.Organisation)
-                .Select(it => ($"{House}{it}", words.InHouseOf(at.Site.NameOf(it))))
+                .Select(it => ($"{House}{it}", words.AtCentreLabel(at.Site.NameOf(it))))
         );
-        return Field.Select(words.WhereIsIt, Name, options, ValueOf(stored));
+        return Field.Select(words.WhereIsIt, Name, options, ToFormValue(stored));
     }
 
-    /// <summary>The same as radio buttons, with a picker for the houses of other centres.</summary>
-    public static Field OfActivity(DeskRequest request, ActivityView? activity)
+    /// <summary>The same as radio buttons, with a picker for the premises of other centres.</summary>
+    public static Field ToActivityField(DeskRequest request, ActivityView? activity)
     {
-        var at = request.At;
+        var at = request.Context;
         var stored = activity?.Profile.Location;
-        OrganisationId?[] houses = [at.IsCentre ? at.Organisation : null, stored?.Centre, HouseIn(request.Text(Name))];
-        var inView = houses.OfType<OrganisationId>().Distinct().Where(at.Site.Names.ContainsKey).ToArray();
-        var others = at.OtherCentres.ExceptBy(inView.Select(it => it.Value), it => it.Value).ToArray();
+        OrganisationId?[] houses = [at.IsCentre ? at.Organisation : null, stored?.Centre, ParseVenueCentre(request.ReadText(Name))];
+        var inView = houses.OfType<OrganisationId>().Distinct().Where(at.Site.OrganisationNames.ContainsKey).ToArray();
+        var others = at.OtherCentreOptions.ExceptBy(inView.Select(it => it.Value), it => it.Value).ToArray();
         List<(string, string)> options = [.. inView.Select(it => ($"{House}{it}", LabelOf(it)))];
         if (others.Length > 0)
         {
@@ -50,21 +50,21 @@ internal static class LocationField
         }
 
         options.AddRange([(Elsewhere, at.Words.AtAnotherPlace), (Online, at.Words.OnlyOnline)]);
-        var chosen = activity?.Format == ActivityFormat.Digital ? Online : ValueOf(stored);
+        var chosen = activity?.Format == ActivityFormat.Digital ? Online : ToFormValue(stored);
         return Field.Group(
             "",
             Field.Radios(at.Words.WhereIsIt, Name, options, chosen),
-            Field.Organisation(at.Words.WhoseHouse, OtherHouseName, others)
+            Field.OrganisationSelect(at.Words.WhoseHouse, OtherHouseName, others)
         );
 
         string LabelOf(OrganisationId house)
         {
-            var label = house == at.Organisation ? at.Words.InOurHouse : at.Words.InHouseOf(at.Site.NameOf(house));
+            var label = house == at.Organisation ? at.Words.InOurHouse : at.Words.AtCentreLabel(at.Site.NameOf(house));
             return activity?.Declined.Contains(house) == true ? $"{label} ({at.Words.HouseSaidNo})" : label;
         }
     }
 
-    public static string ValueOf(Location? location) =>
+    public static string ToFormValue(Location? location) =>
         location switch
         {
             null => "",
@@ -73,10 +73,10 @@ internal static class LocationField
         };
 
     /// <summary>The chosen location; null for none.</summary>
-    public static Location? In(DeskRequest request)
+    public static Location? Read(DeskRequest request)
     {
-        var value = request.Text(Name);
-        if (HouseIn(value == OtherHouse ? House + request.Text(OtherHouseName) : value) is { } centre)
+        var value = request.ReadText(Name);
+        if (ParseVenueCentre(value == OtherHouse ? House + request.ReadText(OtherHouseName) : value) is { } centre)
         {
             return Location.At(centre);
         }
@@ -84,7 +84,7 @@ internal static class LocationField
         return value == Elsewhere ? Location.Elsewhere : null;
     }
 
-    private static OrganisationId? HouseIn(string value) =>
+    private static OrganisationId? ParseVenueCentre(string value) =>
         value.StartsWith(House, StringComparison.Ordinal) && OrganisationId.TryFrom(value[House.Length..], out var id)
             ? id
             : null;

@@ -13,7 +13,7 @@ internal static class LocationWords
             "Open each of these. Say where it is, with the town, and how people join. Until then they may be hard to find."];
         public string NotChosenYet => words["Ikke valgt", "Ikkje valt", "Not chosen"];
         public string InOurHouse => words["Hos oss", "Hos oss", "At our centre"];
-        public string InHouseOf(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
+        public string AtCentreLabel(string centre) => words[$"Hos {centre}", $"Hos {centre}", $"At {centre}"];
         public string AtAnotherPlace => words["Et annet sted", "Ein annan stad", "Somewhere else"];
         public string OnlyOnline => words["Bare på nett", "Berre på nett", "Online only"];
         public string RoomOrAddress => words[

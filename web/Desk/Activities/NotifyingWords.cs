@@ -3,7 +3,7 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>The texts about changes that participants hear of.</summary>
+/// <summary>The texts about changes that participants are notified of.</summary>
 internal static class NotifyingWords
 {
     extension(DeskWords words)
@@ -82,6 +82,6 @@ internal static class NotifyingWords
         }
 
         /// <summary>What has changed, e.g. "tid, sted".</summary>
-        public string Of(ScheduleAspects aspects) => ScheduleAspectWords.Of(aspects, words.Language);
+        public string DescribeAspects(ScheduleAspects aspects) => ScheduleAspectWords.Of(aspects, words.Language);
     }
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Versions;
 using NetworkBackend.Activities;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -6,19 +7,19 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The versions of minutes, and of questions and answers of group work.</summary>
-internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
+internal sealed class PartVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "referat";
 
-    public string Kind => Name;
+    public string PathSegment => Name;
 
     /// <summary>Finds a text. For the organisers' editors.</summary>
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        var part = ProceedingsPages.PartOf(request.Values["del"]);
-        var words = request.At.Words;
+        var part = ProceedingsPages.ParseUrlName(request.RouteValues["del"]);
+        var words = request.Context.Words;
         if (
-            request.Id<ActivityId>() is not { } id
+            request.RouteId<ActivityId>() is not { } id
             || (await grains.Activity(id).Standing(request.By, cancellation)).Value
                 is not { NotArranging: null } standing
             || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } current
@@ -28,10 +29,10 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
         }
 
         var texts = grains.Proceedings(id);
-        return new(current.Title, request.At.Links.Activity(id).Notes(ProceedingsPages.NameOf(part)), current.Version)
+        return new(current.Title, request.Context.Links.Activity(id).GroupNotes(ProceedingsPages.ToUrlName(part)), current.Version)
         {
             IsPublic = standing.IsReported,
-            Before = async (before, limit) =>
+            ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, current.Version);
                 var versions = await texts.Versions(
@@ -46,17 +47,17 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
                     .Reverse()
                     .Select(version => new VersionInList(
                         version.Number,
-                        new(version.At, version.Person, version.Organisation),
+                        new Authorship(version.At, version.Person, version.Organisation),
                         version.Redacted is not null
                     ));
             },
-            Read = async number =>
+            ReadVersion = async number =>
                 (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } earlier
                     ? null
                     : new(
                         [
-                            Field.Line(words.Title, "tittel", earlier.Part.Title),
-                            Field.Text(words.Text, "tekst", earlier.Text),
+                            Field.SingleLine(words.Title, "tittel", earlier.Part.Title),
+                            Field.TextArea(words.Text, "tekst", earlier.Text),
                         ],
                         async (command, expected) =>
                         {

@@ -15,32 +15,32 @@ internal static class PendingStep
         DraftReason = "grunn-utkast";
 
     /// <summary>The request as staff mean it.</summary>
-    public static DeskRequest Continue(DeskRequest request)
+    public static DeskRequest ApplyTo(DeskRequest request)
     {
-        if (request.Button == ActivityButtons.OnlySave)
+        if (request.PressedButton == ActivityButtons.OnlySave)
         {
             return request.WithFields(("knapp", DeskButtons.Save), (Name, default), (DraftReason, default));
         }
 
         // Enter in a field presses the button that saves.
-        var step = request.Text(Name);
+        var step = request.ReadText(Name);
         var isPending = step is ActivityButtons.Cancel or ActivityButtons.Postpone or ActivityButtons.Resume;
-        if (isPending && request.Button is "" or DeskButtons.Save)
+        if (isPending && request.PressedButton is "" or DeskButtons.Save)
         {
             return request.WithFields(("knapp", step));
         }
 
         // All other texts were checked before the preview, so it is the reason that staff want to correct.
-        if (request.Has(PersonalDataQuestion.Correct) && request.Has(ChangeQuestion.Answer))
+        if (request.HasField(PersonalDataQuestion.Correct) && request.HasField(ChangeQuestion.Answer))
         {
-            return Unanswered(request).WithFields((DraftReason, request.Text("grunn")));
+            return WithoutPreviewAnswers(request).WithFields((DraftReason, request.ReadText("grunn")));
         }
 
         return request;
     }
 
     /// <summary>The request without what the preview asks for.</summary>
-    public static DeskRequest Unanswered(DeskRequest request) =>
+    public static DeskRequest WithoutPreviewAnswers(DeskRequest request) =>
         request.WithFields(
             ("grunn", default),
             (DraftReason, default),
@@ -49,6 +49,6 @@ internal static class PendingStep
         );
 
     /// <summary>The reason that staff have typed so far; null for none.</summary>
-    public static string? ReasonIn(DeskContext at) =>
-        at.Form["grunn"].Concat(at.Form[DraftReason]).FirstOrDefault(it => !string.IsNullOrWhiteSpace(it));
+    public static string? TypedReason(DeskContext at) =>
+        at.SubmittedFields["grunn"].Concat(at.SubmittedFields[DraftReason]).FirstOrDefault(it => !string.IsNullOrWhiteSpace(it));
 }

@@ -16,15 +16,15 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>The model of the edit form for minutes and group work.</summary>
-/// <param name="Part">The id of the text.</param>
-/// <param name="Text">The stored text; null for a new one.</param>
-/// <param name="Parts">All questions and tables.</param>
+/// <param name="EditedPartId">The id of the text.</param>
+/// <param name="StoredPart">The stored text; null for a new one.</param>
+/// <param name="GroupWorkParts">All questions and tables.</param>
 /// <param name="Form">The form of the text.</param>
-public sealed record ActivityTexts(
+public sealed record ProceedingsFormModel(
     ActivityView Activity,
-    PartId Part,
-    PartView? Text,
-    ImmutableArray<PartSummary> Parts,
+    PartId EditedPartId,
+    PartView? StoredPart,
+    ImmutableArray<PartSummary> GroupWorkParts,
     Form<PartText> Form
 ) : IFormModel<PartText>;
 
@@ -37,16 +37,16 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     public ImmutableArray<DeskPage> Pages =>
     [
         new("minutesPage", "GET", ActivityLinks.Route.Minutes, Role.Reader, Show),
-        new("notesPage", "GET", ActivityLinks.Route.Notes("{del}"), Role.Reader, Show),
-        new("saveNotes", "POST", ActivityLinks.Route.Notes("{del}"), Role.Editor, Save) { Buttons = [ActivityButtons.DraftUpdate] },
+        new("notesPage", "GET", ActivityLinks.Route.GroupNotes("{del}"), Role.Reader, Show),
+        new("saveNotes", "POST", ActivityLinks.Route.GroupNotes("{del}"), Role.Editor, Save) { AllowedButtonValues = [ActivityButtons.DraftUpdate] },
     ];
 
-    private DeskHandler Show => renderer.Shows<TextsPage, ActivityTexts>(Load);
+    private DeskHandler Show => renderer.ShowHandler<TextsPage, ProceedingsFormModel>(LoadFormModel);
 
-    private DeskHandler Save => editor.Saves<TextsPage, ActivityTexts>(Load, Write);
+    private DeskHandler Save => editor.SaveHandler<TextsPage, ProceedingsFormModel>(LoadFormModel, SaveAndOptionallyDraftNews);
 
     /// <summary>Returns a text's name in URLs, e.g. <c>1-2</c> for the second table of the first question.</summary>
-    public static string NameOf(PartId part) =>
+    public static string ToUrlName(PartId part) =>
         part switch
         {
             { Table: { } table, Question: { } question } => string.Create(
@@ -58,7 +58,7 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         };
 
     /// <summary>Returns the text with a name in a URL.</summary>
-    public static PartId PartOf(string name)
+    public static PartId ParseUrlName(string name)
     {
         if (name == Minutes)
         {
@@ -72,14 +72,14 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     }
 
     /// <summary>The minutes and the group work, which are stored, and become public with the activity's report.</summary>
-    public static async Task<PublicForm?> PublicWithReport(DeskRequest request, CancellationToken cancellation)
+    public static async Task<TextsToPublish?> TextsPublishedWithReport(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Button != ActivityButtons.PublishReport || request.Id<ActivityId>() is not { } id)
+        if (request.PressedButton != ActivityButtons.PublishReport || request.RouteId<ActivityId>() is not { } id)
         {
             return null;
         }
 
-        var proceedings = request.At.Grains.Proceedings(id);
+        var proceedings = request.Context.Grains.Proceedings(id);
         var parts = (await proceedings.GroupWork(request.By, cancellation))
             .OrEmpty()
             .Select(it => it.Id)
@@ -91,23 +91,23 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
             .Select(part => new PublicText(
                 $"{part.Part.Title}\n\n{part.Text}",
                 part.Part.Title,
-                request.At.Links.Activity(id).Notes(NameOf(part.Part.Id))
+                request.Context.Links.Activity(id).GroupNotes(ToUrlName(part.Part.Id))
             ));
-        return new([.. texts], Before: []);
+        return new([.. texts], ExistingTexts: []);
     }
 
-    private async Task<ActivityTexts?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<ProceedingsFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Id<ActivityId>() is not { } id
+            request.RouteId<ActivityId>() is not { } id
             || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
         )
         {
             return null;
         }
 
-        var part = PartOf(request.Values.GetValueOrDefault("del") ?? Minutes);
-        var words = request.At.Words;
+        var part = ParseUrlName(request.RouteValues.GetValueOrDefault("del") ?? Minutes);
+        var words = request.Context.Words;
         var text = (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value;
         var usualTitle = part switch
         {
@@ -117,13 +117,13 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         };
         Form<PartText> form = new(new PartText(text?.Part.Title ?? usualTitle, text?.Text ?? ""))
         {
-            Version = text?.Part.Version ?? 0,
-            VersionName = "fra-versjon",
-            History = new(PartVersions.Name, id.Value, NameOf(part)),
+            StoredVersion = text?.Part.Version ?? 0,
+            VersionFieldName = "fra-versjon",
+            VersionHistoryKey = new(PartVersions.Name, id.Value, ToUrlName(part)),
             IsPublic = activity.State == ActivityState.Reported,
         };
-        form.Text(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
-            .Text(PartTextFields.Text, words.Text, "tekst-tekst", it => it with { Type = InputType.Editor });
+        form.AddText(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
+            .AddText(PartTextFields.Text, words.Text, "tekst-tekst", it => it with { Type = InputType.Editor });
         return new(
             activity,
             part,
@@ -134,28 +134,28 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     }
 
     /// <summary>Saves the text, and begins a news item with it if the form asks for that.</summary>
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, ActivityTexts found, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveAndOptionallyDraftNews(SubmittedEdit edit, ProceedingsFormModel found, CancellationToken cancellation)
     {
-        var request = edit.Request;
+        var request = edit.MergedRequest;
         var activity = found.Activity.Id;
-        var text = found.Form.Bind(request) with { ErasesEarlier = request.ErasesEarlier };
-        if (request.Button != ActivityButtons.DraftUpdate)
+        var text = found.Form.ApplySubmittedChanges(request) with { ErasesEarlier = request.ErasesEarlierVersions };
+        if (request.PressedButton != ActivityButtons.DraftUpdate)
         {
             var saved = await grains
                 .Proceedings(activity)
-                .Write(request.Command(), found.Part, (int)edit.Expected, text, cancellation);
-            return saved.Select(_ => DeskResponse.To(request.Path, SharedMessages.Saved));
+                .Write(request.CreateCommand(), found.EditedPartId, (int)edit.ExpectedVersion, text, cancellation);
+            return saved.Select(_ => DeskResponse.Redirect(request.Path, SharedMessages.Saved));
         }
 
         var drafted = await grains
-            .Update(request.Made<UpdateId>("upd"))
+            .Update(request.DeriveId<UpdateId>("upd"))
             .DraftFromMinutes(
-                request.Command(),
+                request.CreateCommand(),
                 request.Organisation,
-                new(activity, found.Part, (int)edit.Expected),
+                new PartSource(activity, found.EditedPartId, (int)edit.ExpectedVersion),
                 text,
                 cancellation
             );
-        return drafted.Select(it => DeskResponse.To(request.At.Links.Update(it.Id), SharedMessages.Saved));
+        return drafted.Select(it => DeskResponse.Redirect(request.Context.Links.Update(it.Id), SharedMessages.Saved));
     }
 }

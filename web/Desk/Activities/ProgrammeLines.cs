@@ -14,24 +14,24 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal static class ProgrammeLines
 {
     /// <summary>Formats the programme, one line for each session.</summary>
-    public static string Of(ActivityView activity, InterfaceWords words) =>
-        Of(activity.Programme, activity.Starts, words);
+    public static string Format(ActivityView activity, InterfaceWords words) =>
+        Format(activity.Programme, activity.Starts, words);
 
-    /// <inheritdoc cref="Of(ActivityView, InterfaceWords)"/>
-    public static string Of(ImmutableArray<ShownSession> programme, DateTimeOffset? starts, InterfaceWords words)
+    /// <inheritdoc cref="Format(ActivityView, InterfaceWords)"/>
+    public static string Format(ImmutableArray<ShownSession> programme, DateTimeOffset? starts, InterfaceWords words)
     {
-        var days = programme.GroupBy(it => NorwegianDates.Local(it.Starts).Date).ToArray();
+        var days = programme.GroupBy(it => NorwegianDates.ToLocal(it.Starts).Date).ToArray();
         var isOneDay =
             days.Length == 0
-            || (days.Length == 1 && (starts is null || days[0].Key == NorwegianDates.Local(starts.Value).Date));
+            || (days.Length == 1 && (starts is null || days[0].Key == NorwegianDates.ToLocal(starts.Value).Date));
         return string.Join(
             "\n\n",
             days.Select(day =>
                 string.Join(
                     '\n',
                     [
-                        .. isOneDay ? [] : new[] { NorwegianDates.DayAlone(day.Key, words) },
-                        .. day.Select(it => LineOf(it, words)),
+                        .. isOneDay ? [] : new[] { NorwegianDates.FormatDateWithoutYear(day.Key, words) },
+                        .. day.Select(it => FormatLine(it, words)),
                     ]
                 )
             )
@@ -39,14 +39,14 @@ internal static class ProgrammeLines
     }
 
     /// <summary>Moves the programme with the activity's start, unchanged otherwise.</summary>
-    public static ImmutableArray<ProgrammeSession> Moved(
+    public static ImmutableArray<ProgrammeSession> ShiftSessions(
         ImmutableArray<ShownSession> programme,
         DateTimeOffset? from,
         DateTimeOffset starts
-    ) => Moved(programme, NorwegianDates.Local(starts) - NorwegianDates.Local(from ?? starts));
+    ) => ShiftSessions(programme, NorwegianDates.ToLocal(starts) - NorwegianDates.ToLocal(from ?? starts));
 
-    public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, TimeSpan later) =>
-        [.. programme.Select(it => Kept(it, later))];
+    public static ImmutableArray<ProgrammeSession> ShiftSessions(ImmutableArray<ShownSession> programme, TimeSpan later) =>
+        [.. programme.Select(it => ShiftSession(it, later))];
 
     /// <summary>
     /// Parses the programme. Sessions keep the room, track and speakers that their lines do not show.
@@ -55,36 +55,36 @@ internal static class ProgrammeLines
     /// <param name="starts">The start of the activity.</param>
     /// <param name="ends">Its end.</param>
     /// <returns>The sessions, or the first line that is no session.</returns>
-    public static (ImmutableArray<ProgrammeSession> Sessions, string? Wrong) Read(
+    public static (ImmutableArray<ProgrammeSession> Sessions, string? Wrong) Parse(
         string text,
         ActivityView? before,
         DateTime starts,
         DateTime ends
     )
     {
-        var days = before?.Starts is { } was ? starts.Date - NorwegianDates.Local(was).Date : TimeSpan.Zero;
-        var (lines, wrong) = ProgrammeText.Read(text, starts, ends, days);
-        return (Inherit(lines, Moved(before?.Programme ?? [], days)), wrong);
+        var days = before?.Starts is { } was ? starts.Date - NorwegianDates.ToLocal(was).Date : TimeSpan.Zero;
+        var (lines, wrong) = ProgrammeParser.Parse(text, starts, ends, days);
+        return (MatchStoredSessions(lines, ShiftSessions(before?.Programme ?? [], days)), wrong);
     }
 
     /// <summary>Pairs lines with stored sessions that have their title or overlap them, the most alike first.</summary>
-    public static ImmutableArray<ProgrammeSession> Inherit(
-        ImmutableArray<ProgrammeText.Session> lines,
+    public static ImmutableArray<ProgrammeSession> MatchStoredSessions(
+        ImmutableArray<ProgrammeParser.Session> lines,
         ImmutableArray<ProgrammeSession> stored
     )
     {
         var hasDetails = stored.Any(it => it is not { Track: null, Room: null, Speakers.IsEmpty: true });
         var pairs =
             from session in (hasDetails ? stored : []).Index()
-            let was = new ProgrammeText.Session(
+            let was = new ProgrammeParser.Session(
                 session.Item.Starts.Local!.Value,
                 session.Item.Ends.Local!.Value,
                 session.Item.Title
             )
             from line in lines.Index()
-            let rank = RankOf(line.Item, was)
+            let rank = MatchRank(line.Item, was)
             where rank is not null
-            orderby rank, SharedLetters(line.Item.Title, was.Title) descending, (
+            orderby rank, CountSharedLetters(line.Item.Title, was.Title) descending, (
                 line.Item.Starts - was.Starts
             ).Duration()
             select (Line: line.Index, Session: session.Index);
@@ -98,11 +98,11 @@ internal static class ProgrammeLines
             }
         }
 
-        return [.. lines.Select((line, number) => SessionOf(line, inherited.GetValueOrDefault(number)))];
+        return [.. lines.Select((line, number) => ToSession(line, inherited.GetValueOrDefault(number)))];
     }
 
     /// <summary>The lower, the surer it is that a line means this session; null if it does not.</summary>
-    private static int? RankOf(ProgrammeText.Session line, ProgrammeText.Session was) =>
+    private static int? MatchRank(ProgrammeParser.Session line, ProgrammeParser.Session was) =>
         (line.Title == was.Title) switch
         {
             true when line == was => 0,
@@ -114,11 +114,11 @@ internal static class ProgrammeLines
         };
 
     /// <summary>The length of the common beginning and end, which a correction leaves.</summary>
-    private static int SharedLetters(string one, string other) =>
+    private static int CountSharedLetters(string one, string other) =>
         one.AsSpan().CommonPrefixLength(other)
         + one.Reverse().Zip(other.Reverse()).TakeWhile(it => it.First == it.Second).Count();
 
-    private static ProgrammeSession SessionOf(ProgrammeText.Session line, ProgrammeSession? was) =>
+    private static ProgrammeSession ToSession(ProgrammeParser.Session line, ProgrammeSession? was) =>
         new(
             new Moment(null, line.Starts),
             new Moment(null, line.Ends),
@@ -128,20 +128,20 @@ internal static class ProgrammeLines
             was?.Speakers ?? []
         );
 
-    private static ProgrammeSession Kept(ShownSession session, TimeSpan later) =>
+    private static ProgrammeSession ShiftSession(ShownSession session, TimeSpan later) =>
         new(
-            new Moment(null, NorwegianDates.Local(session.Starts) + later),
-            new Moment(null, NorwegianDates.Local(session.Ends) + later),
+            new Moment(null, NorwegianDates.ToLocal(session.Starts) + later),
+            new Moment(null, NorwegianDates.ToLocal(session.Ends) + later),
             session.Title,
             session.Track,
             session.Room,
             session.Speakers
         );
 
-    private static string LineOf(ShownSession session, InterfaceWords words) =>
-        LineOf(NorwegianDates.Local(session.Starts), NorwegianDates.Local(session.Ends), session.Title, words);
+    private static string FormatLine(ShownSession session, InterfaceWords words) =>
+        FormatLine(NorwegianDates.ToLocal(session.Starts), NorwegianDates.ToLocal(session.Ends), session.Title, words);
 
-    private static string LineOf(DateTime from, DateTime to, string title, InterfaceWords words)
+    private static string FormatLine(DateTime from, DateTime to, string title, InterfaceWords words)
     {
         var clocks = new[] { from, to }
             .Distinct()

@@ -17,7 +17,7 @@ internal static class SaveResult
     /// <param name="saved">The grain's answer.</param>
     /// <param name="told">The participants in that answer; null for none.</param>
     /// <param name="showsList">True to go to the list of participants instead of the activity's page.</param>
-    public static DeskResponse Redirect(
+    public static DeskResponse RedirectAfterSaving(
         DeskRequest request,
         ActivityView saved,
         AffectedPeople? told = null,
@@ -27,39 +27,39 @@ internal static class SaveResult
         var query = QueryString.Empty;
         if (told is not null)
         {
-            query = query.Add(Mails, $"{told.Mails}").Add(Calls, $"{told.Calls}");
+            query = query.Add(Mails, $"{told.MailCount}").Add(Calls, $"{told.CallCount}");
         }
 
-        if (request.ErasesEarlier)
+        if (request.ErasesEarlierVersions)
         {
             query = query.Add(Erased, "ja");
         }
 
-        var activity = request.At.Links.Activity(saved.Id);
-        var page = showsList ? activity.Attendance : activity.Path;
-        return DeskResponse.To($"{page}{query}", MessageOf(request, saved));
+        var activity = request.Context.Links.Activity(saved.Id);
+        var page = showsList ? activity.AttendanceList : activity.Path;
+        return DeskResponse.Redirect($"{page}{query}", SuccessMessageFor(request, saved));
     }
 
-    /// <summary>Completes the success message of the page that <see cref="Redirect"/> leads to.</summary>
-    public static DeskRequest Describe(DeskRequest request)
+    /// <summary>Completes the success message of the page that <see cref="RedirectAfterSaving"/> leads to.</summary>
+    public static DeskRequest CompleteSuccessMessage(DeskRequest request)
     {
-        if (request.At.Done is not { } done)
+        if (request.Context.SuccessMessage is not { } done)
         {
             return request;
         }
 
-        var words = request.At.Words;
+        var words = request.Context.Words;
         var erased = request.Query.ContainsKey(Erased) ? words.EarlierTextsAreErased : "";
         string[] sentences = [done, words.MailsAndCalls(Number(Mails), Number(Calls)), erased];
-        return request with { At = request.At with { Done = string.Join(' ', sentences.Where(it => it.Length > 0)) } };
+        return request with { Context = request.Context with { SuccessMessage = string.Join(' ', sentences.Where(it => it.Length > 0)) } };
 
         int Number(string name) => int.TryParse(request.Query[name], out var number) ? number : 0;
     }
 
-    private static DeskMessage MessageOf(DeskRequest request, ActivityView saved)
+    private static DeskMessage SuccessMessageFor(DeskRequest request, ActivityView saved)
     {
-        var day = HoursForm.Day(request.Line(ScheduleFields.Cancelled));
-        return (saved.State, request.Button) switch
+        var day = HoursForm.ParseDate(request.ReadLine(ScheduleFields.Cancelled));
+        return (saved.State, request.PressedButton) switch
         {
             (ActivityState.Cancelled, ActivityButtons.Cancel) => ActivityMessages.Cancelled,
             (ActivityState.Postponed, ActivityButtons.Postpone) => ActivityMessages.Postponed,
@@ -68,7 +68,7 @@ internal static class SaveResult
                 ActivityMessages.DayCancelled,
             (_, ActivityButtons.Postpone) => ActivityMessages.Rescheduled,
             (_, ActivityButtons.Resume) => ActivityMessages.Resumed,
-            _ when ActivityForm.Publishes(request) => ActivityMessages.Published,
+            _ when ActivityForm.IsPublishRequest(request) => ActivityMessages.Published,
             _ => SharedMessages.Saved,
         };
     }

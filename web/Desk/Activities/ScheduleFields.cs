@@ -22,55 +22,55 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     private const int LongestProgramme = 40_000;
 
     /// <summary>The list of days that a stored course has instead of a start and an end.</summary>
-    public CourseFields? Course { get; } = activity is { CourseDays.IsEmpty: false } ? new(request, activity) : null;
+    public CourseFields? CourseDayFields { get; } = activity is { CourseDays.IsEmpty: false } ? new(request, activity) : null;
 
-    public bool IsCourse => Course is not null;
+    public bool IsCourse => CourseDayFields is not null;
 
     /// <summary>True if people know its times, so that changing them moves it.</summary>
-    public bool IsAnnounced => activity is { State: not ActivityState.Proposed, Starts: not null };
+    public bool AreTimesAnnounced => activity is { State: not ActivityState.Proposed, Starts: not null };
 
     public IEnumerable<Field> Fields =>
-        Course?.Fields
+        CourseDayFields?.Fields
         ??
         [
             Field.Group(
                 "",
-                Field.DateTime(request.At.Words.Begins, "fra", ShownStart),
-                Field.DateTime(request.At.Words.Ends, "til", ShownEnd)
+                Field.DateTime(request.Context.Words.Begins, "fra", ShownStart),
+                Field.DateTime(request.Context.Words.Ends, "til", ShownEnd)
             ),
         ];
 
-    public DateTime? Start => IsCourse ? Course!.Start : request.Time("fra")?.Local;
+    public DateTime? Start => IsCourse ? CourseDayFields!.FirstDayStart : request.ReadTime("fra")?.Local;
 
     public DateTime? End
     {
         get
         {
-            var typed = request.Time("til")?.Local;
-            var follows = request.Has(EndFollows) && typed == Local(ShownEnd) && !IsLost;
-            return follows ? FollowingEnd : typed;
+            var typed = request.ReadTime("til")?.Local;
+            var follows = request.HasField(EndFollows) && typed == ToLocalMinute(ShownEnd) && !IsScheduleLost;
+            return follows ? EndAtSameDuration : typed;
         }
     }
 
-    public bool HasOtherStart => !IsCourse && Start != Local(ShownStart);
+    public bool HasChangedStart => !IsCourse && Start != ToLocalMinute(ShownStart);
 
-    public bool HasOtherEnd => !IsCourse && End != Local(ShownEnd);
+    public bool HasChangedEnd => !IsCourse && End != ToLocalMinute(ShownEnd);
 
-    public bool IsChanged => HasOtherStart || HasOtherEnd || Course?.Moves.Any() == true || Course?.Added is not null;
+    public bool IsChanged => HasChangedStart || HasChangedEnd || CourseDayFields?.DayMoves.Any() == true || CourseDayFields?.AddedDay is not null;
 
-    public bool HasOtherProgramme => ProgrammeText != StoredProgramme;
+    public bool HasChangedProgramme => TypedProgrammeText != StoredProgrammeText;
 
     /// <summary>The time or, before there is one, the year in which it will probably be.</summary>
-    public ActivityTime Time
+    public ActivityTime TimeOrExpectedYear
     {
         get
         {
-            if (request.Text("fra").Length > 0 || request.Text("til").Length > 0)
+            if (request.ReadText("fra").Length > 0 || request.ReadText("til").Length > 0)
             {
-                return new(request.Time("fra"), End is null ? null : new(null, End), Period: null);
+                return new(request.ReadTime("fra"), End is null ? null : new(null, End), Period: null);
             }
 
-            var year = NorwegianDates.Local(request.At.Site.Now.AddDays(31)).Year;
+            var year = NorwegianDates.ToLocal(request.Context.Site.Now.AddDays(31)).Year;
             return new(Starts: null, Ends: null, activity?.Period ?? year.ToString(CultureInfo.InvariantCulture));
         }
     }
@@ -80,8 +80,8 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     {
         get
         {
-            List<DayMove> moves = [.. Course?.Moves ?? []];
-            if (HoursForm.Day(request.Line(Cancelled)) is { } dropped)
+            List<DayMove> moves = [.. CourseDayFields?.DayMoves ?? []];
+            if (HoursForm.ParseDate(request.ReadLine(Cancelled)) is { } dropped)
             {
                 moves.RemoveAll(it => it.Day == dropped);
                 moves.Add(new(dropped, Starts: null));
@@ -91,38 +91,38 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
         }
     }
 
-    private bool IsLost => activity is { Doubts.IsScheduleLost: true };
+    private bool IsScheduleLost => activity is { Doubts.IsScheduleLost: true };
 
-    private string ProgrammeText => request.Text("program", LongestProgramme).Trim();
+    private string TypedProgrammeText => request.ReadText("program", LongestProgramme).Trim();
 
-    private string StoredProgramme => activity is null ? "" : ProgrammeLines.Of(activity, request.At.Words).Trim();
+    private string StoredProgrammeText => activity is null ? "" : ProgrammeLines.Format(activity, request.Context.Words).Trim();
 
     /// <summary>Nothing after a restore has lost a change.</summary>
-    private DateTimeOffset? ShownStart => IsLost ? null : activity?.Starts;
+    private DateTimeOffset? ShownStart => IsScheduleLost ? null : activity?.Starts;
 
-    private DateTimeOffset? ShownEnd => IsLost ? null : activity?.Ends;
+    private DateTimeOffset? ShownEnd => IsScheduleLost ? null : activity?.Ends;
 
-    private DateTime? FollowingEnd
+    private DateTime? EndAtSameDuration
     {
         get
         {
-            var length = Local(ShownEnd) - Local(ShownStart) ?? TimeSpan.FromHours(2);
+            var length = ToLocalMinute(ShownEnd) - ToLocalMinute(ShownStart) ?? TimeSpan.FromHours(2);
             return DateTime.MaxValue - Start > length ? Start + length : null;
         }
     }
 
     /// <summary>Adds the new times. An end that only follows the start is left to the grain.</summary>
-    public ShapeChange AddTo(ShapeChange shape)
+    public ShapeChange AddTimesTo(ShapeChange shape)
     {
-        if (Course is not null)
+        if (CourseDayFields is not null)
         {
-            return shape with { Days = DayMoves, AddedDay = Course.Added };
+            return shape with { Days = DayMoves, AddedDay = CourseDayFields.AddedDay };
         }
 
-        var hasOwnEnd = End is not null && (IsLost || End != FollowingEnd);
+        var hasOwnEnd = End is not null && (IsScheduleLost || End != EndAtSameDuration);
         return shape with
         {
-            Starts = HasOtherStart ? request.Time("fra") : null,
+            Starts = HasChangedStart ? request.ReadTime("fra") : null,
             Ends = hasOwnEnd ? new(null, End) : null,
             Days = DayMoves,
         };
@@ -132,24 +132,24 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     public (ImmutableArray<ProgrammeSession>? Sessions, string? Wrong) ReadProgramme()
     {
         // Doors that open earlier do not move the sessions.
-        var isSameDay = Start?.Date == Local(ShownStart)?.Date;
-        var keepsHours = !IsAnnounced || (isSameDay && !HasOtherEnd);
-        if (!HasOtherProgramme && !(HasOtherStart && keepsHours))
+        var isSameDay = Start?.Date == ToLocalMinute(ShownStart)?.Date;
+        var keepsHours = !AreTimesAnnounced || (isSameDay && !HasChangedEnd);
+        if (!HasChangedProgramme && !(HasChangedStart && keepsHours))
         {
             return (null, null);
         }
 
-        if (!HasOtherProgramme && End is not null && End == FollowingEnd && Start - Local(ShownStart) is { } later)
+        if (!HasChangedProgramme && End is not null && End == EndAtSameDuration && Start - ToLocalMinute(ShownStart) is { } later)
         {
-            return (ProgrammeLines.Moved(activity!.Programme, later), null);
+            return (ProgrammeLines.ShiftSessions(activity!.Programme, later), null);
         }
 
-        var stored = NorwegianDates.Local(activity?.Starts ?? request.At.Site.Now);
-        var starts = HasOtherStart ? Start ?? stored : stored;
-        return ProgrammeLines.Read(ProgrammeText, activity, starts, End ?? Local(activity?.Ends) ?? starts);
+        var stored = NorwegianDates.ToLocal(activity?.Starts ?? request.Context.Site.Now);
+        var starts = HasChangedStart ? Start ?? stored : stored;
+        return ProgrammeLines.Parse(TypedProgrammeText, activity, starts, End ?? ToLocalMinute(activity?.Ends) ?? starts);
     }
 
     /// <summary>As an input has it, without seconds.</summary>
-    private static DateTime? Local(DateTimeOffset? at) =>
-        at is { } time ? NorwegianDates.Local(time.AddTicks(-(time.Ticks % TimeSpan.TicksPerMinute))) : null;
+    private static DateTime? ToLocalMinute(DateTimeOffset? at) =>
+        at is { } time ? NorwegianDates.ToLocal(time.AddTicks(-(time.Ticks % TimeSpan.TicksPerMinute))) : null;
 }

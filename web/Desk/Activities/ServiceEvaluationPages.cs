@@ -18,30 +18,30 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
     public ImmutableArray<DeskPage> Pages =>
         [
             new("serviceEvaluationPage", "GET", DeskLinks.Routes.ServiceEvaluation, Role.Editor, Show),
-            new("beginServiceEvaluation", "POST", DeskLinks.Routes.ServiceEvaluation, Role.Editor, Begin),
+            new("beginServiceEvaluation", "POST", DeskLinks.Routes.ServiceEvaluation, Role.Editor, ProposeInterview),
         ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        renderer.Desk<ServiceEvaluationPage>(request.At);
+        renderer.RenderDeskPage<ServiceEvaluationPage>(request.Context);
 
     /// <summary>Proposes the interview without a date. All interviews about a service are one series.</summary>
-    private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ProposeInterview(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            !OrganisationId.TryFrom(request.Text("tjeneste"), out var service)
-            || !request.At.Site.Names.ContainsKey(service)
+            !OrganisationId.TryFrom(request.ReadText("tjeneste"), out var service)
+            || !request.Context.Site.OrganisationNames.ContainsKey(service)
         )
         {
-            return await Show(request.With(request.At.Words.WhichServiceAsked), cancellation);
+            return await Show(request.WithError(request.Context.Words.WhichServiceAsked), cancellation);
         }
 
-        var id = request.Made<ActivityId>("act");
-        var words = request.At.Words;
+        var id = request.DeriveId<ActivityId>("act");
+        var words = request.Context.Words;
         var name = $"{Series}{service}";
         var series = name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
         ActivityProfile profile = new(
             ActivityKind.Dialogue,
-            $"{words.GroupInterview} {request.At.Site.NameOf(service)}",
+            $"{words.GroupInterview} {request.Context.Site.NameOf(service)}",
             words.Language,
             words.GroupInterviewSummary,
             series,
@@ -52,23 +52,23 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
             Topics: [],
             [new(service, PartnerRole.Commissioner)]
         );
-        var year = NorwegianDates.Local(request.At.Site.Now.AddDays(31)).Year.ToString(CultureInfo.InvariantCulture);
+        var year = NorwegianDates.ToLocal(request.Context.Site.Now.AddDays(31)).Year.ToString(CultureInfo.InvariantCulture);
         NewActivity interview = new(
             request.Organisation,
             profile,
             ActivityFormat.Physical,
-            new(Starts: null, Ends: null, year),
+            new ActivityTime(Starts: null, Ends: null, year),
             Programme: [],
             Organisers: [],
-            new(PoolPlan.Unlimited, Digital: null, SharesUntil: null),
+            new SeatPlan(PoolPlan.Unlimited, Digital: null, SharesUntil: null),
             SeatRules.Usual
         )
         {
             IsUnlisted = true,
         };
-        var proposed = await grains.Activity(id).Propose(request.Command(), interview, cancellation);
+        var proposed = await grains.Activity(id).Propose(request.CreateCommand(), interview, cancellation);
         return proposed.Succeeded
-            ? DeskResponse.To(request.At.Links.Activity(id), SharedMessages.Saved)
-            : await Show(request.With(proposed.Refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Activity(id), SharedMessages.Saved)
+            : await Show(request.WithError(proposed.Refusal), cancellation);
     }
 }

@@ -14,15 +14,15 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Agendas;
 
 /// <summary>The model of the list of what a centre has on.</summary>
-/// <param name="Offerings">What it has every week; null on later pages.</param>
-/// <param name="Coming">Upcoming and ongoing activities, soonest first.</param>
-/// <param name="Past">Past activities, latest first.</param>
-/// <param name="Older">The URL of the next page, if there is one.</param>
+/// <param name="WeeklyOfferings">What it has every week; null on later pages.</param>
+/// <param name="UpcomingActivities">Upcoming and ongoing activities, soonest first.</param>
+/// <param name="PastActivities">Past activities, latest first.</param>
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 public sealed record OwnAgenda(
-    OfferingDays? Offerings,
-    ImmutableArray<ActivityView> Coming,
-    ImmutableArray<ActivityView> Past,
-    string? Older
+    OfferingDays? WeeklyOfferings,
+    ImmutableArray<ActivityView> UpcomingActivities,
+    ImmutableArray<ActivityView> PastActivities,
+    string? NextPageUrl
 );
 
 /// <summary>One list of a centre's activities and offerings, at the addresses of both.</summary>
@@ -33,46 +33,46 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     public static DeskMenuEntry Menu { get; } =
         new(3, links => links.Activities, at => at.Words.WhatIsOn)
         {
-            Help = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
+            HelpTopics = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
         };
 
     public static DeskMenuEntry MenuOfMembers { get; } =
         Menu with
         {
-            Help = words => words.HelpWithActivities,
-            IsFor = at => at.IsMember,
+            HelpTopics = words => words.HelpWithActivities,
+            IsVisibleTo = at => at.IsMember,
         };
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("activitiesPage", "GET", DeskLinks.Routes.Activities, Role.Reader, List),
-            new("offeringsPage", "GET", DeskLinks.Routes.Offerings, Role.Reader, List),
+            new("activitiesPage", "GET", DeskLinks.Routes.Activities, Role.Reader, ShowAgenda),
+            new("offeringsPage", "GET", DeskLinks.Routes.Offerings, Role.Reader, ShowAgenda),
             new("mentionsPage", "GET", DeskLinks.Routes.Mentions, Role.Reader, ShowMentions),
             new("answerMention", "POST", DeskLinks.Routes.Mentions, Role.Editor, AnswerMention)
             {
                 ButtonName = "svar",
-                Buttons = MentionButtons.All,
+                AllowedButtonValues = MentionButtons.All,
             },
         ];
 
     private async Task<DeskResponse> ShowMentions(DeskRequest request, CancellationToken cancellation)
     {
         var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
-        return await renderer.Desk<MentionsPage>(request.At, mentions);
+        return await renderer.RenderDeskPage<MentionsPage>(request.Context, mentions);
     }
 
     private async Task<DeskResponse> AnswerMention(DeskRequest request, CancellationToken cancellation)
     {
-        var answer = request.Text("svar");
+        var answer = request.ReadText("svar");
         if (answer is not (MentionButtons.Accept or MentionButtons.Decline or MentionButtons.Acknowledge))
         {
-            return DeskResponse.To(request.Path);
+            return DeskResponse.Redirect(request.Path);
         }
 
-        var command = request.Command();
-        var key = request.Text("om");
+        var command = request.CreateCommand();
+        var key = request.ReadText("om");
         var refusal =
-            answer != MentionButtons.Decline && request.Number("sett") is { } seen
+            answer != MentionButtons.Decline && request.ReadNumber("sett") is { } seen
                 ? await grains.Mentions.Agree(command, request.Organisation, key, seen, cancellation)
                 : await grains.Mentions.Answer(
                     command,
@@ -83,25 +83,25 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
                 );
         return refusal switch
         {
-            null when answer == MentionButtons.Acknowledge => DeskResponse.To(request.At.Home),
-            null => DeskResponse.To(
+            null when answer == MentionButtons.Acknowledge => DeskResponse.Redirect(request.Context.HomePath),
+            null => DeskResponse.Redirect(
                 request.Path,
                 answer == MentionButtons.Accept ? SharedMessages.Accepted : SharedMessages.Declined
             ),
             { Kind: RefusalKind.Stale } => await ShowMentions(
-                request.With(request.At.Words.ChangedWhileReading),
+                request.WithError(request.Context.Words.ChangedWhileReading),
                 cancellation
             ),
-            _ => await ShowMentions(request.With(refusal), cancellation),
+            _ => await ShowMentions(request.WithError(refusal), cancellation),
         };
     }
 
-    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowAgenda(DeskRequest request, CancellationToken cancellation)
     {
         var by = request.By;
         var centre = request.Organisation;
-        var begun = request.At.Site.Now.AddHours(-12);
-        var before = PageQuery.Position<ActivityId>(request.Query["eldre"]) is var (dated, id)
+        var begun = request.Context.Site.Now.AddHours(-12);
+        var before = PageQuery.ParseCursor<ActivityId>(request.Query["eldre"]) is var (dated, id)
             ? new ActivityCursor(dated, id)
             : null;
         ActivityFilter toCome = new(centre, Network: null, Kind: null, State: null, begun, To: null)
@@ -110,7 +110,7 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
         };
         ImmutableArray<ActivityView> coming = before is not null
             ? []
-            : await AllPages.Read<ActivityView>(
+            : await AllPages.ReadAll<ActivityView>(
                 (last, limit) =>
                     grains.ActivityQueries.List(
                         by,
@@ -125,14 +125,14 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
             : await grains.OfferingQueries.DaysOf(
                 by,
                 centre,
-                request.At.Site.Now,
+                request.Context.Site.Now,
                 OfferingEditPages.DaysAhead,
                 OfferingEditPages.MostDates,
                 cancellation
             );
         var past = await grains.ActivityQueries.List(
             by,
-            new(centre, Network: null, Kind: null, State: null, From: null, begun),
+            new ActivityFilter(centre, Network: null, Kind: null, State: null, From: null, begun),
             before,
             PageSize + 1,
             cancellation
@@ -144,8 +144,8 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
 
         // A course that has begun is still on.
         var byIsOn = past.Take(PageSize).ToLookup(it => it.Ends > begun);
-        return await renderer.Desk<OwnAgendaPage>(
-            request.At,
+        return await renderer.RenderDeskPage<OwnAgendaPage>(
+            request.Context,
             new OwnAgenda(offerings, [.. byIsOn[true], .. coming], [.. byIsOn[false]], older)
         );
     }

@@ -69,7 +69,7 @@ internal static class MentionWords
             "Går sjølv om huset er stengt:",
             "Goes ahead although the centre is closed:"];
 
-        public string RoleIn(Mention mention) => mention switch
+        public string DescribeRole(Mention mention) => mention switch
         {
             { State: MentionState.Declined } => words["Dere har sagt nei", "De har sagt nei", "You have said no"],
             { IsHost: true } => words["I huset deres", "I huset dykkar", "At your centre"],

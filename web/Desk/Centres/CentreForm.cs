@@ -16,28 +16,28 @@ internal sealed class CentreForm : Form
     /// <summary>The hidden field of this form. Those of earlier releases have only the profile, or only the week.</summary>
     public const string IsWhole = "hele-siden";
 
-    public static CentreForm Of(DeskRequest request, Form profile, Form week, bool isAboutHours)
+    public static CentreForm Combine(DeskRequest request, Form profile, Form week, bool isAboutHours)
     {
-        var words = request.At.Words;
+        var words = request.Context.Words;
         var ofWeek = week.Fields.ExceptBy(profile.Fields.Select(it => it.Name), it => it.Name).ToArray();
-        var hasNewWeek = !request.Text(FormMerge.Base).EndsWith(FormMerge.BaseOf(ofWeek), StringComparison.Ordinal);
+        var hasNewWeek = !request.ReadText(FormMerge.Base).EndsWith(FormMerge.BaseDigestsOf(ofWeek), StringComparison.Ordinal);
         CentreForm form = new()
         {
-            Version = isAboutHours ? week.Version : profile.Version,
-            Stream = hasNewWeek ? week.Stream : profile.Stream,
-            History = profile.History,
+            StoredVersion = isAboutHours ? week.StoredVersion : profile.StoredVersion,
+            EventStreamKey = hasNewWeek ? week.EventStreamKey : profile.EventStreamKey,
+            VersionHistoryKey = profile.VersionHistoryKey,
             IsPublic = true,
         };
         form.Fields.AddRange(
-            profile.Fields.Select(it => isAboutHours ? it with { Fold = it.Fold ?? words.AboutCentre } : it)
+            profile.Fields.Select(it => isAboutHours ? it with { FoldTitle = it.FoldTitle ?? words.AboutCentre } : it)
         );
-        form.Fields.AddRange(ofWeek.Select(it => it with { Fold = it.Fold ?? words.ChangeOpeningHours }));
+        form.Fields.AddRange(ofWeek.Select(it => it with { FoldTitle = it.FoldTitle ?? words.ChangeOpeningHours }));
         return form;
     }
 
-    public static DeskHandler Saves(FormEditor editor, PageRenderer renderer) =>
-        editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, (edit, model, cancellation) =>
-            Write(renderer, edit, model, cancellation)
+    public static DeskHandler SaveHandler(FormEditor editor, PageRenderer renderer) =>
+        editor.SaveHandler<ProfilePage, CentreModel>(ProfilePages.LoadCentreModel, (edit, model, cancellation) =>
+            SaveProfileAndHours(renderer, edit, model, cancellation)
         );
 
     /// <summary>
@@ -45,37 +45,37 @@ internal sealed class CentreForm : Form
     /// step is interrupted, sending the form again changes nothing twice. A new number moves the version of the hours,
     /// so <see cref="FormEditor"/> then makes a second attempt.
     /// </summary>
-    private static async Task<Outcome<DeskResponse>> Write(
+    private static async Task<Outcome<DeskResponse>> SaveProfileAndHours(
         PageRenderer renderer,
-        Edit edit,
+        SubmittedEdit edit,
         CentreModel model,
         CancellationToken cancellation
     )
     {
-        var request = edit.Request;
-        var today = request.At.Site.Today;
-        var hasProfile = model.Form != model.Week;
-        var hasWeek = model.Form != model.Profile;
-        var stored = model.Hours.Hours;
-        var week = hasWeek ? model.Hours.Week(request, today) : stored.Week;
+        var request = edit.MergedRequest;
+        var today = request.Context.Site.Today;
+        var hasProfile = model.Form != model.WeekForm;
+        var hasWeek = model.Form != model.ProfileForm;
+        var stored = model.OpeningHoursModel.Hours;
+        var week = hasWeek ? model.OpeningHoursModel.ReadWeek(request, today) : stored.Week;
         if (week is null)
         {
-            return DeskWords.Unreadable(request.At.Words.NoSuchTime);
+            return DeskWords.InvalidInputRefusal(request.Context.Words.NoSuchTime);
         }
 
         PlannedChange planned = new(
             model.Centre.Id,
             Times: week,
-            Profile: hasProfile ? model.Profile.Bind(request) : null
+            Profile: hasProfile ? model.ProfileForm.ApplySubmittedChanges(request) : null
         );
-        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
 
-        if (request.Has(ChangeQuestion.Answer))
+        if (request.HasField(ChangeQuestion.Answer))
         {
-            await request.At.Grains.HouseWatch.MarkCorrection(
+            await request.Context.Grains.HouseWatch.MarkCorrection(
                 request.By,
                 planned,
                 ChangeQuestion.IsCorrection(request),
@@ -83,40 +83,40 @@ internal sealed class CentreForm : Form
             );
         }
 
-        var hours = (hasWeek ? model.Week.Bind(request) : stored) with { Week = week };
+        var hours = (hasWeek ? model.WeekForm.ApplySubmittedChanges(request) : stored) with { Week = week };
         var isChanged = stored != hours with { Telephone = stored.Telephone, Address = stored.Address };
         hours = hours with { Checked = today };
 
         // Staff who save at the address of the hours have seen them, so they count as checked even without a change.
-        var savesHours = isChanged || model.IsAboutHours;
-        var grain = request.At.Grains.Hours(model.Centre.Id);
+        var savesHours = isChanged || model.ShowsHoursFirst;
+        var grain = request.Context.Grains.Hours(model.Centre.Id);
         Refusal? refusal = null;
         if (hasProfile)
         {
             hours = hours with { Telephone = null, Address = null };
             refusal = savesHours ? await grain.Validate(request.By, hours, cancellation) : null;
-            refusal ??= await WriteProfile(edit, model, cancellation);
+            refusal ??= await SaveProfile(edit, model, cancellation);
         }
 
         if (refusal is null && savesHours)
         {
-            var command = request.Command(":hours", Expected(edit, model.Week));
+            var command = request.CreateCommand(":hours", ExpectedVersion(edit, model.WeekForm));
             refusal = (await grain.Put(command, hours, cancellation)).Refusal;
         }
 
-        return refusal is null ? DeskResponse.To(request.Path, SharedMessages.Saved) : refusal;
+        return refusal is null ? DeskResponse.Redirect(request.Path, SharedMessages.Saved) : refusal;
     }
 
-    private static async Task<Refusal?> WriteProfile(Edit edit, CentreModel model, CancellationToken cancellation)
+    private static async Task<Refusal?> SaveProfile(SubmittedEdit edit, CentreModel model, CancellationToken cancellation)
     {
-        var request = edit.Request;
-        if (model.Profile["epost"].IsChangedIn(request) && request.HasImpossibleEmail("epost"))
+        var request = edit.MergedRequest;
+        if (model.ProfileForm["epost"].IsChangedIn(request) && request.HasInvalidEmail("epost"))
         {
-            return DeskWords.Unreadable(request.At.Words.WriteWholeAddress);
+            return DeskWords.InvalidInputRefusal(request.Context.Words.WriteWholeAddress);
         }
 
-        var profile = model.Profile.Bind(request) with { Picture = edit.Picture ?? new PictureId("") };
-        var addresses = request.At.Grains.SignInAddresses;
+        var profile = model.ProfileForm.ApplySubmittedChanges(request) with { Picture = edit.Picture ?? new PictureId("") };
+        var addresses = request.Context.Grains.SignInAddresses;
         if (
             await addresses.CheckContact(request.By, model.Centre.Id, profile.Contact?.Email, cancellation) is
             { } refusal
@@ -125,12 +125,12 @@ internal sealed class CentreForm : Form
             return refusal;
         }
 
-        var command = request.Command(expected: Expected(edit, model.Profile));
-        var centre = request.At.Grains.Centre(model.Centre.Id);
-        return (await centre.Edit(command, profile, edit.PictureAlt, request.ErasesEarlier, cancellation)).Refusal;
+        var command = request.CreateCommand(expected: ExpectedVersion(edit, model.ProfileForm));
+        var centre = request.Context.Grains.Centre(model.Centre.Id);
+        return (await centre.Edit(command, profile, edit.PictureAltText, request.ErasesEarlierVersions, cancellation)).Refusal;
     }
 
     /// <summary>A conflict in either part refuses both.</summary>
-    private static long Expected(Edit edit, Form part) =>
-        edit.Request.At.Conflicts.IsEmpty ? part.Version : edit.Expected;
+    private static long ExpectedVersion(SubmittedEdit edit, Form part) =>
+        edit.MergedRequest.Context.MergeConflicts.IsEmpty ? part.StoredVersion : edit.ExpectedVersion;
 }

@@ -15,20 +15,20 @@ namespace NetworkBackend.Web.Desk.Centres;
 
 /// <summary>The model of the page about a centre and its opening hours.</summary>
 /// <param name="Centre">The stored centre.</param>
-/// <param name="Profile">The form of its profile.</param>
-/// <param name="Hours">Its opening hours.</param>
-/// <param name="Week">Their form.</param>
-/// <param name="IsAboutHours">True at the address of the hours, where they come first.</param>
+/// <param name="ProfileForm">The form of its profile.</param>
+/// <param name="OpeningHoursModel">Its opening hours.</param>
+/// <param name="WeekForm">Their form.</param>
+/// <param name="ShowsHoursFirst">True at the address of the hours, where they come first.</param>
 public sealed record CentreModel(
     CentreView Centre,
-    Form<CentreProfile> Profile,
-    HoursForm Hours,
-    Form<CentreHours> Week,
-    bool IsAboutHours
+    Form<CentreProfile> ProfileForm,
+    HoursForm OpeningHoursModel,
+    Form<CentreHours> WeekForm,
+    bool ShowsHoursFirst
 ) : IFormModel
 {
     /// <summary>The form on the page, with the fields of both.</summary>
-    public required Form Whole { get; init; }
+    public required Form CombinedForm { get; init; }
 
     /// <summary>The form that was sent.</summary>
     public required Form Form { get; init; }
@@ -40,19 +40,19 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
     public static DeskMenuEntry Menu { get; } =
         new(6, links => links.CentreProfile, at => at.Words.Centre)
         {
-            Help = it => [.. it.HelpWithProfile, .. it.HelpWithHours],
+            HelpTopics = it => [.. it.HelpWithProfile, .. it.HelpWithHours],
         };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("profilePage", "GET", DeskLinks.Routes.CentreProfile, Role.Reader, renderer.Shows<ProfilePage, CentreModel>(Load)),
-        new("saveProfile", "POST", DeskLinks.Routes.CentreProfile, Role.Editor, CentreForm.Saves(editor, renderer)),
+        new("profilePage", "GET", DeskLinks.Routes.CentreProfile, Role.Reader, renderer.ShowHandler<ProfilePage, CentreModel>(LoadCentreModel)),
+        new("saveProfile", "POST", DeskLinks.Routes.CentreProfile, Role.Editor, CentreForm.SaveHandler(editor, renderer)),
     ];
 
-    public static async Task<CentreModel?> Load(DeskRequest request, CancellationToken cancellation)
+    public static async Task<CentreModel?> LoadCentreModel(DeskRequest request, CancellationToken cancellation)
     {
-        var at = request.At;
+        var at = request.Context;
         if (
             (await at.Grains.Centre(request.Organisation).Get(cancellation)).Value
             is not { Profile: var profile } centre
@@ -62,28 +62,28 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         }
 
         HoursForm hours = (await at.Grains.Hours(centre.Id).Get(cancellation)).Value is { } view
-            ? new(view.Hours, view.Version, view.Question, view.NeedsCheck) { InProfile = view.InProfile }
+            ? new(view.Hours, view.Version, view.Question, view.NeedsCheck) { DifferingProfileContact = view.InProfile }
             : new(
                 new CentreHours(WeeklyTimes.None, Visits.WalkIn, profile.Contact?.Address, profile.Contact?.Telephone),
                 0,
-                Question: null,
-                NeedsCheck: false
+                PendingSeasonQuestion: null,
+                NeedsConfirmation: false
             );
-        var form = FormOf(at, centre, hours.Hours)
-            .AddEach(await PictureUploads.Fields(at, profile.Picture, cancellation));
-        var week = hours.FormOf(at);
+        var form = BuildForm(at, centre, hours.Hours)
+            .AddFields(await PictureUploads.LoadFields(at, profile.Picture, cancellation));
+        var week = hours.BuildForm(at);
         var isAboutHours = request.Path.StartsWith(at.Links.Hours, StringComparison.OrdinalIgnoreCase);
-        var whole = CentreForm.Of(request, form, week, isAboutHours);
+        var whole = CentreForm.Combine(request, form, week, isAboutHours);
         Form half = isAboutHours ? week : form;
         return new(centre, form, hours, week, isAboutHours)
         {
-            Whole = whole,
-            Form = request.Has(CentreForm.IsWhole) ? whole : half,
+            CombinedForm = whole,
+            Form = request.HasField(CentreForm.IsWhole) ? whole : half,
         };
     }
 
     /// <summary>The fields of a profile. With <paramref name="hours"/>, it has the telephone number and the address that the site shows.</summary>
-    public static Form<CentreProfile> FormOf(DeskContext at, CentreView centre, CentreHours? hours)
+    public static Form<CentreProfile> BuildForm(DeskContext at, CentreView centre, CentreHours? hours)
     {
         var words = at.Words;
         var site = at.Site.Words;
@@ -96,29 +96,29 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
         var regional = Field.Checkbox(words.RegionalCentre, "regionalt", profile.Kind == CentreKind.Regional);
         Form<CentreProfile> form = new(profile)
         {
-            Version = centre.Version,
-            Stream = ("centre", centre.Id.Value),
-            History = new(ProfileVersions.Name, centre.Id.Value),
+            StoredVersion = centre.Version,
+            EventStreamKey = ("centre", centre.Id.Value),
+            VersionHistoryKey = new(ProfileVersions.Name, centre.Id.Value),
             IsPublic = true,
         };
-        return form.Text(CentreProfileFields.ContactTelephone, site.Telephone, "telefon")
-            .Text(CentreProfileFields.ContactAddress, words.AddressWithTown, "adresse")
-            .Text(CentreProfileFields.Summary, words.WhatYouDo, "om")
-            .Folded(words.MoreAboutCentre)
-            .Text(CentreProfileFields.Name, words.TheirName, "navn")
+        return form.AddText(CentreProfileFields.ContactTelephone, site.Telephone, "telefon")
+            .AddText(CentreProfileFields.ContactAddress, words.AddressWithTown, "adresse")
+            .AddText(CentreProfileFields.Summary, words.WhatYouDo, "om")
+            .BeginFold(words.MoreAboutCentre)
+            .AddText(CentreProfileFields.Name, words.TheirName, "navn")
             .Add(at.By.IsOperator ? regional : null, (centreProfile, typed) =>
                 centreProfile with
                 {
-                    Kind = typed.Has(regional.Name) ? CentreKind.Regional : CentreKind.Local,
+                    Kind = typed.HasField(regional.Name) ? CentreKind.Regional : CentreKind.Local,
                 }
             )
-            .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
-            .Text(CentreProfileFields.ContactEmail, site.Email, "epost")
-            .Text(CentreProfileFields.Site, site.OwnSite, "nettsted")
-            .Text(CentreProfileFields.Place, words.Place, "sted")
-            .Text(CentreProfileFields.Region, words.Region, "region")
-            .Text(CentreProfileFields.Departments, $"{site.Departments} ({words.OnePerLine})", "avdelinger")
-            .Text(CentreProfileFields.Values, $"{site.StandsFor} ({words.OnePerLine})", "verdier")
+            .AddLogoField(words, profile.Logo, (it, logo) => it with { Logo = logo })
+            .AddText(CentreProfileFields.ContactEmail, site.Email, "epost")
+            .AddText(CentreProfileFields.Site, site.OwnSite, "nettsted")
+            .AddText(CentreProfileFields.Place, words.Place, "sted")
+            .AddText(CentreProfileFields.Region, words.Region, "region")
+            .AddText(CentreProfileFields.Departments, $"{site.Departments} ({words.OnePerLine})", "avdelinger")
+            .AddText(CentreProfileFields.Values, $"{site.StandsFor} ({words.OnePerLine})", "verdier")
             .Add(
                 Field.Radios(
                     words.WeWriteIn,
@@ -126,9 +126,9 @@ internal sealed class ProfilePages(PageRenderer renderer, FormEditor editor) : I
                     [("nb", words.NameOfLanguage("nb")), ("nn", words.NameOfLanguage("nn"))],
                     profile.Language ?? "nb"
                 ),
-                (it, typed) => it with { Language = typed.Text("sprakform") == "nn" ? "nn" : "nb" }
+                (it, typed) => it with { Language = typed.ReadText("sprakform") == "nn" ? "nn" : "nb" }
             )
-            .Text(CentreProfileFields.ContactOpeningHours, words.HoursAsText, "apent", it =>
+            .AddText(CentreProfileFields.ContactOpeningHours, words.HoursAsText, "apent", it =>
                 hasHoursAsText ? it : null
             );
     }

@@ -10,6 +10,6 @@ internal static class ProfilePaths
 
     extension(DeskLinks links)
     {
-        public string CentreProfile => $"{links.Home}/{Segment}";
+        public string CentreProfile => $"{links.HomePath}/{Segment}";
     }
 }

@@ -10,40 +10,40 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Centres;
 
 /// <summary>The versions of what a centre says about itself. Its picture, language, kind and board stay as they are.</summary>
-internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
+internal sealed class ProfileVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "senteret";
 
-    public string Kind => Name;
+    public string PathSegment => Name;
 
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         var grain = grains.Centre(request.Organisation);
         if (
-            request.Values["id"] != request.Organisation.Value
+            request.RouteValues["id"] != request.Organisation.Value
             || (await grain.Get(cancellation)).Value is not { } centre
-            || (await Versions(long.MaxValue, 1)).First() is not { } last
+            || (await Versions(long.MaxValue, 1)).FirstOrNull() is not { } last
         )
         {
             return null;
         }
 
-        var form = ProfilePages.FormOf(request.At, centre, hours: null);
-        return new(centre.Profile.Name, request.At.Links.CentreProfile, last.Number)
+        var form = ProfilePages.BuildForm(request.Context, centre, hours: null);
+        return new(centre.Profile.Name, request.Context.Links.CentreProfile, last.Number)
         {
-            Expected = centre.Version,
+            ExpectedVersion = centre.Version,
             IsPublic = true,
-            Before = async (before, limit) =>
+            ListVersionsBefore = async (before, limit) =>
                 (await Versions(before, limit))
                     .OrEmpty()
                     .Select(it => new VersionInList(it.Number, it.By, it.Profile is null)),
-            Read = async number =>
-                (await Versions(number + 1, 1)).First()?.Profile is not { } earlier
+            ReadVersion = async number =>
+                (await Versions(number + 1, 1)).FirstOrNull()?.Profile is not { } earlier
                     ? null
-                    : new(form.TextsOf(earlier), async (command, expected) =>
+                    : new(form.TextFieldsOfVersion(earlier), async (command, expected) =>
                     {
                         var conditional = command with { Expected = expected };
-                        return await Restore(conditional, centre.Id, form.Restore(earlier), cancellation);
+                        return await RestoreProfile(conditional, centre.Id, form.RestoreTexts(earlier), cancellation);
                     }),
         };
 
@@ -51,7 +51,7 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
             grains.VersionQueries.OfCentre(request.By, request.Organisation, before, limit, cancellation);
     }
 
-    private async Task<Refusal?> Restore(
+    private async Task<Refusal?> RestoreProfile(
         Command command,
         OrganisationId centre,
         CentreProfile profile,

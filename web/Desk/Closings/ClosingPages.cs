@@ -14,14 +14,14 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Closings;
 
 /// <summary>The model of the page about days on which a centre is closed or has other hours.</summary>
-/// <param name="From">The first day.</param>
-/// <param name="Until">The last day.</param>
-/// <param name="Dates">The dates of offerings that this changes, or that go on all the same.</param>
+/// <param name="FirstDay">The first day.</param>
+/// <param name="LastDay">The last day.</param>
+/// <param name="AffectedOfferingDates">The dates of offerings that this changes, or that go on all the same.</param>
 /// <param name="Activities">The centre's activities during these days.</param>
 public sealed record ShownClosing(
-    DateOnly From,
-    DateOnly Until,
-    ImmutableArray<Occurrence> Dates,
+    DateOnly FirstDay,
+    DateOnly LastDay,
+    ImmutableArray<Occurrence> AffectedOfferingDates,
     ImmutableArray<Occurrence> Activities
 )
 {
@@ -29,17 +29,17 @@ public sealed record ShownClosing(
     private const int MostDays = 366;
 
     /// <summary>True if nothing is planned that the days could affect.</summary>
-    public bool IsEmpty => Dates.IsEmpty && Activities.IsEmpty && Borrowers.IsEmpty;
+    public bool HasNothingPlanned => AffectedOfferingDates.IsEmpty && Activities.IsEmpty && HostedForOthers.IsEmpty;
 
-    /// <summary>What others have in the centre's house, each with only its days in this period.</summary>
-    public ImmutableArray<Mention> Borrowers { get; init; } = [];
+    /// <summary>What others hold on the centre's premises, each with only its days in this period.</summary>
+    public ImmutableArray<Mention> HostedForOthers { get; init; } = [];
 
     /// <summary>The path of its page.</summary>
-    public static string AddressOf(DeskContext at, DateOnly from, DateOnly until) =>
-        at.Links.Hours.Closing(OfferingForm.Machine(from), OfferingForm.Machine(until));
+    public static string PagePathFor(DeskContext at, DateOnly from, DateOnly until) =>
+        at.Links.Hours.ClosedPeriod(OfferingForm.FormatDateInput(from), OfferingForm.FormatDateInput(until));
 
     /// <summary>Reads what is affected and not over.</summary>
-    internal static async Task<ShownClosing> Read(
+    internal static async Task<ShownClosing> LoadAffectedItems(
         IGrainFactory grains,
         DeskRequest request,
         DateOnly from,
@@ -47,35 +47,35 @@ public sealed record ShownClosing(
         CancellationToken cancellation
     )
     {
-        var first = from < request.At.Site.Today ? request.At.Site.Today : from;
+        var first = from < request.Context.Site.Today ? request.Context.Site.Today : from;
         var isOutOfRange =
             until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays;
         var agenda = isOutOfRange
             ? []
             : await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation);
-        var planned = agenda.RemoveAll(it => it.Ends <= request.At.Site.Now);
+        var planned = agenda.RemoveAll(it => it.Ends <= request.Context.Site.Now);
         var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
         var borrowers = mentions.Select(it => it with { Days = [.. it.Days.Where(IsWithin)] });
         return new(
             from,
             until,
-            [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || GoesOn(it)))],
+            [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || TakesPlaceDespiteClosing(it)))],
             [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })]
         )
         {
-            Borrowers = [.. borrowers.Where(it => !it.Days.IsEmpty)],
+            HostedForOthers = [.. borrowers.Where(it => !it.Days.IsEmpty)],
         };
 
         bool IsWithin(HostedDay day) =>
             !day.IsCancelled && DayOf(day.Starts) <= until && DayOf(day.Ends.AddTicks(-1)) >= first;
 
-        static DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(NorwegianDates.Local(time));
+        static DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(NorwegianDates.ToLocal(time));
     }
 
     internal static bool IsAffected(Occurrence date) =>
         date.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
 
-    private static bool GoesOn(Occurrence date) =>
+    private static bool TakesPlaceDespiteClosing(Occurrence date) =>
         date.Offering!.Facts.Times.Exceptions.Any(it => it.Covers(date.Day) && it.DespiteClosing);
 }
 
@@ -85,36 +85,36 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("closingPage", "GET", DeskLinks.Routes.Hours.Closing("{from}", "{until}"), Role.Reader, renderer.Shows<ClosingPage, ShownClosing>(Read)),
-        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.Closing("{from}", "{until}"), Role.Editor, With(Read, GoOn))
-            { ButtonName = "svar", Buttons = ClosingButtons.All },
+        new("closingPage", "GET", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Reader, renderer.ShowHandler<ClosingPage, ShownClosing>(LoadClosing)),
+        new("goOnInClosedCentre", "POST", DeskLinks.Routes.Hours.ClosedPeriod("{from}", "{until}"), Role.Editor, Resolving(LoadClosing, SetDespiteClosing))
+            { ButtonName = "svar", AllowedButtonValues = ClosingButtons.All },
     ];
 
-    /// <summary>Says for all dates of one offering on the page that they go on, or takes that back.</summary>
-    private async Task<DeskResponse> GoOn(DeskRequest request, ShownClosing closing, CancellationToken cancellation)
+    /// <summary>Records that all dates of one offering on the page take place although the centre is closed, or takes that back.</summary>
+    private async Task<DeskResponse> SetDespiteClosing(DeskRequest request, ShownClosing closing, CancellationToken cancellation)
     {
-        var here = ShownClosing.AddressOf(request.At, closing.From, closing.Until);
-        var answer = request.Text("svar");
+        var here = ShownClosing.PagePathFor(request.Context, closing.FirstDay, closing.LastDay);
+        var answer = request.ReadText("svar");
         if (
             answer is not (ClosingButtons.GoAhead or ClosingButtons.Undo)
-            || !OfferingId.TryFrom(request.Text("tilbud"), out var id)
+            || !OfferingId.TryFrom(request.ReadText("tilbud"), out var id)
         )
         {
-            return DeskResponse.To(here);
+            return DeskResponse.Redirect(here);
         }
 
         var days = closing
-            .Dates.Where(date => date.Offering!.Id == id)
+            .AffectedOfferingDates.Where(date => date.Offering!.Id == id)
             .Select(date => date.Day)
             .Distinct()
             .ToImmutableArray();
-        if (days.IsEmpty || request.Has(PersonalDataQuestion.Correct))
+        if (days.IsEmpty || request.HasField(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To(here);
+            return DeskResponse.Redirect(here);
         }
 
-        var house = closing.Dates.First(it => it.Offering!.Id == id).Offering!.Facts.Place.Location?.Centre;
-        if (answer == ClosingButtons.GoAhead && await HostQuestion.Ask(renderer, request, house, here) is { } aboutHost)
+        var house = closing.AffectedOfferingDates.First(it => it.Offering!.Id == id).Offering!.Facts.Place.Location?.Centre;
+        if (answer == ClosingButtons.GoAhead && await HostQuestion.AskIfNeeded(renderer, request, house, here) is { } aboutHost)
         {
             return aboutHost;
         }
@@ -125,24 +125,24 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
             ClosedDays: days,
             GoesOn: answer == ClosingButtons.GoAhead
         );
-        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
 
-        var done = await grains.Offering(id).GoOn(request.Command(), days, planned.GoesOn, cancellation);
+        var done = await grains.Offering(id).GoOn(request.CreateCommand(), days, planned.GoesOn, cancellation);
         return done.Succeeded
-            ? DeskResponse.To(
+            ? DeskResponse.Redirect(
                 here,
                 answer == ClosingButtons.GoAhead ? OfferingMessages.GoesAhead : SharedMessages.Saved
             )
-            : await renderer.Desk<ClosingPage>(request.At.With(done.Refusal), closing);
+            : await renderer.RenderDeskPage<ClosingPage>(request.Context.WithError(done.Refusal), closing);
     }
 
-    private async Task<ShownClosing?> Read(DeskRequest request, CancellationToken cancellation) =>
-        HoursForm.Day(request.Values["from"]) is { } from
-        && HoursForm.Day(request.Values["until"]) is { } until
+    private async Task<ShownClosing?> LoadClosing(DeskRequest request, CancellationToken cancellation) =>
+        HoursForm.ParseDate(request.RouteValues["from"]) is { } from
+        && HoursForm.ParseDate(request.RouteValues["until"]) is { } until
         && from <= until
-            ? await ShownClosing.Read(grains, request, from, until, cancellation)
+            ? await ShownClosing.LoadAffectedItems(grains, request, from, until, cancellation)
             : null;
 }

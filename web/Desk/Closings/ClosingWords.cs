@@ -16,7 +16,7 @@ internal static class ClosingWords
             "Denne gangen har påmelding. Endre eller avlys den der.",
             "Denne gongen har påmelding. Endre eller avlys han der.",
             "This date has a sign-up. Change or cancel it there."];
-        public string TimesAffected(int number) => words[$"{number} ganger", $"{number} gonger", $"{number} times"];
+        public string AffectedCountText(int number) => words[$"{number} ganger", $"{number} gonger", $"{number} times"];
         public string NothingAffected => words[
             "Ingenting er planlagt som dette endrer.",
             "Ingenting er planlagt som dette endrar.",

@@ -4,27 +4,27 @@ using NetworkBackend.Web.Layout;
 
 namespace NetworkBackend.Web.Desk.Closings;
 
-/// <summary>Asks a borrower whether the host has agreed, before something goes on in its closed house.</summary>
-/// <param name="Host">The centre whose house it is.</param>
-/// <param name="Path">Where the form was sent.</param>
-/// <param name="Back">The page that the question came from.</param>
-public sealed record HostQuestion(OrganisationId Host, string Path, string Back)
+/// <summary>Asks a guest organiser whether the host has agreed, before something takes place on the host's closed premises.</summary>
+/// <param name="HostCentre">The centre whose house it is.</param>
+/// <param name="FormPath">Where the form was sent.</param>
+/// <param name="ReturnPath">The page that the question came from.</param>
+public sealed record HostQuestion(OrganisationId HostCentre, string FormPath, string ReturnPath)
 {
     internal const string Answer = "vert-enig";
 
-    /// <summary>The page with the question; null in the caller's own house, and once it is answered.</summary>
-    internal static async Task<DeskResponse?> Ask(
+    /// <summary>The page with the question; null on the caller's own premises, and once it is answered.</summary>
+    internal static async Task<DeskResponse?> AskIfNeeded(
         PageRenderer renderer,
         DeskRequest request,
         OrganisationId? house,
         string back
     )
     {
-        if (house is not { } host || host == request.Organisation || request.Has(Answer))
+        if (house is not { } host || host == request.Organisation || request.HasField(Answer))
         {
             return null;
         }
 
-        return await renderer.Desk<HostQuestionPage>(request.At, new HostQuestion(host, request.Path, back));
+        return await renderer.RenderDeskPage<HostQuestionPage>(request.Context, new HostQuestion(host, request.Path, back));
     }
 }

@@ -32,17 +32,17 @@ internal static class ColleagueHelp
                     "Is it the last leader? Then the person who runs the site makes a new link."]),
             new(words["Velge hva kolleger kan gjøre", "Velje kva kollegaer kan gjere", "Choose what colleagues can do"],
                 words[
-                    $"**{words.MayDo(Role.Reader)}**: ser også utkast.",
-                    $"**{words.MayDo(Role.Reader)}**: ser òg utkast.",
-                    $"**{words.MayDo(Role.Reader)}**: also sees drafts."],
+                    $"**{words.RoleLabel(Role.Reader)}**: ser også utkast.",
+                    $"**{words.RoleLabel(Role.Reader)}**: ser òg utkast.",
+                    $"**{words.RoleLabel(Role.Reader)}**: also sees drafts."],
                 words[
-                    $"**{words.MayDo(Role.Editor)}**: publiserer også, og svarer andre sentre.",
-                    $"**{words.MayDo(Role.Editor)}**: publiserer òg, og svarer andre senter.",
-                    $"**{words.MayDo(Role.Editor)}**: also publishes, and replies to other centres."],
+                    $"**{words.RoleLabel(Role.Editor)}**: publiserer også, og svarer andre sentre.",
+                    $"**{words.RoleLabel(Role.Editor)}**: publiserer òg, og svarer andre senter.",
+                    $"**{words.RoleLabel(Role.Editor)}**: also publishes, and replies to other centres."],
                 words[
-                    $"**{words.MayDo(Role.Leader)}**, og signere høringssvar.",
-                    $"**{words.MayDo(Role.Leader)}**, og signere høyringssvar.",
-                    $"**{words.MayDo(Role.Leader)}**, and sign joint responses."]),
+                    $"**{words.RoleLabel(Role.Leader)}**, og signere høringssvar.",
+                    $"**{words.RoleLabel(Role.Leader)}**, og signere høyringssvar.",
+                    $"**{words.RoleLabel(Role.Leader)}**, and sign joint responses."]),
         ];
     }
 }

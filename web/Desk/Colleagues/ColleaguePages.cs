@@ -13,18 +13,18 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Colleagues;
 
 /// <summary>A sign-in link to hand over.</summary>
-/// <param name="Name">The person's name.</param>
-/// <param name="Address">The complete URL.</param>
-public sealed record SignInLinkModel(string Name, string Address);
+/// <param name="RecipientName">The person's name.</param>
+/// <param name="SignInUrl">The complete URL.</param>
+public sealed record SignInLinkModel(string RecipientName, string SignInUrl);
 
 /// <summary>An organisation's staff.</summary>
 /// <param name="Staff">The staff, by name.</param>
-/// <param name="Addresses">Their sign-in addresses.</param>
-public sealed record ColleaguesModel(ImmutableArray<StaffView> Staff, ImmutableArray<SignInAddressView> Addresses);
+/// <param name="SignInAddresses">Their sign-in addresses.</param>
+public sealed record ColleaguesModel(ImmutableArray<StaffView> Staff, ImmutableArray<SignInAddressView> SignInAddresses);
 
 /// <summary>The model of the page that asks before a colleague is removed.</summary>
-/// <param name="All">All staff, whose sign-in addresses a leader may have set.</param>
-public sealed record RemoveColleagueModel(StaffView Colleague, ColleaguesModel All);
+/// <param name="AllStaff">All staff, whose sign-in addresses a leader may have set.</param>
+public sealed record RemoveColleagueModel(StaffView Colleague, ColleaguesModel AllStaff);
 
 /// <summary>Manages an organisation's staff.</summary>
 internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -34,41 +34,41 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     public static DeskMenuEntry Menu { get; } =
         new(5, links => links.Colleagues, at => at.Words.Colleagues)
         {
-            Help = words => words.HelpWithColleagues,
-            IsMore = true,
-            IsFor = _ => true,
+            HelpTopics = words => words.HelpWithColleagues,
+            IsInMoreMenu = true,
+            IsVisibleTo = _ => true,
         };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("colleaguesPage", "GET", DeskLinks.Routes.Colleagues, Role.Reader, List),
+        new("colleaguesPage", "GET", DeskLinks.Routes.Colleagues, Role.Reader, ShowColleagues),
         new("addColleague", "POST", DeskLinks.Routes.Colleagues, Role.Leader, Add) { NeedsRecentSignIn = true, HasPersonalData = true },
-        new("changeColleague", "POST", ColleagueLinks.Route, Role.Leader, With<PersonId>(Change))
+        new("changeColleague", "POST", ColleagueLinks.Route, Role.Leader, Resolving<PersonId>(ChangeColleague))
         {
             NeedsRecentSignIn = true,
             ButtonName = "rolle",
-            Buttons = [ColleagueButtons.NewLink, ColleagueButtons.Remove, ColleagueButtons.RevokeAddress, .. Enum.GetNames<Role>()],
+            AllowedButtonValues = [ColleagueButtons.NewLink, ColleagueButtons.Remove, ColleagueButtons.RevokeAddress, .. Enum.GetNames<Role>()],
         },
-        new("removeColleaguePage", "GET", ColleagueLinks.Route.Remove, Role.Leader, ShowRemoving) { NeedsRecentSignIn = true },
+        new("removeColleaguePage", "GET", ColleagueLinks.Route.RemovalQuestion, Role.Leader, ShowRemovalQuestion) { NeedsRecentSignIn = true },
     ];
 
-    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowColleagues(DeskRequest request, CancellationToken cancellation)
     {
-        var colleagues = await Load(request, cancellation);
+        var colleagues = await LoadColleagues(request, cancellation);
         if (colleagues.Succeeded)
         {
-            return await renderer.Desk<ColleaguesPage>(request.At, colleagues.Value);
+            return await renderer.RenderDeskPage<ColleaguesPage>(request.Context, colleagues.Value);
         }
 
-        var page = await renderer.Desk<ColleaguesPage>(
-            request.At.With(colleagues.Refusal),
-            new ColleaguesModel(Staff: [], Addresses: [])
+        var page = await renderer.RenderDeskPage<ColleaguesPage>(
+            request.Context.WithError(colleagues.Refusal),
+            new ColleaguesModel(Staff: [], SignInAddresses: [])
         );
-        return page with { Status = 403 };
+        return page with { StatusCode = 403 };
     }
 
-    private async Task<Outcome<ColleaguesModel>> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<Outcome<ColleaguesModel>> LoadColleagues(DeskRequest request, CancellationToken cancellation)
     {
         var staff = await grains.PersonQueries.Staff(request.By, request.Organisation, null, Most, cancellation);
         var addresses = await grains.SignInAddresses.List(request.By, request.Organisation, cancellation);
@@ -81,78 +81,78 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     /// <summary>Registers a person, grants them a role, and returns a sign-in link.</summary>
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
-        PersonDetails details = new(request.Line("navn", PersonDetailsLimits.Name), Email: null);
+        PersonDetails details = new(request.ReadLine("navn", PersonDetailsLimits.Name), Email: null);
         NewColleague colleague = new(
-            request.Made<PersonId>("per"),
+            request.DeriveId<PersonId>("per"),
             details,
-            new(request.Organisation, request.Choice("rolle", Role.Editor)),
-            request.Made<KeyId>("key"),
-            request.At.Words.LinkLabel
+            new Authority(request.Organisation, request.ReadChoice("rolle", Role.Editor)),
+            request.DeriveId<KeyId>("key"),
+            request.Context.Words.LinkLabel
         );
-        return await HandOver(
+        return await ShowSignInLink(
             request,
             details,
-            await grains.Colleagues.Add(request.Command(), colleague, cancellation),
+            await grains.Colleagues.Add(request.CreateCommand(), colleague, cancellation),
             cancellation
         );
     }
 
     /// <summary>Asks before a colleague is removed.</summary>
-    private async Task<DeskResponse> ShowRemoving(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowRemovalQuestion(DeskRequest request, CancellationToken cancellation)
     {
-        var all = (await Load(request, cancellation)).Value;
-        return all?.Staff.FirstOrDefault(person => person.Person == request.Id<PersonId>()) is { } colleague
-            ? await renderer.Desk<RemoveColleaguePage>(request.At, new RemoveColleagueModel(colleague, all))
-            : DeskResponse.To(request.At.Links.Colleagues);
+        var all = (await LoadColleagues(request, cancellation)).Value;
+        return all?.Staff.FirstOrDefault(person => person.Person == request.RouteId<PersonId>()) is { } colleague
+            ? await renderer.RenderDeskPage<RemoveColleaguePage>(request.Context, new RemoveColleagueModel(colleague, all))
+            : DeskResponse.Redirect(request.Context.Links.Colleagues);
     }
 
     /// <summary>Creates a new sign-in link, revokes the sign-in address, or changes or revokes the role.</summary>
-    private async Task<DeskResponse> Change(DeskRequest request, PersonId id, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeColleague(DeskRequest request, PersonId id, CancellationToken cancellation)
     {
         var person = grains.Person(id);
-        if (request.Button == ColleagueButtons.NewLink)
+        if (request.PressedButton == ColleagueButtons.NewLink)
         {
             var colleague = await person.Get(request.By, cancellation);
             return colleague.Succeeded
-                ? await Link(request, colleague.Value, cancellation)
-                : await List(request.With(colleague.Refusal), cancellation);
+                ? await CreateSignInLink(request, colleague.Value, cancellation)
+                : await ShowColleagues(request.WithError(colleague.Refusal), cancellation);
         }
 
-        if (request.Button == ColleagueButtons.RevokeAddress)
+        if (request.PressedButton == ColleagueButtons.RevokeAddress)
         {
-            var revoked = await person.RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
+            var revoked = await person.RevokeSignInAddress(request.CreateCommand(), request.Organisation, cancellation);
             return revoked.Succeeded
-                ? DeskResponse.To(request.At.Links.Colleagues, SignInMessages.SignInAddressRemoved)
-                : await List(request.With(revoked.Refusal), cancellation);
+                ? DeskResponse.Redirect(request.Context.Links.Colleagues, SignInMessages.SignInAddressRemoved)
+                : await ShowColleagues(request.WithError(revoked.Refusal), cancellation);
         }
 
-        var role = request.Button == ColleagueButtons.Remove ? Role.None : request.Choice("rolle", Role.None);
+        var role = request.PressedButton == ColleagueButtons.Remove ? Role.None : request.ReadChoice("rolle", Role.None);
         var changed =
-            role == Role.None && request.Button != ColleagueButtons.Remove
-                ? request.At.Words.UnknownButton
+            role == Role.None && request.PressedButton != ColleagueButtons.Remove
+                ? request.Context.Words.UnknownButton
                 : await person.ChangeRole(
-                    request.Command(),
-                    new(request.Organisation, role),
+                    request.CreateCommand(),
+                    new Authority(request.Organisation, role),
                     keepsLeader: !request.By.IsOperator,
                     cancellation
                 );
         if (changed.Succeeded)
         {
-            return DeskResponse.To(request.At.Links.Colleagues, SharedMessages.Saved);
+            return DeskResponse.Redirect(request.Context.Links.Colleagues, SharedMessages.Saved);
         }
 
-        var refused = request.At.Words.RefusalOfRole(changed.Refusal) is { } text
-            ? request.With(text)
-            : request.With(changed.Refusal);
-        return await List(refused, cancellation);
+        var refused = request.Context.Words.RefusalOfRole(changed.Refusal) is { } text
+            ? request.WithError(text)
+            : request.WithError(changed.Refusal);
+        return await ShowColleagues(refused, cancellation);
     }
 
-    private async Task<DeskResponse> Link(DeskRequest request, PersonView person, CancellationToken cancellation)
+    private async Task<DeskResponse> CreateSignInLink(DeskRequest request, PersonView person, CancellationToken cancellation)
     {
         var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == request.Organisation)?.Role
             ?? Role.None;
         KeyRequest key = new(
-            request.At.Words.LinkLabel,
+            request.Context.Words.LinkLabel,
             request.Organisation,
             role,
             person.Id,
@@ -162,11 +162,11 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         {
             Purpose = KeyPurpose.SignInLink,
         };
-        var link = await grains.ApiKey(request.Made<KeyId>("key")).Issue(request.Command(":link"), key, cancellation);
-        return await HandOver(request, person.Details, link, cancellation);
+        var link = await grains.ApiKey(request.DeriveId<KeyId>("key")).Issue(request.CreateCommand(":link"), key, cancellation);
+        return await ShowSignInLink(request, person.Details, link, cancellation);
     }
 
-    private async Task<DeskResponse> HandOver(
+    private async Task<DeskResponse> ShowSignInLink(
         DeskRequest request,
         PersonDetails? to,
         Outcome<KeyView> link,
@@ -174,14 +174,14 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     )
     {
         SignInLinkModel shown = new(
-            to?.Name ?? request.At.Words.Unnamed,
-            $"{request.At.Site.Host}{DeskLinks.SignIn}?kode={link.Value?.Secret}"
+            to?.Name ?? request.Context.Words.Unnamed,
+            $"{request.Context.Site.PublicOrigin}{DeskLinks.SignIn}?kode={link.Value?.Secret}"
         );
         return link.Succeeded
-            ? await renderer.Desk<LinkPage>(request.At, shown) with
+            ? await renderer.RenderDeskPage<LinkPage>(request.Context, shown) with
             {
-                HasSaved = true,
+                HasSavedText = true,
             }
-            : await List(request.With(link.Refusal), cancellation);
+            : await ShowColleagues(request.WithError(link.Refusal), cancellation);
     }
 }

@@ -8,7 +8,7 @@ internal static class ColleaguePaths
 {
     extension(DeskLinks links)
     {
-        public string Colleagues => $"{links.Home}/kolleger";
+        public string Colleagues => $"{links.HomePath}/kolleger";
 
         public ColleagueLinks Colleague(PersonId id) => new($"{links.Colleagues}/{id}");
     }
@@ -17,11 +17,11 @@ internal static class ColleaguePaths
 /// <summary>The form that changes a colleague, and the pages below it.</summary>
 internal sealed record ColleagueLinks(string Path) : DeskAddress(Path)
 {
-    public static ColleagueLinks Route { get; } = DeskLinks.Routes.Colleague(new("{id}"));
+    public static ColleagueLinks Route { get; } = DeskLinks.Routes.Colleague(new PersonId("{id}"));
 
-    public string Remove => $"{Path}/fjern";
+    public string RemovalQuestion => $"{Path}/fjern";
 
     public string SignOutEverywhere => $"{Path}/logg-ut-overalt";
 
-    public string SignedOut => $"{Path}/logget-ut";
+    public string AfterSignOutEverywhere => $"{Path}/logget-ut";
 }

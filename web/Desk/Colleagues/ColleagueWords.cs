@@ -52,7 +52,7 @@ internal static class ColleagueWords
         /// <summary>The text for a refusal that only this page shows; null for all others.</summary>
         public string? RefusalOfRole(Refusal refusal) => refusal.Code is "staff.needs_operator" or "person.not_found" ? words.OperatorRaises : null;
 
-        public string MayDo(Role role) => role switch
+        public string RoleLabel(Role role) => role switch
         {
             Role.Reader => words["Kan lese", "Kan lese", "Can read"],
             Role.Editor => words["Kan skrive og svare", "Kan skrive og svare", "Can write and reply"],
@@ -65,7 +65,7 @@ internal static class ColleagueWords
         };
 
         /// <summary>The label of the button that grants a role.</summary>
-        public string LetThem(Role role) => role switch
+        public string GrantRoleLabel(Role role) => role switch
         {
             Role.Reader => words["Kan bare lese", "Kan berre lese", "Can only read"],
             Role.Editor => words["Kan skrive", "Kan skrive", "Can write"],
@@ -73,7 +73,7 @@ internal static class ColleagueWords
             _ => "",
         };
 
-        public string LinkFor(string name) => $"{words["Lenke til", "Lenke til", "Link for"]} {name}";
+        public string SignInLinkTitle(string name) => $"{words["Lenke til", "Lenke til", "Link for"]} {name}";
 
         public string SignInTo(string name) => $"{words["Logg inn hos", "Logg inn hos", "Sign in at"]} {name}:";
     }

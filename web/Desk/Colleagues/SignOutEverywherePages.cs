@@ -9,11 +9,11 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Colleagues;
 
 /// <summary>The model of the pages before and after signing a person out everywhere.</summary>
-/// <param name="IsOwn">True if the person is the caller.</param>
-public sealed record SignOutEverywhereModel(PersonId Person, string Name, bool IsOwn)
+/// <param name="IsOwnAccount">True if the person is the caller.</param>
+public sealed record SignOutEverywhereModel(PersonId Person, string Name, bool IsOwnAccount)
 {
     /// <summary>The caller's ways back in; null for a colleague.</summary>
-    public NextSignIn? NextSignIn { get; init; }
+    public NextSignInOptions? NextSignIn { get; init; }
 }
 
 /// <summary>Lets staff end every way into their own account, and leaders into a colleague's.</summary>
@@ -22,55 +22,55 @@ internal sealed class SignOutEverywherePages(IGrainFactory grains, PageRenderer 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signOutEverywherePage", "GET", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, With<PersonId>(Ask)) { NeedsRecentSignIn = true },
-        new("signOutEverywhere", "POST", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, With<PersonId>(SignOut)) { NeedsRecentSignIn = true },
-        new("signedOutEverywherePage", "GET", ColleagueLinks.Route.SignedOut, Role.Reader, With<PersonId>(ShowNextSteps)),
+        new("signOutEverywherePage", "GET", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowConfirmation)) { NeedsRecentSignIn = true },
+        new("signOutEverywhere", "POST", ColleagueLinks.Route.SignOutEverywhere, Role.Reader, Resolving<PersonId>(SignOutEverywhere)) { NeedsRecentSignIn = true },
+        new("signedOutEverywherePage", "GET", ColleagueLinks.Route.AfterSignOutEverywhere, Role.Reader, Resolving<PersonId>(ShowNextSteps)),
     ];
 
-    private async Task<DeskResponse> Ask(DeskRequest request, PersonId person, CancellationToken cancellation) =>
-        await Load(request, person, cancellation) is { } model
-            ? await renderer.Desk<SignOutEverywherePage>(request.At, model)
-            : DeskResponse.To(request.At.Links.Colleagues);
+    private async Task<DeskResponse> ShowConfirmation(DeskRequest request, PersonId person, CancellationToken cancellation) =>
+        await LoadModel(request, person, cancellation) is { } model
+            ? await renderer.RenderDeskPage<SignOutEverywherePage>(request.Context, model)
+            : DeskResponse.Redirect(request.Context.Links.Colleagues);
 
-    private async Task<DeskResponse> SignOut(DeskRequest request, PersonId person, CancellationToken cancellation)
+    private async Task<DeskResponse> SignOutEverywhere(DeskRequest request, PersonId person, CancellationToken cancellation)
     {
         StaffAccount account = new(person, request.Organisation);
-        if (await grains.Colleagues.SignOutEverywhere(request.Command(), account, cancellation) is { } refusal)
+        if (await grains.Colleagues.SignOutEverywhere(request.CreateCommand(), account, cancellation) is { } refusal)
         {
-            return await Ask(request.With(refusal), person, cancellation);
+            return await ShowConfirmation(request.WithError(refusal), person, cancellation);
         }
 
-        var done = IsOwn(request, person)
+        var done = IsOwnAccount(request, person)
             ? ColleagueMessages.SignedOutElsewhere
             : ColleagueMessages.SignedOutEverywhere;
-        return DeskResponse.To(request.At.Links.Colleague(person).SignedOut, done);
+        return DeskResponse.Redirect(request.Context.Links.Colleague(person).AfterSignOutEverywhere, done);
     }
 
     private async Task<DeskResponse> ShowNextSteps(DeskRequest request, PersonId person, CancellationToken cancellation)
     {
-        if (await Load(request, person, cancellation) is not { } model)
+        if (await LoadModel(request, person, cancellation) is not { } model)
         {
-            return DeskResponse.To(request.At.Links.Colleagues);
+            return DeskResponse.Redirect(request.Context.Links.Colleagues);
         }
 
-        var nextSignIn = model.IsOwn ? await NextSignIn.Of(request, grains, cancellation) : null;
-        return await renderer.Desk<SignedOutEverywherePage>(request.At, model with { NextSignIn = nextSignIn });
+        var nextSignIn = model.IsOwnAccount ? await NextSignInOptions.Load(request, grains, cancellation) : null;
+        return await renderer.RenderDeskPage<SignedOutEverywherePage>(request.Context, model with { NextSignIn = nextSignIn });
     }
 
     /// <summary>Null if the caller may not see the person.</summary>
-    private async Task<SignOutEverywhereModel?> Load(
+    private async Task<SignOutEverywhereModel?> LoadModel(
         DeskRequest request,
         PersonId person,
         CancellationToken cancellation
     )
     {
-        var isOwn = IsOwn(request, person);
+        var isOwn = IsOwnAccount(request, person);
         var name = isOwn
             ? await grains.PersonQueries.OwnName(request.By, cancellation)
             : (await grains.Person(person).Get(request.By, cancellation)).Value?.Details?.Name;
         return name is null ? null : new(person, name, isOwn);
     }
 
-    private static bool IsOwn(DeskRequest request, PersonId person) =>
+    private static bool IsOwnAccount(DeskRequest request, PersonId person) =>
         request.By.Person == person && !request.By.IsOperator;
 }

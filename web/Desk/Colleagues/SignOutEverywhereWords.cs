@@ -19,7 +19,7 @@ internal static class SignOutEverywhereWords
             $"Logge ut {name} overalt?",
             $"Logge ut {name} overalt?",
             $"Sign {name} out everywhere?"];
-        public string TheseEndAt(string organisation) => words[
+        public string RevokedAccessHeading(string organisation) => words[
             $"Dette slutter å virke hos {organisation}:",
             $"Dette sluttar å verke hos {organisation}:",
             $"These stop working at {organisation}:"];
@@ -35,7 +35,7 @@ internal static class SignOutEverywhereWords
             "personlige API-nøkler",
             "personlege API-nøklar",
             "personal API keys"];
-        public string DoorLinksEnd(string name) => words[
+        public string RevokedDoorLinks(string name) => words[
             $"lenker som {name} har laget til frivillige i døra",
             $"lenker som {name} har laga til frivillige i døra",
             $"links that {name} has made for volunteers at the door"];

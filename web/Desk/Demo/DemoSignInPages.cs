@@ -9,9 +9,9 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Demo;
 
 /// <summary>The model of the page behind the demo's link.</summary>
-/// <param name="Codes">The codes of the link.</param>
-/// <param name="Centres">The centres for which they still work.</param>
-public sealed record DemoSignInModel(string Codes, ImmutableArray<OrganisationId> Centres);
+/// <param name="SignInCodes">The codes of the link.</param>
+/// <param name="CentresWithValidCodes">The centres for which they still work.</param>
+public sealed record DemoSignInModel(string SignInCodes, ImmutableArray<OrganisationId> CentresWithValidCodes);
 
 /// <summary>
 /// Signs in for all example centres with one button. The link leads to an ordinary sign-in code for each of them,
@@ -25,37 +25,37 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("demoSignInPage", "GET", DemoPaths.SignIn, Role.None, Show),
-            new("signInToDemo", "POST", DemoPaths.SignIn, Role.None, SignIn),
+            new("demoSignInPage", "GET", DemoPaths.SignIn, Role.None, ShowSignInOrResumeSession),
+            new("signInToDemo", "POST", DemoPaths.SignIn, Role.None, SignInToAllExamples),
         ];
 
     /// <summary>The path and query of the link.</summary>
-    public static string LinkFor(string codes, string language) =>
+    public static string SignInPathFor(string codes, string language) =>
         $"{DemoPaths.SignIn}?sprak={language}&{CodesField}={codes}";
 
-    /// <summary>Uses nothing up. A used link leads on to the desk in the browser that used it, also in another language.</summary>
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    /// <summary>Redeems no code. A used link leads on to the desk in the browser that used it, also in another language.</summary>
+    private async Task<DeskResponse> ShowSignInOrResumeSession(DeskRequest request, CancellationToken cancellation)
     {
         var codes = request.Query[CodesField].FirstOrDefault() ?? "";
-        var links = await Links(request, codes, cancellation);
-        ImmutableArray<OrganisationId> centres = [.. links.Where(it => it.Works).Select(it => it.Centre)];
+        var links = await ResolveLinks(request, codes, cancellation);
+        ImmutableArray<OrganisationId> centres = [.. links.Where(it => it.IsValid).Select(it => it.Centre)];
         return centres.IsEmpty
-            ? Resume(request, links) ?? await Ended(request)
-            : await renderer.Desk<DemoSignInPage>(request.At, new DemoSignInModel(codes, centres));
+            ? ResumeExistingSession(request, links) ?? await ShowLinkExpired(request)
+            : await renderer.RenderDeskPage<DemoSignInPage>(request.Context, new DemoSignInModel(codes, centres));
     }
 
-    private async Task<DeskResponse> SignIn(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SignInToAllExamples(DeskRequest request, CancellationToken cancellation)
     {
-        var links = await Links(request, request.Line(CodesField, 2000), cancellation);
-        SessionDevice device = new(DeviceNames.Of(request.Device), IsShared: false);
+        var links = await ResolveLinks(request, request.ReadLine(CodesField, 2000), cancellation);
+        SessionDevice device = new(DeviceNames.FromUserAgent(request.UserAgent), IsShared: false);
         var outcomes = await Task.WhenAll(
             links.Select(link =>
                 grains
-                    .ApiKey(link.Id)
+                    .ApiKey(link.SignInKeyId)
                     .SignIn(
-                        request.Command($":{link.Id}"),
-                        link.Code,
-                        request.Made<KeyId>("key", link.Id.Value),
+                        request.CreateCommand($":{link.SignInKeyId}"),
+                        link.SignInCode,
+                        request.DeriveId<KeyId>("key", link.SignInKeyId.Value),
                         device,
                         cancellation
                     )
@@ -69,22 +69,22 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         ];
         if (sessions.IsEmpty)
         {
-            return Resume(request, links) ?? (await Ended(request)) with { Status = 401, CountsAsGuess = true };
+            return ResumeExistingSession(request, links) ?? (await ShowLinkExpired(request)) with { StatusCode = 401, CountsAsGuess = true };
         }
 
-        return ToDesk(request, sessions[0].Request.Organisation!.Value) with
+        return RedirectToDesk(request, sessions[0].Request.Organisation!.Value) with
         {
-            SignedIn = sessions[0],
-            AlsoSignedIn = sessions[1..],
+            NewSession = sessions[0],
+            AdditionalSessions = sessions[1..],
         };
     }
 
     /// <summary>The links up to the first wrong code, so that a request is one guess. The page calls them examples, so others are left out.</summary>
-    private async Task<List<CentreLink>> Links(DeskRequest request, string codes, CancellationToken cancellation)
+    private async Task<List<CentreSignInLink>> ResolveLinks(DeskRequest request, string codes, CancellationToken cancellation)
     {
         // A link of 0.6.0 lists all its codes.
         var candidates = codes.Contains('.') ? codes.Split('.').Distinct() : SignInChain.From(codes);
-        List<CentreLink> links = [];
+        List<CentreSignInLink> links = [];
         foreach (var code in candidates.Take(MostCodes))
         {
             if (
@@ -95,7 +95,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
                 break;
             }
 
-            if (target.Organisation is { } centre && request.At.Site.IsExample(centre))
+            if (target.Organisation is { } centre && request.Context.Site.IsExampleCentre(centre))
             {
                 links.Add(new(id, code, centre, target.Works));
             }
@@ -104,17 +104,17 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         return links;
     }
 
-    private static DeskResponse? Resume(DeskRequest request, List<CentreLink> links) =>
-        links.Find(link => request.Sessions.Any(it => it.Organisation == link.Centre)) is { } used
-            ? ToDesk(request, used.Centre)
+    private static DeskResponse? ResumeExistingSession(DeskRequest request, List<CentreSignInLink> links) =>
+        links.Find(link => request.BrowserSessions.Any(it => it.Organisation == link.Centre)) is { } used
+            ? RedirectToDesk(request, used.Centre)
             : null;
 
     /// <summary>The desk remembers the language of the first request that has a session.</summary>
-    private static DeskResponse ToDesk(DeskRequest request, OrganisationId centre) =>
-        DeskResponse.To(request.At.Public(DeskLinks.Of(centre).Home));
+    private static DeskResponse RedirectToDesk(DeskRequest request, OrganisationId centre) =>
+        DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(DeskLinks.Of(centre).HomePath));
 
-    private async Task<DeskResponse> Ended(DeskRequest request) =>
-        await renderer.Desk<DemoSignInPage>(request.At, new DemoSignInModel("", []));
+    private async Task<DeskResponse> ShowLinkExpired(DeskRequest request) =>
+        await renderer.RenderDeskPage<DemoSignInPage>(request.Context, new DemoSignInModel("", []));
 
-    private sealed record CentreLink(KeyId Id, string Code, OrganisationId Centre, bool Works);
+    private sealed record CentreSignInLink(KeyId SignInKeyId, string SignInCode, OrganisationId Centre, bool IsValid);
 }

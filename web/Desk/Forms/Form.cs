@@ -43,67 +43,67 @@ internal interface IFormModel<T> : IFormModel
 /// </remarks>
 public abstract class Form
 {
-    /// <summary>The <see cref="Field.Fold"/> of fields that the page places itself, or leaves out.</summary>
+    /// <summary>The <see cref="Field.FoldTitle"/> of fields that the page places itself, or leaves out.</summary>
     internal const string Unplaced = "";
 
     internal List<Field> Fields { get; } = [];
 
     /// <summary>The stored version; 0 for something new.</summary>
-    internal long Version { get; init; }
+    internal long StoredVersion { get; init; }
 
     /// <summary>The name of the hidden field with the version.</summary>
-    internal string VersionName { get; init; } = "versjon";
+    internal string VersionFieldName { get; init; } = "versjon";
 
-    /// <summary>Its events, which say who saved last. Null if the <see cref="History"/> says so.</summary>
-    internal (string Kind, string Id)? Stream { get; init; }
+    /// <summary>Its events, which say who saved last. Null if the <see cref="VersionHistoryKey"/> says so.</summary>
+    internal (string Kind, string Id)? EventStreamKey { get; init; }
 
     /// <summary>Its earlier versions, if they are kept.</summary>
-    internal HistoryKey? History { get; init; }
+    internal HistoryKey? VersionHistoryKey { get; init; }
 
     /// <summary>True if what is stored is public, or has been checked for that.</summary>
     internal bool IsPublic { get; init; }
 
     /// <summary>Says whether it is public after a merged request; null if no button changes that.</summary>
-    internal Func<DeskRequest, bool>? Publishes { get; init; }
+    internal Func<DeskRequest, bool>? IsPublicAfter { get; init; }
 
     /// <summary>Gives the digest that a field is merged with in a form of release 0.4; null if that form does not say.</summary>
-    internal Func<Field, string?>? LegacyBase { get; set; }
+    internal Func<Field, string?>? LegacyBaseDigest { get; set; }
 
     /// <summary>Other public texts, whose passages need no question.</summary>
-    internal IEnumerable<string> Known { get; init; } = [];
+    internal IEnumerable<string> KnownPublicTexts { get; init; } = [];
 
     /// <summary>The stored files, for <see cref="Materials.FileInputs"/>.</summary>
     internal ImmutableArray<AttachedFile> Files { get; init; } = [];
 
-    private IEnumerable<Field> Inputs => Fields.SelectMany(it => it.Inputs);
+    private IEnumerable<Field> FlattenedInputs => Fields.SelectMany(it => it.GroupInputsOrSelf);
 
-    internal Field this[string name] => Inputs.First(it => it.Name == name);
+    internal Field this[string name] => FlattenedInputs.First(it => it.Name == name);
 
     /// <summary>The fields in a fold; with null, those that are seen at first.</summary>
-    internal IEnumerable<Field> Under(string? fold) =>
+    internal IEnumerable<Field> FieldsInFold(string? fold) =>
         Fields
-            .SelectMany(field => field.Parts.Where(it => it.Fold is not null).Prepend(field))
-            .Where(it => it.Fold == fold);
+            .SelectMany(field => field.GroupInputs.Where(it => it.FoldTitle is not null).Prepend(field))
+            .Where(it => it.FoldTitle == fold);
 
     /// <summary>Says which text is too long; null if none is. What is stored already is never refused.</summary>
-    internal string? TooLong(DeskRequest request)
+    internal string? TooLongError(DeskRequest request)
     {
-        var input = Inputs.FirstOrDefault(field =>
-            request.Text(field.Name, int.MaxValue).Length > field.MaxLength && field.IsChangedIn(request)
+        var input = FlattenedInputs.FirstOrDefault(field =>
+            request.ReadText(field.Name, int.MaxValue).Length > field.MaxLength && field.IsChangedIn(request)
         );
-        return input is not null ? $"{input.Label}: {request.At.Words.TooLong(new(input.MaxLength!.Value))}" : null;
+        return input is not null ? $"{input.Label}: {request.Context.Words.FieldTooLongMessage(new FieldTooLongException(input.MaxLength!.Value))}" : null;
     }
 
     /// <summary>What becomes public. A number or an address in a field of its own is meant to, and may be repeated in the texts.</summary>
-    internal PublicForm PublicTexts(DeskRequest request)
+    internal TextsToPublish PublicTexts(DeskRequest request)
     {
-        var texts = Inputs.Where(it => it.IsPublic && (it.IsMultiline || it.Type == InputType.Text)).ToArray();
-        var contacts = Inputs
+        var texts = FlattenedInputs.Where(it => it.IsPublic && (it.IsMultiline || it.Type == InputType.Text)).ToArray();
+        var contacts = FlattenedInputs
             .Where(it => it.Type is InputType.Tel or InputType.Email)
-            .Select(it => $"Telefon {it.Read(request)}");
-        return PublicForm.Of(
-            [IsPublic ? string.Join("\n\n", texts.Select(it => it.Shown)) : "", .. contacts, .. Known],
-            string.Join("\n\n", texts.Select(it => it.Read(request)))
+            .Select(it => $"Telefon {it.ReadSubmittedText(request)}");
+        return TextsToPublish.Of(
+            [IsPublic ? string.Join("\n\n", texts.Select(it => it.DisplayValue)) : "", .. contacts, .. KnownPublicTexts],
+            string.Join("\n\n", texts.Select(it => it.ReadSubmittedText(request)))
         );
     }
 }
@@ -118,23 +118,23 @@ public sealed class Form<T>(T stored) : Form
     private string? fold;
 
     /// <summary>Adds a declared text.</summary>
-    internal Form<T> Text(TextField<T> text, string label, string name, Func<Field, Field?>? adjust = null)
+    internal Form<T> AddText(TextField<T> text, string label, string name, Func<Field, Field?>? adjust = null)
     {
         var usual = Field.For(text, label, name, text.Get(stored));
         var field = adjust is null ? usual : adjust(usual);
         texts.Add((field ?? usual, text));
-        return Add(field, (record, request) => text.With(record, field!.Read(request)));
+        return Add(field, (record, request) => text.With(record, field!.ReadSubmittedText(request)));
     }
 
     /// <summary>Adds any other field, unless it is null. Without <paramref name="bind"/>, the handler reads it.</summary>
     internal Form<T> Add(Field? field, Func<T, DeskRequest, T>? bind = null) =>
-        AddEach(field is null ? [] : [field], bind);
+        AddFields(field is null ? [] : [field], bind);
 
-    internal Form<T> AddEach(IEnumerable<Field> fields, Func<T, DeskRequest, T>? bind = null)
+    internal Form<T> AddFields(IEnumerable<Field> fields, Func<T, DeskRequest, T>? bind = null)
     {
         foreach (var field in fields)
         {
-            Fields.Add(field with { Fold = field.Fold ?? fold });
+            Fields.Add(field with { FoldTitle = field.FoldTitle ?? fold });
             bindings.AddRange(bind is null ? [] : [(field, bind)]);
         }
 
@@ -142,7 +142,7 @@ public sealed class Form<T>(T stored) : Form
     }
 
     /// <summary>Adds the suggested tags and the stored ones as boxes, and a line for others.</summary>
-    internal Form<T> Tags(TextField<T> tags, DeskWords words)
+    internal Form<T> AddTags(TextField<T> tags, DeskWords words)
     {
         var own = tags.Values(stored);
         var suggested = SuggestedTag.All.Select(tag =>
@@ -158,43 +158,43 @@ public sealed class Form<T>(T stored) : Form
             own
         ) with
         {
-            HasWrittenOptions = true,
+            HasUserWrittenOptions = true,
         };
-        return AddEach(
-            [boxes, Field.Line(words.OtherTags, "nye-emneord") with { IsPublic = true }],
+        return AddFields(
+            [boxes, Field.SingleLine(words.OtherTags, "nye-emneord") with { IsPublic = true }],
             (record, request) =>
             {
-                var all = request.Form["emneord"].OfType<string>().Concat(TypedTags.Split(request.Text("nye-emneord")));
+                var all = request.SubmittedFields["emneord"].OfType<string>().Concat(TagLineParser.SplitIntoTags(request.ReadText("nye-emneord")));
                 return tags.With(record, string.Join('\n', all.DistinctBy(SuggestedTag.KeyOf)));
             }
         );
     }
 
     /// <summary>Adds the recovery topics as boxes.</summary>
-    internal Form<T> Topics(DeskContext at, ImmutableArray<string> ticked, Func<T, ImmutableArray<string>, T> bind)
+    internal Form<T> AddTopics(DeskContext at, ImmutableArray<string> ticked, Func<T, ImmutableArray<string>, T> bind)
     {
         var topics = RecoveryTopic.All.Select(it => (it.Key, it.Labels[at.Words.Language]));
         return Add(Field.Checkboxes(at.Words.WhichTopics, "tema", topics, ticked), (record, request) =>
-            bind(record, [.. ticked.Union(topics.Select(it => it.Key)).Where(request.Form["tema"].Contains)])
+            bind(record, [.. ticked.Union(topics.Select(it => it.Key)).Where(request.SubmittedFields["tema"].Contains)])
         );
     }
 
     /// <summary>Puts the following fields into the <see cref="Fold"/> with this title.</summary>
-    internal Form<T> Folded(string? title)
+    internal Form<T> BeginFold(string? title)
     {
         fold = title;
         return this;
     }
 
     /// <summary>The record after a merged form. What the form did not change stays exactly as it is stored.</summary>
-    internal T Bind(DeskRequest request) =>
+    internal T ApplySubmittedChanges(DeskRequest request) =>
         bindings.Where(it => it.Field.IsChangedIn(request)).Aggregate(stored, (record, it) => it.Bind(record, request));
 
     /// <summary>The declared texts of an earlier version, to read them.</summary>
-    internal ImmutableArray<Field> TextsOf(T earlier) =>
-        [.. texts.Select(it => it.Field with { Values = it.Text.Get(earlier) ?? "" })];
+    internal ImmutableArray<Field> TextFieldsOfVersion(T earlier) =>
+        [.. texts.Select(it => it.Field with { StoredValues = it.Text.Get(earlier) ?? "" })];
 
     /// <summary>The stored record with the declared texts of an earlier version.</summary>
-    internal T Restore(T earlier) =>
+    internal T RestoreTexts(T earlier) =>
         texts.Aggregate(stored, (record, it) => it.Text.With(record, it.Text.Get(earlier)));
 }

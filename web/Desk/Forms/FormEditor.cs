@@ -14,21 +14,21 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Forms;
 
 /// <summary>A submitted form that is ready to be written.</summary>
-/// <param name="Request">The request, merged with what others have saved.</param>
-/// <param name="Expected">
+/// <param name="MergedRequest">The request, merged with what others have saved.</param>
+/// <param name="ExpectedVersion">
 /// The version that the command expects. With a conflict there is none, so the command is refused, unless the same form was
 /// saved before: then it gets its first answer, and its sender does not see their own text as somebody else's.
 /// </param>
 /// <param name="Files">The attached files.</param>
-internal sealed record Edit(DeskRequest Request, long Expected, ImmutableArray<AttachedFile> Files)
+internal sealed record SubmittedEdit(DeskRequest MergedRequest, long ExpectedVersion, ImmutableArray<AttachedFile> Files)
 {
-    public Command Command => Request.Command(expected: Expected);
+    public Command Command => MergedRequest.CreateCommand(expected: ExpectedVersion);
 
     /// <summary>The chosen picture; null for none.</summary>
-    public PictureId? Picture => PictureId.TryFrom(Request.Text(PictureUploads.Id), out var id) ? id : null;
+    public PictureId? Picture => PictureId.TryFrom(MergedRequest.ReadText(PictureUploads.Id), out var id) ? id : null;
 
     /// <summary>Its description, which is saved with the command.</summary>
-    public string PictureAlt => Request.Line("alt", int.MaxValue);
+    public string PictureAltText => MergedRequest.ReadLine("alt", int.MaxValue);
 }
 
 /// <summary>Saves the forms of what several people edit. A form that is not saved is shown again with all its input.</summary>
@@ -46,7 +46,7 @@ internal sealed class FormEditor(
     PageRenderer renderer,
     PersonalDataGate gate,
     FileUploads files,
-    IEnumerable<IWrittenTogether> histories
+    IEnumerable<IVersionedTextKind> histories
 ) : ISingleton
 {
     /// <summary>How often a form is merged again when others save between reading and writing.</summary>
@@ -58,9 +58,9 @@ internal sealed class FormEditor(
     /// <summary>Returns the handler that reads, merges, asks about personal data and writes.</summary>
     /// <param name="load">Reads what is stored; null if the caller cannot edit it.</param>
     /// <param name="write">Sends the command, and returns where to go afterwards.</param>
-    public DeskHandler Saves<TPage, TModel>(
+    public DeskHandler SaveHandler<TPage, TModel>(
         Finder<TModel> load,
-        Func<Edit, TModel, CancellationToken, Task<Outcome<DeskResponse>>> write
+        Func<SubmittedEdit, TModel, CancellationToken, Task<Outcome<DeskResponse>>> write
     )
         where TPage : DeskPageOf<TModel>
         where TModel : class, IFormModel =>
@@ -71,31 +71,31 @@ internal sealed class FormEditor(
                 var merged = await FormMerge.Merge(request, form, (field, digest) =>
                     MergeText(request, form, field, digest, cancellation)
                 );
-                var hasConflicts = !merged.At.Conflicts.IsEmpty;
-                var error = request.At.Error ?? FileUploads.Error(request) ?? form.TooLong(merged);
-                if (error is not null || request.Has(PersonalDataQuestion.Correct))
+                var hasConflicts = !merged.Context.MergeConflicts.IsEmpty;
+                var error = request.Context.ErrorMessage ?? FileUploads.DescribeUploadError(request) ?? form.TooLongError(merged);
+                if (error is not null || request.HasField(PersonalDataQuestion.Correct))
                 {
-                    return await renderer.Desk<TPage>(merged.At.With(error), model) with
+                    return await renderer.RenderDeskPage<TPage>(merged.Context.WithError(error), model) with
                     {
-                        Status = StatusCodes.Status422UnprocessableEntity,
+                        StatusCode = StatusCodes.Status422UnprocessableEntity,
                     };
                 }
 
-                Edit edit = new(
+                SubmittedEdit edit = new(
                     merged,
-                    hasConflicts ? -1 : form.Version,
-                    await FileUploads.Chosen(merged.At, form.Files, cancellation)
+                    hasConflicts ? -1 : form.StoredVersion,
+                    await FileUploads.ResolveAttachedFiles(merged.Context, form.Files, cancellation)
                 );
                 if (
                     !hasConflicts
-                    && (form.Publishes?.Invoke(merged) ?? form.IsPublic)
-                    && await Ask(request, form, edit, cancellation) is { } question
+                    && (form.IsPublicAfter?.Invoke(merged) ?? form.IsPublic)
+                    && await AskAboutPersonalData(request, form, edit, cancellation) is { } question
                 )
                 {
                     return question;
                 }
 
-                var undescribed = hasConflicts ? null : PictureUploads.Undescribed(edit);
+                var undescribed = hasConflicts ? null : PictureUploads.CheckAltText(edit);
                 var outcome = undescribed ?? await write(edit, model, cancellation);
                 if (outcome.Succeeded)
                 {
@@ -106,25 +106,25 @@ internal sealed class FormEditor(
                 {
                     var isConflict = hasConflicts && outcome.Refusal.Kind == RefusalKind.Stale;
                     var at = isConflict
-                        ? merged.At.With(await WhoChanged(request, form, cancellation))
-                        : merged.At.With(outcome.Refusal);
-                    return await renderer.Desk<TPage>(at, model);
+                        ? merged.Context.WithError(await LastEditorName(request, form, cancellation))
+                        : merged.Context.WithError(outcome.Refusal);
+                    return await renderer.RenderDeskPage<TPage>(at, model);
                 }
             }
 
-            return request.ToSection();
+            return request.RedirectToSection();
         };
 
-    private async Task<DeskResponse?> Ask(DeskRequest sent, Form form, Edit edit, CancellationToken cancellation)
+    private async Task<DeskResponse?> AskAboutPersonalData(DeskRequest sent, Form form, SubmittedEdit edit, CancellationToken cancellation)
     {
-        var texts = await files.In(
-            form.PublicTexts(edit.Request),
+        var texts = await files.AddTextsOfNewFiles(
+            form.PublicTexts(edit.MergedRequest),
             form.IsPublic ? form.Files : [],
             edit.Files,
-            sent.At.Home,
+            sent.Context.HomePath,
             cancellation
         );
-        return await gate.Ask(sent, texts, cancellation);
+        return await gate.AskAboutFindings(sent, texts, cancellation);
     }
 
     /// <summary>Merges word by word if the text that both began with is among the earlier versions. Otherwise the whole texts conflict.</summary>
@@ -136,37 +136,37 @@ internal sealed class FormEditor(
         CancellationToken cancellation
     )
     {
-        var mine = request.Text(field.Name).Trim('\n');
-        var theirs = field.Shown.Trim('\n');
-        if (digest is not null && await histories.Find(request, form.History, cancellation) is { } history)
+        var mine = request.ReadText(field.Name).Trim('\n');
+        var theirs = field.DisplayValue.Trim('\n');
+        if (digest is not null && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history)
         {
-            var recent = (await history.Before(long.MaxValue, RecentVersions)).Select(it => it.Number);
-            foreach (var number in recent.Prepend(request.Number(form.VersionName) ?? 0).Where(it => it > 0))
+            var recent = (await history.ListVersionsBefore(long.MaxValue, RecentVersions)).Select(it => it.Number);
+            foreach (var number in recent.Prepend(request.ReadNumber(form.VersionFieldName) ?? 0).Where(it => it > 0))
             {
-                var version = await history.Read(number);
-                var old = version?.Fields.FirstOrDefault(it => it.Digest.StartsWith(digest, StringComparison.Ordinal));
+                var version = await history.ReadVersion(number);
+                var old = version?.Fields.FirstOrDefault(it => it.ValueDigest.StartsWith(digest, StringComparison.Ordinal));
                 if (old is not null)
                 {
-                    return MergedText.Of(
-                        await grains.VersionQueries.Merge(old.Shown.Trim('\n'), mine, theirs, cancellation)
+                    return MergedText.FromDifferences(
+                        await grains.VersionQueries.Merge(old.DisplayValue.Trim('\n'), mine, theirs, cancellation)
                     );
                 }
             }
         }
 
-        return MergedText.Of([new(DifferenceKind.Conflict, "", mine, theirs)]);
+        return MergedText.FromDifferences([new(DifferenceKind.Conflict, "", mine, theirs)]);
     }
 
-    private async Task<string> WhoChanged(DeskRequest request, Form form, CancellationToken cancellation)
+    private async Task<string> LastEditorName(DeskRequest request, Form form, CancellationToken cancellation)
     {
-        var author = form.Stream is var (kind, id)
+        var author = form.EventStreamKey is var (kind, id)
             ? await grains.VersionQueries.LastAuthor(request.By, kind, id, cancellation)
             : null;
-        if (author is null && await histories.Find(request, form.History, cancellation) is { } history)
+        if (author is null && await histories.FindVersionedText(request, form.VersionHistoryKey, cancellation) is { } history)
         {
-            author = (await history.Before(long.MaxValue, 1)).FirstOrDefault()?.By;
+            author = (await history.ListVersionsBefore(long.MaxValue, 1)).FirstOrDefault()?.By;
         }
 
-        return request.At.Words.ChangedBy(author, await new Authors(grains).Of(request, cancellation), request.At);
+        return request.Context.Words.ConcurrentChangeNotice(author, await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation), request.Context);
     }
 }

@@ -20,12 +20,12 @@ internal static class FormMerge
     public const string Mine = "min",
         Theirs = "deres";
 
-    public static string BaseOf(IEnumerable<Field> stored, Func<Field, string?>? earlier = null) =>
-        string.Join(' ', stored.Select(it => $"{it.Name}:{earlier?.Invoke(it) ?? it.Digest}"));
+    public static string BaseDigestsOf(IEnumerable<Field> stored, Func<Field, string?>? earlier = null) =>
+        string.Join(' ', stored.Select(it => $"{it.Name}:{earlier?.Invoke(it) ?? it.ValueDigest}"));
 
     /// <summary>True if somebody saw both versions of a text, and keeps their own alone.</summary>
-    public static bool KeepsOwn(DeskRequest merged, string field) =>
-        merged.Has($"{Mine}-{field}") && merged.Text($"{Mine}-{field}") == merged.Text(field);
+    public static bool KeepsOwnVersion(DeskRequest merged, string field) =>
+        merged.HasField($"{Mine}-{field}") && merged.ReadText($"{Mine}-{field}") == merged.ReadText(field);
 
     /// <summary>Returns the request with the merged form and its conflicts.</summary>
     /// <param name="request">The request as it was sent.</param>
@@ -37,45 +37,45 @@ internal static class FormMerge
         Func<Field, string?, Task<MergedText>> mergeText
     )
     {
-        var bases = request.Text(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
-        var isCurrent = (request.Number(stored.VersionName) ?? 0) == stored.Version;
+        var bases = request.ReadText(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
+        var isCurrent = (request.ReadNumber(stored.VersionFieldName) ?? 0) == stored.StoredVersion;
         List<(string, StringValues)> merged =
         [
-            (Base, BaseOf(stored.Fields)),
-            (stored.VersionName, $"{stored.Version}"),
+            (Base, BaseDigestsOf(stored.Fields)),
+            (stored.VersionFieldName, $"{stored.StoredVersion}"),
         ];
         List<(Field, MergedText)> conflicts = [];
         foreach (var field in stored.Fields)
         {
-            var sentBase = bases[field.Name].FirstOrDefault() ?? stored.LegacyBase?.Invoke(field);
+            var sentBase = bases[field.Name].FirstOrDefault() ?? stored.LegacyBaseDigest?.Invoke(field);
 
             // A field can be new in the form, such as a language. If nothing is stored in it, nothing can be overwritten.
-            var before = sentBase ?? (isCurrent || field.Shown.Length == 0 ? field.Digest : null);
-            var typed = field.In(request.Form);
+            var before = sentBase ?? (isCurrent || field.DisplayValue.Length == 0 ? field.ValueDigest : null);
+            var typed = field.WithSubmittedValues(request.SubmittedFields);
             var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, stored, field));
             var isSent =
-                field.Inputs.Any(it => request.Has(it.Name)) || (field.Type == InputType.Checkbox && wasInForm);
-            var answer = field.HasDigest(before) ? request.Text(Choice + field.Name) : "";
-            if (answer.Split('-') is [var side, var digest] && request.Has($"{side}-{field.Name}"))
+                field.GroupInputsOrSelf.Any(it => request.HasField(it.Name)) || (field.Type == InputType.Checkbox && wasInForm);
+            var answer = field.MatchesDigest(before) ? request.ReadText(Choice + field.Name) : "";
+            if (answer.Split('-') is [var side, var digest] && request.HasField($"{side}-{field.Name}"))
             {
                 // Somebody who has edited the text with both means that one.
-                merged.Add((field.Name, digest == typed.Digest ? request.Text($"{side}-{field.Name}") : typed.Values));
+                merged.Add((field.Name, digest == typed.ValueDigest ? request.ReadText($"{side}-{field.Name}") : typed.StoredValues));
             }
-            else if (!isSent || typed.Digest == before || answer == Theirs)
+            else if (!isSent || typed.ValueDigest == before || answer == Theirs)
             {
-                merged.AddRange(field.Inputs.Select(it => (it.Name, it.Values)));
+                merged.AddRange(field.GroupInputsOrSelf.Select(it => (it.Name, it.StoredValues)));
             }
-            else if (typed.Digest != field.Digest && !field.HasDigest(before))
+            else if (typed.ValueDigest != field.ValueDigest && !field.MatchesDigest(before))
             {
                 var text = field.IsMultiline
                     ? await mergeText(field, before)
-                    : new("", "", "", [(typed.Shown, field.Shown)]);
-                merged.Add((field.Name, field.IsMultiline ? text.Both : typed.Values));
-                conflicts.AddRange(text.Places.IsEmpty ? [] : [(field, text)]);
+                    : new("", "", "", [(typed.DisplayValue, field.DisplayValue)]);
+                merged.Add((field.Name, field.IsMultiline ? text.WithBoth : typed.StoredValues));
+                conflicts.AddRange(text.ConflictingParagraphs.IsEmpty ? [] : [(field, text)]);
             }
         }
 
-        return (request with { At = request.At with { Conflicts = [.. conflicts] } }).WithFields(merged);
+        return (request with { Context = request.Context with { MergeConflicts = [.. conflicts] } }).WithFields(merged);
     }
 
     /// <summary>
@@ -83,12 +83,12 @@ internal static class FormMerge
     /// neither tags nor the kind of a centre, and send <c>skribenter</c> if they choose the writers of a section.
     /// </summary>
     private static bool HasBoxesWithoutDigest(DeskRequest request, Form stored, Field field) =>
-        request.Has(stored.VersionName)
-        && !request.Has(Base)
+        request.HasField(stored.VersionFieldName)
+        && !request.HasField(Base)
         && field.Name switch
         {
             "emneord" or "regionalt" => false,
-            "skriver" => request.Has("skribenter"),
+            "skriver" => request.HasField("skribenter"),
             _ => true,
         };
 }

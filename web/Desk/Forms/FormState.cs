@@ -24,84 +24,84 @@ public sealed class FormState(
     private readonly OrderedDictionary<string, Field> inputs = [];
 
     private readonly Dictionary<string, TypedField> typed = (restored?.Fields ?? [])
-        .Where(FormOrigin.IsKept)
+        .Where(FormOrigin.IsToBeStored)
         .ToDictionary(it => it.Name);
 
-    internal DeskContext At => at;
+    internal DeskContext Context => at;
 
     internal Form? Form => form;
 
-    internal UnsavedText? Restored => restored;
+    internal UnsavedText? RestoredText => restored;
 
     /// <summary>True if the page answers this form, and it was not saved.</summary>
-    internal bool IsSent =>
-        at.Forms.Sent is { } sent ? sent.Form == key : at.Form.Count > 0 && action.Split('?')[0] == at.Forms.Path;
+    internal bool IsSubmittedButUnsaved =>
+        at.UnsavedFormTexts.SubmittedOrigin is { } sent ? sent.FormKey == key : at.SubmittedFields.Count > 0 && action.Split('?')[0] == at.UnsavedFormTexts.RequestPath;
 
     /// <summary>Further unsaved texts of this form, newest first.</summary>
-    internal IEnumerable<UnsavedText> OtherTexts =>
-        at.Forms.Unsaved.Where(it => HasInput && it.Of.Form == key && it.Of != restored?.Of);
+    internal IEnumerable<UnsavedText> OtherUnsavedTexts =>
+        at.UnsavedFormTexts.TextsNotInBin.Where(it => HasVisibleInput && it.Of.Form == key && it.Of != restored?.Of);
 
     /// <summary>True if the form shows unsaved text that differs from what is stored.</summary>
-    internal bool ShowsUnsaved => HasInput && typed.Values.Any(Differs);
+    internal bool ShowsUnsavedText => HasVisibleInput && typed.Values.Any(DiffersFromStored);
 
     /// <summary>The inputs with unsaved text that others have saved something else in.</summary>
-    internal IEnumerable<Field> ChangedMeanwhile =>
-        inputs.Values.Where(it => it.Type != InputType.Hidden && it.Shown.Length > 0 && OutdatedBase(it) is not null);
+    internal IEnumerable<Field> InputsChangedByOthers =>
+        inputs.Values.Where(it => it.Type != InputType.Hidden && it.DisplayValue.Length > 0 && OutdatedBaseDigest(it) is not null);
 
     /// <summary>Unsaved text for which the form has no input any more.</summary>
-    internal IEnumerable<string> WithoutInput =>
-        FormOrigin.TextsIn(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
+    internal IEnumerable<string> OrphanedTexts =>
+        FormOrigin.ChangedTexts(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
 
     /// <summary>The digests that saving merges with. Unsaved text is based on what was stored when it was typed.</summary>
-    internal string MergeBase =>
-        IsSent && at.Form.TryGetValue(FormMerge.Base, out var sent)
+    internal string MergeBaseDigests =>
+        IsSubmittedButUnsaved && at.SubmittedFields.TryGetValue(FormMerge.Base, out var sent)
             ? sent.ToString()
-            : FormMerge.BaseOf(form!.Fields, it => it.Inputs.Select(OutdatedBase).OfType<string>().FirstOrDefault());
+            : FormMerge.BaseDigestsOf(form!.Fields, it => it.GroupInputsOrSelf.Select(OutdatedBaseDigest).OfType<string>().FirstOrDefault());
 
     /// <summary>The value of the hidden field that describes the form; null if nothing can be typed, or nothing is kept.</summary>
     internal FormOrigin? Origin =>
-        key is null || !HasInput
+        key is null || !HasVisibleInput
             ? null
             : new(
-                at.Forms.Page ?? action.Split('?')[0],
+                at.UnsavedFormTexts.PagePath ?? action.Split('?')[0],
                 key,
                 restored is null ? null : new(restored.Of.Number, restored.Version),
                 [
-                    .. inputs.Values.Select(input => new FieldBefore(
+                    .. inputs.Values.Select(input => new InitialFieldState(
                         input.Name,
-                        FormOrigin.IsText(input),
-                        DigestBefore(input),
-                        input.IsChoice
+                        FormOrigin.IsTextInput(input),
+                        OriginalDigest(input),
+                        input.HasFixedOptions
                     )),
                 ]
             );
 
-    private bool HasInput => inputs.Values.Any(it => it.Type != InputType.Hidden);
+    private bool HasVisibleInput => inputs.Values.Any(it => it.Type != InputType.Hidden);
 
     /// <summary>Returns the values that an input shows, and opens its fold if they are not the stored ones.</summary>
-    internal StringValues Register(Field input, Fold? fold)
+    internal StringValues RegisterInput(Field input, Fold? fold)
     {
         inputs[input.Name] = inputs.TryGetValue(input.Name, out var first)
             ? first with
             {
-                Values = StringValues.Concat(first.Values, input.Values),
+                StoredValues = StringValues.Concat(first.StoredValues, input.StoredValues),
             }
             : input;
-        at.Forms.Rendered.Add(key);
+        at.UnsavedFormTexts.RenderedFormKeys.Add(key);
         onRegistered();
 
-        var shown = ValuesOf(input);
+        var shown = ValuesToShow(input);
         var own =
-            input.Options.IsEmpty || input.HasPicker ? shown : input.Options.Select(it => it.Value).Intersect(shown);
-        if (!FormOrigin.IsBase(input.Name) && Digests.OfInput(own) != Digests.OfInput(input.Values))
+            input.Options.IsEmpty || input.HasOrganisationPicker ? shown : input.Options.Select(it => it.Value).Intersect(shown);
+        if (!FormOrigin.IsBaseVersionField(input.Name) && Digests.HashInputValues(own) != Digests.HashInputValues(input.StoredValues))
         {
-            fold?.Reveal();
+            fold?.ExpandWithOuterFolds();
         }
 
         return shown;
     }
 
-    internal StringValues ValuesOf(Field input)
+    internal StringValues ValuesToShow(Field input)
     {
         if (typed.TryGetValue(input.Name, out var unsaved))
         {
@@ -109,28 +109,28 @@ public sealed class FormState(
         }
 
         // Browsers send nothing for boxes without a tick.
-        var wasUnticked = input.Type == InputType.Checkbox && SentDigest(input) is not null;
-        return IsSent && (wasUnticked || at.Form.ContainsKey(input.Name)) ? at.Form[input.Name] : input.Values;
+        var wasUnticked = input.Type == InputType.Checkbox && SubmittedDigest(input) is not null;
+        return IsSubmittedButUnsaved && (wasUnticked || at.SubmittedFields.ContainsKey(input.Name)) ? at.SubmittedFields[input.Name] : input.StoredValues;
     }
 
     /// <summary>An input counts as changed for as long as it differs from what it had when the person began.</summary>
-    private string DigestBefore(Field input) =>
+    private string OriginalDigest(Field input) =>
         typed.GetValueOrDefault(input.Name)?.Before
-        ?? (form is null ? SentDigest(input) : null)
-        ?? Digests.OfInput(input.Values);
+        ?? (form is null ? SubmittedDigest(input) : null)
+        ?? Digests.HashInputValues(input.StoredValues);
 
-    private string? SentDigest(Field input) =>
-        IsSent ? at.Forms.Sent?.Fields.FirstOrDefault(it => it.Name == input.Name)?.Digest : null;
+    private string? SubmittedDigest(Field input) =>
+        IsSubmittedButUnsaved ? at.UnsavedFormTexts.SubmittedOrigin?.InitialFields.FirstOrDefault(it => it.Name == input.Name)?.ValueDigest : null;
 
-    private bool Differs(TypedField unsaved) =>
-        !FormOrigin.IsBase(unsaved.Name)
-        && Digests.OfInput(unsaved.Values)
-            != Digests.OfInput(inputs.GetValueOrDefault(unsaved.Name)?.Values ?? default);
+    private bool DiffersFromStored(TypedField unsaved) =>
+        !FormOrigin.IsBaseVersionField(unsaved.Name)
+        && Digests.HashInputValues(unsaved.Values)
+            != Digests.HashInputValues(inputs.GetValueOrDefault(unsaved.Name)?.StoredValues ?? default);
 
-    private string? OutdatedBase(Field input) =>
+    private string? OutdatedBaseDigest(Field input) =>
         typed.TryGetValue(input.Name, out var unsaved)
-        && unsaved.Before != Digests.OfInput(input.Values)
-        && !input.Translations.Any(it => Digests.OfInput([it]) == unsaved.Before)
+        && unsaved.Before != Digests.HashInputValues(input.StoredValues)
+        && !input.ValueInEachLanguage.Any(it => Digests.HashInputValues([it]) == unsaved.Before)
             ? unsaved.Before
             : null;
 }

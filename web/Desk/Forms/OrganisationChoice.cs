@@ -21,7 +21,7 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     private const int RecentUpdates = 30;
 
     /// <summary>True if it is chosen or likely, so that nobody has to search for it.</summary>
-    public bool IsInView { get; init; }
+    public bool IsShownWithoutSearch { get; init; }
 
     public string Label => IsUnattended ? $"{Name} *" : Name;
 
@@ -32,10 +32,10 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         IEnumerable<string?> chosen
     )
     {
-        var unattended = await at.Grains.UpdateQueries.Unattended([.. at.Site.Names.Keys], CancellationToken.None);
+        var unattended = await at.Grains.UpdateQueries.Unattended([.. at.Site.OrganisationNames.Keys], CancellationToken.None);
         var marked = unattended.Select(it => it.Value).ToHashSet();
-        var regional = at.OtherRegionalCentres.ToHashSet();
-        var members = at.Partners.Select(it => it.Value).ToHashSet();
+        var regional = at.OtherRegionalCentreIds.ToHashSet();
+        var members = at.PartnerOptions.Select(it => it.Value).ToHashSet();
         var all = field
             .Options.Select(option => new OrganisationChoice(
                 option.Value,
@@ -46,17 +46,17 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
             ))
             .ToList();
 
-        var likely = MostLikelyFirst(at, all, await RecentPartners(at)).Take(MostSuggestions);
-        var inView = chosen.Concat(field.Values).Concat(likely.Select(it => it.Id)).ToHashSet();
-        return [.. all.Select(it => it with { IsInView = inView.Contains(it.Id) })];
+        var likely = MostLikelyFirst(at, all, await LoadRecentCoPublishers(at)).Take(MostSuggestions);
+        var inView = chosen.Concat(field.StoredValues).Concat(likely.Select(it => it.Id)).ToHashSet();
+        return [.. all.Select(it => it with { IsShownWithoutSearch = inView.Contains(it.Id) })];
     }
 
     /// <summary>False once one of them is asked, so that <see cref="AllRegional"/> asks nobody twice.</summary>
     public static bool CanAskAllRegional(DeskContext at, Field field)
     {
-        var regional = at.OtherRegionalCentres.ToHashSet();
-        var unasked = field.Options.Select(it => it.Value).Where(it => !field.Values.Contains(it));
-        return at is { Organisation: not null, IsExample: false } && regional.Count > 1 && regional.IsSubsetOf(unasked);
+        var regional = at.OtherRegionalCentreIds.ToHashSet();
+        var unasked = field.Options.Select(it => it.Value).Where(it => !field.StoredValues.Contains(it));
+        return at is { Organisation: not null, IsDemoExample: false } && regional.Count > 1 && regional.IsSubsetOf(unasked);
     }
 
     private static IEnumerable<OrganisationChoice> MostLikelyFirst(
@@ -65,7 +65,7 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         List<OrganisationId> recent
     )
     {
-        if (at.IsExample)
+        if (at.IsDemoExample)
         {
             // Whoever tries the demo would wait in vain for an answer from the others.
             return all.Where(it => !it.IsUnattended);
@@ -83,7 +83,7 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     }
 
     /// <summary>Those with whom the organisation has published, newest first.</summary>
-    private static async Task<List<OrganisationId>> RecentPartners(DeskContext at)
+    private static async Task<List<OrganisationId>> LoadRecentCoPublishers(DeskContext at)
     {
         if (at.Organisation is not { } own)
         {

@@ -9,8 +9,8 @@ internal static partial class TypedAddress
     /// Adds <c>https://</c> before a host name. A mailbox, a number or a word would then pass as an address, too,
     /// so they stay as they are, and the grain refuses them.
     /// </summary>
-    public static string WithScheme(string typed) => HostName().IsMatch(typed) ? $"https://{typed}" : typed;
+    public static string WithScheme(string typed) => HostNamePattern().IsMatch(typed) ? $"https://{typed}" : typed;
 
     [GeneratedRegex(@"^([\w-]+\.)+\p{L}[\w-]+\.?(:\d+)?([/?#]|$)")]
-    private static partial Regex HostName();
+    private static partial Regex HostNamePattern();
 }

@@ -9,22 +9,22 @@ namespace NetworkBackend.Web.Desk.Help;
 internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
 {
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [new("helpPage", "GET", DeskLinks.Routes.Help, Role.Reader, (it, _) => renderer.Desk<HelpPage>(it.At))];
+    public ImmutableArray<DeskPage> Pages => [new("helpPage", "GET", DeskLinks.Routes.Help, Role.Reader, (it, _) => renderer.RenderDeskPage<HelpPage>(it.Context))];
 
     /// <summary>The address of the part about a page.</summary>
     /// <param name="at">The context of the page.</param>
     /// <param name="here">Its path, or that of the menu's entry that it belongs to.</param>
-    public static string AddressFor(DeskContext at, string here)
+    public static string HelpUrlFor(DeskContext at, string here)
     {
         var entry = DeskMenuEntry
-            .All.Where(it => here.StartsWith(it.Address(at.Links), StringComparison.Ordinal))
-            .MaxBy(it => it.Path.Length);
+            .All.Where(it => here.StartsWith(it.SelectPath(at.Links), StringComparison.Ordinal))
+            .MaxBy(it => it.RelativePath.Length);
         return $"{at.Links.Help}{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
     }
 
     /// <summary>The id of an entry's part on the page.</summary>
     public static string AnchorOf(DeskMenuEntry entry) =>
-        entry.Path.Length == 0 ? "oppgaver" : entry.Path[1..].Replace('/', '-');
+        entry.RelativePath.Length == 0 ? "oppgaver" : entry.RelativePath[1..].Replace('/', '-');
 
     /// <summary>The id of a topic of that part, counted from 0.</summary>
     public static string AnchorOf(DeskMenuEntry entry, int topic) => $"{AnchorOf(entry)}-{topic + 1}";

@@ -7,6 +7,6 @@ internal static class HelpPaths
 {
     extension(DeskLinks links)
     {
-        public string Help => $"{links.Home}/hjelp";
+        public string Help => $"{links.HomePath}/hjelp";
     }
 }

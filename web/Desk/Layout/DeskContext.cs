@@ -24,19 +24,19 @@ namespace NetworkBackend.Web.Desk.Layout;
 public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, OrganisationId? Organisation)
 {
     /// <summary>The path of the caller's start page.</summary>
-    public string Home =>
+    public string HomePath =>
         Organisation switch
         {
-            { } organisation => DeskLinks.Of(organisation).Home,
+            { } organisation => DeskLinks.Of(organisation).HomePath,
             null when By.IsOperator => DeskLinks.Operation,
-            null => Site.Links.Front,
+            null => Site.Links.FrontPagePath,
         };
 
-    /// <summary>The addresses below <see cref="Home"/>.</summary>
-    internal DeskLinks Links => new(Home);
+    /// <summary>The addresses below <see cref="HomePath"/>.</summary>
+    internal DeskLinks Links => new(HomePath);
 
     /// <summary>The organisation's name; the site's name on pages without an organisation.</summary>
-    public string Name => Organisation is { } organisation ? Site.NameOf(organisation) : Site.SiteName;
+    public string OrganisationOrSiteName => Organisation is { } organisation ? Site.NameOf(organisation) : Site.SiteName;
 
     /// <summary>True if the caller may edit and respond for the organisation.</summary>
     public bool MayEdit => Organisation is { } organisation && By.MayEditFor(organisation);
@@ -45,7 +45,7 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     public bool IsCentre => Site.Centres.Any(it => it.Id == Organisation);
 
     /// <summary>True for a member organisation.</summary>
-    public bool IsMember => Organisation is { } organisation && Site.IsMember(organisation);
+    public bool IsMember => Organisation is { } organisation && Site.IsMemberOrganisation(organisation);
 
     /// <summary>The language that the organisation writes in, <c>nb</c> or <c>nn</c>, as its profile says.</summary>
     public string WrittenLanguage => Site.Centres.FirstOrDefault(it => it.Id == Organisation)?.Profile.Language ?? "nb";
@@ -54,67 +54,67 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     public string LanguageOfNewText => Words.IsEnglish ? Words.Language : WrittenLanguage;
 
     /// <summary>The text that stands for something in lists: the English one at the English desk, otherwise the first.</summary>
-    internal UpdateText? TextOf(ImmutableArray<UpdateText> texts) =>
+    internal UpdateText? ChooseText(ImmutableArray<UpdateText> texts) =>
         Languages.Choose(texts, Words.IsEnglish ? "en" : null, it => it.Language);
 
-    /// <inheritdoc cref="TextOf(ImmutableArray{UpdateText})"/>
-    internal EntryText? TextOf(ImmutableArray<EntryText> texts) =>
+    /// <inheritdoc cref="ChooseText(ImmutableArray{UpdateText})"/>
+    internal EntryText? ChooseText(ImmutableArray<EntryText> texts) =>
         Languages.Choose(texts, Words.IsEnglish ? "en" : null);
 
     /// <summary>True if the caller may manage the organisation's people.</summary>
-    public bool MayLead => Organisation is { } organisation && By.MayLead(organisation);
+    public bool MayManageStaff => Organisation is { } organisation && By.MayLead(organisation);
 
     /// <summary>True if the browser has sessions for several organisations, or for an organisation and the installation.</summary>
-    public bool WorksForSeveral { get; init; }
+    public bool HasSeveralSessions { get; init; }
 
     /// <summary>Adds the language to a public URL, because anonymous visitors get no cookie.</summary>
-    public string Public(string address) => DeskLanguage.AddTo(address, Words.Language);
+    public string PublicUrlWithLanguage(string address) => DeskLanguage.AddToUrl(address, Words.Language);
 
     /// <summary>The language that the URL of the request names; null for none.</summary>
-    public string? ChosenLanguage { get; init; }
+    public string? LanguageInUrl { get; init; }
 
     /// <summary>Adds the language to a URL only if it was just chosen, so that a default never replaces a stored choice.</summary>
-    public string WithChosenLanguage(string address) => DeskLanguage.AddTo(address, ChosenLanguage);
+    public string WithChosenLanguage(string address) => DeskLanguage.AddToUrl(address, LanguageInUrl);
 
     /// <summary>The URL of the page, without its language.</summary>
-    public string Address { get; init; } = "";
+    public string PageUrl { get; init; } = "";
 
     /// <summary>The URL of the same page in a language.</summary>
-    public string AddressIn(SiteWords words) => DeskLanguage.AddTo(Address, words.Language);
+    public string AddressInLanguage(SiteWords words) => DeskLanguage.AddToUrl(PageUrl, words.Language);
 
     /// <summary>The submitted fields; empty for a GET request.</summary>
-    public IFormCollection Form { get; init; } = FormCollection.Empty;
+    public IFormCollection SubmittedFields { get; init; } = FormCollection.Empty;
 
     /// <summary>The path of the page; empty in responses to forms.</summary>
     public string Path { get; init; } = "";
 
     /// <summary>What the caller has typed and not saved.</summary>
-    internal PageForms Forms { get; init; } = new();
+    internal PageForms UnsavedFormTexts { get; init; } = new();
 
     /// <summary>For components that look up what they show, such as the picture that an unsaved form has chosen.</summary>
     internal IGrainFactory Grains { get; init; } = null!;
 
     /// <summary>True at the desk of one of the demo's examples.</summary>
-    internal bool IsExample => Organisation is { } own && Site.IsExample(own);
+    internal bool IsDemoExample => Organisation is { } own && Site.IsExampleCentre(own);
 
     /// <summary>The other centres as options of a form: an example's fellow examples, then the regional ones.</summary>
-    internal IEnumerable<(string Value, string Label)> OtherCentres =>
+    internal IEnumerable<(string Value, string Label)> OtherCentreOptions =>
         Site
             .Centres.Where(it => it.Id != Organisation)
-            .OrderByDescending(it => IsExample && Site.IsExample(it.Id))
+            .OrderByDescending(it => IsDemoExample && Site.IsExampleCentre(it.Id))
             .ThenBy(it => it.Profile.Kind)
-            .ThenBy(it => it.Profile.Name, NorwegianOrder.Names)
+            .ThenBy(it => it.Profile.Name, NorwegianOrder.NameComparer)
             .Select(it => (it.Id.Value, it.Profile.Name));
 
     /// <summary>The other organisations that are no centres, as options of a form.</summary>
-    internal IEnumerable<(string Value, string Label)> Partners =>
-        Site.Partners.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
+    internal IEnumerable<(string Value, string Label)> PartnerOptions =>
+        Site.MemberOrganisations.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
 
     /// <summary>All other organisations, as options of a form.</summary>
-    internal IEnumerable<(string Value, string Label)> OtherOrganisations => OtherCentres.Concat(Partners);
+    internal IEnumerable<(string Value, string Label)> OtherOrganisationOptions => OtherCentreOptions.Concat(PartnerOptions);
 
     /// <summary>The ids of the other regional centres.</summary>
-    internal IEnumerable<string> OtherRegionalCentres =>
+    internal IEnumerable<string> OtherRegionalCentreIds =>
         Site
             .Centres.Where(it => it.Id != Organisation && it.Profile.Kind == CentreKind.Regional)
             .Select(it => it.Id.Value);
@@ -123,27 +123,27 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
         Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Contact;
 
     /// <summary>An id of the person in the browser's storage, so that it shows nobody else's text; empty for the public.</summary>
-    public string Writer =>
-        (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None ? Digests.Of(who, length: 16) : "";
+    public string BrowserStorageId =>
+        (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None ? Digests.ShortHash(who, length: 16) : "";
 
     /// <summary>True if the browser must drop the submitted form from its history.</summary>
-    public bool ForgetsForm { get; init; }
+    public bool DropsFormFromHistory { get; init; }
 
     /// <summary>A success message, if there is one.</summary>
-    public string? Done { get; init; }
+    public string? SuccessMessage { get; init; }
 
     /// <summary>An error message, if there is one.</summary>
-    public string? Error { get; init; }
+    public string? ErrorMessage { get; init; }
 
     /// <summary>The fields of the form that somebody else changed, too, and differently.</summary>
-    internal ImmutableArray<(Field Field, MergedText Text)> Conflicts { get; init; } = [];
+    internal ImmutableArray<(Field Field, MergedText Text)> MergeConflicts { get; init; } = [];
 
     /// <summary>Returns the context with a refusal as the error message.</summary>
-    public DeskContext With(Refusal refusal) => With(Words.RefusalOf(refusal));
+    public DeskContext WithError(Refusal refusal) => WithError(Words.RefusalMessageFor(refusal));
 
     /// <summary>Returns the context with an error message; null for none.</summary>
-    public DeskContext With(string? error) => this with { Error = error };
+    public DeskContext WithError(string? error) => this with { ErrorMessage = error };
 
     /// <summary>A random number in every form of the page, which makes repeated submissions idempotent.</summary>
-    public string FormNumber { get; init; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
+    public string FormNonce { get; init; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(8));
 }

@@ -13,7 +13,7 @@ internal delegate Task<T?> Finder<T>(DeskRequest request, CancellationToken canc
 /// <summary>Handlers for paths that name something. If it is not found, they lead to the list that it would be in.</summary>
 internal static class DeskHandlers
 {
-    public static DeskHandler With<T>(
+    public static DeskHandler Resolving<T>(
         Finder<T> find,
         Func<DeskRequest, T, CancellationToken, Task<DeskResponse>> answer
     )
@@ -21,14 +21,14 @@ internal static class DeskHandlers
         async (request, cancellation) =>
             await find(request, cancellation) is { } found
                 ? await answer(request, found, cancellation)
-                : request.ToSection();
+                : request.RedirectToSection();
 
-    public static DeskHandler With<TId>(Func<DeskRequest, TId, CancellationToken, Task<DeskResponse>> answer)
+    public static DeskHandler Resolving<TId>(Func<DeskRequest, TId, CancellationToken, Task<DeskResponse>> answer)
         where TId : struct, IId<TId> =>
         async (request, cancellation) =>
-            request.Id<TId>() is { } id ? await answer(request, id, cancellation) : request.ToSection();
+            request.RouteId<TId>() is { } id ? await answer(request, id, cancellation) : request.RedirectToSection();
 
-    public static DeskHandler Shows<TPage, T>(this PageRenderer renderer, Finder<T> find)
+    public static DeskHandler ShowHandler<TPage, T>(this PageRenderer renderer, Finder<T> find)
         where TPage : DeskPageOf<T>
-        where T : class => With(find, (request, model, _) => renderer.Desk<TPage>(request.At, model));
+        where T : class => Resolving(find, (request, model, _) => renderer.RenderDeskPage<TPage>(request.Context, model));
 }

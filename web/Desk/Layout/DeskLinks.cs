@@ -3,8 +3,8 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Web.Desk.Layout;
 
 /// <summary>The addresses of a desk. Each concept adds its own as extension members, in the class <c>…Paths</c> of its folder.</summary>
-/// <param name="Home">The path of the start page, with which the others begin.</param>
-internal readonly record struct DeskLinks(string Home)
+/// <param name="HomePath">The path of the start page, with which the others begin.</param>
+internal readonly record struct DeskLinks(string HomePath)
 {
     /// <summary>The sign-in page.</summary>
     public const string SignIn = "/logg-inn";
@@ -25,7 +25,7 @@ internal readonly record struct DeskLinks(string Home)
     public static DeskLinks Routes { get; } = new($"{Choice}/{{{DeskPage.OrganisationValue}}}");
 
     /// <summary>The addresses of the pages that operators also have for the whole installation.</summary>
-    public static DeskLinks OfOperator { get; } = new(Operation);
+    public static DeskLinks ForOperator { get; } = new(Operation);
 
     /// <summary>The addresses without the path of the start page.</summary>
     public static DeskLinks Relative { get; } = new("");

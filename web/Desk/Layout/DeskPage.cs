@@ -11,12 +11,12 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Layout;
 
 /// <summary>A page or form of the desk.</summary>
-/// <param name="Name">Its name in the table of permissions.</param>
-/// <param name="Method"><c>GET</c> for a page, <c>POST</c> for a form.</param>
-/// <param name="Pattern">The route pattern. With <c>{organisation}</c>, it belongs to that organisation.</param>
-/// <param name="Least">The minimum role; <see cref="Role.None"/> for everybody.</param>
-/// <param name="Answer">Handles the request.</param>
-internal sealed record DeskPage(string Name, string Method, string Pattern, Role Least, DeskHandler Answer)
+/// <param name="PermissionName">Its name in the table of permissions.</param>
+/// <param name="HttpMethodName"><c>GET</c> for a page, <c>POST</c> for a form.</param>
+/// <param name="RoutePattern">The route pattern. With <c>{organisation}</c>, it belongs to that organisation.</param>
+/// <param name="MinimumRole">The minimum role; <see cref="Role.None"/> for everybody.</param>
+/// <param name="Handler">Handles the request.</param>
+internal sealed record DeskPage(string PermissionName, string HttpMethodName, string RoutePattern, Role MinimumRole, DeskHandler Handler)
 {
     /// <summary>The name of the organisation in the route pattern.</summary>
     public const string OrganisationValue = "organisation";
@@ -28,38 +28,38 @@ internal sealed record DeskPage(string Name, string Method, string Pattern, Role
     public string ButtonName { get; init; } = "knapp";
 
     /// <summary>Their values, beside <see cref="DeskButtons.Save"/>. A form that is sent with any other does nothing.</summary>
-    public ImmutableArray<string> Buttons { get; init; } = [];
+    public ImmutableArray<string> AllowedButtonValues { get; init; } = [];
 
     /// <summary>Returns the texts that become public, to ask about personal data in them. A <see cref="Forms.Form"/> knows its own.</summary>
-    public Func<DeskRequest, CancellationToken, Task<PublicForm?>>? Publishes { get; init; }
+    public Func<DeskRequest, CancellationToken, Task<TextsToPublish?>>? FindPublicTexts { get; init; }
 
     /// <summary>
     /// Handles the request instead while the database or a silo is unavailable; null to fail. Its context knows no organisations, so it is for operators only.
     /// </summary>
-    public DeskHandler? InOutage { get; init; }
+    public DeskHandler? OutageHandler { get; init; }
 
     /// <summary>True for a form with files, which are stored as they arrive.</summary>
-    public bool TakesFiles { get; init; }
+    public bool AcceptsFileUploads { get; init; }
 
     /// <summary>True for a form that sends no text to save.</summary>
-    public bool KeepsNothing { get; init; }
+    public bool KeepsNoUnsavedText { get; init; }
 
     /// <summary>
     /// True for a form with a person's details, which Back and reload must not send again. Its path must have a page too.
     /// </summary>
     public bool HasPersonalData { get; init; }
 
-    /// <summary>True for public forms that take a seat or send an e-mail. Their handler heeds <see cref="DeskRequest.IsOverLimit"/>.</summary>
+    /// <summary>True for public forms that take a seat or send an e-mail. Their handler heeds <see cref="DeskRequest.IsOverSignUpLimit"/>.</summary>
     public Func<IFormCollection, bool>? CountsAsSignUp { get; init; }
 
     /// <summary>True if the path has the secret code of a private link.</summary>
-    public bool HasCode => Pattern.Contains("{kode}", StringComparison.Ordinal);
+    public bool HasSecretCode => RoutePattern.Contains("{kode}", StringComparison.Ordinal);
 
     /// <summary>True if it belongs to an organisation.</summary>
-    public bool IsOfAnOrganisation => Pattern.Contains($"{{{OrganisationValue}}}", StringComparison.Ordinal);
+    public bool BelongsToOrganisation => RoutePattern.Contains($"{{{OrganisationValue}}}", StringComparison.Ordinal);
 
-    public bool KnowsButtonIn(IFormCollection form) =>
-        form["knapp"].Concat(form[ButtonName]).All(it => it is null or "" or DeskButtons.Save || Buttons.Contains(it));
+    public bool HasOnlyDeclaredButtons(IFormCollection form) =>
+        form["knapp"].Concat(form[ButtonName]).All(it => it is null or "" or DeskButtons.Save || AllowedButtonValues.Contains(it));
 }
 
 /// <summary>The base class of the desk's pages and components.</summary>
@@ -72,7 +72,7 @@ public abstract class DeskComponent : ComponentBase
     protected DeskWords Words => At.Words;
 
     /// <summary>Renders sanitised HTML without encoding it.</summary>
-    protected static MarkupString Html(string safe) => new(safe);
+    protected static MarkupString RawHtml(string safe) => new(safe);
 
     /// <summary>A hidden field with a declared button's value, for a form that a script sends without a click.</summary>
     protected static MarkupString HiddenButton(string value) =>
@@ -82,34 +82,34 @@ public abstract class DeskComponent : ComponentBase
     /// The content of a <c>textarea</c>. Browsers drop its first line feed, and would read the usual encoding of old control
     /// characters, such as <c>&amp;#x96;</c>, as other characters.
     /// </summary>
-    internal static MarkupString Verbatim(string? text) =>
+    internal static MarkupString TextAreaContent(string? text) =>
         new(
             "\n" + text?.Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal)
         );
 
     /// <summary>Returns the submitted value when a form is shown again after an error, else the stored one.</summary>
-    protected string? Value(string name, string? stored = null) =>
-        At.Form.TryGetValue(name, out var typed) ? typed.ToString() : stored;
+    protected string? SubmittedOrStored(string name, string? stored = null) =>
+        At.SubmittedFields.TryGetValue(name, out var typed) ? typed.ToString() : stored;
 
     /// <summary>The submitted number, or else the stored one.</summary>
-    protected string? Value(string name, int? stored) => Value(name, stored?.ToString(CultureInfo.InvariantCulture));
+    protected string? SubmittedOrStored(string name, int? stored) => SubmittedOrStored(name, stored?.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>A link that opens the phone's own messages. A Norwegian landline takes none, so the sender chooses a number then.</summary>
-    protected static string Sms(string? telephone, string text)
+    protected static string SmsLink(string? telephone, string text)
     {
-        var number = TelephoneNumber.Dialled(telephone ?? "") ?? "";
+        var number = TelephoneNumber.ToDiallable(telephone ?? "") ?? "";
         var isLandline = number.Replace("+47", "", StringComparison.Ordinal) is [not ('4' or '9' or '+' or '0'), ..];
         return $"sms:{(isLandline ? "" : number)}?&body={Uri.EscapeDataString(text)}";
     }
 
     /// <summary>Formats a date and time.</summary>
-    protected string DayAndTime(DateTimeOffset at) => NorwegianDates.DayAndTime(at, At.Site.Words, At.Site.Now);
+    protected string FormatDayAndTime(DateTimeOffset at) => NorwegianDates.FormatDateAndTime(at, At.Site.Words, At.Site.Now);
 
     /// <summary>Formats a deadline, with its hour unless it is the end of a day.</summary>
-    protected string Deadline(DateTimeOffset at) => NorwegianDates.Deadline(at, At.Site.Words, At.Site.Now);
+    protected string FormatDeadline(DateTimeOffset at) => NorwegianDates.FormatDeadline(at, At.Site.Words, At.Site.Now);
 
     /// <summary>Formats a date.</summary>
-    protected string Day(DateTimeOffset at) => NorwegianDates.Day(at, At.Words, At.Site.Now);
+    protected string FormatLocalDay(DateTimeOffset at) => NorwegianDates.FormatDate(at, At.Words, At.Site.Now);
 }
 
 /// <summary>The base class of desk pages with a model.</summary>

@@ -18,8 +18,8 @@ namespace NetworkBackend.Web.Desk.Layout;
 
 /// <summary>A browser session.</summary>
 /// <param name="Organisation">The organisation; null for the installation.</param>
-/// <param name="Key">The complete session key.</param>
-public sealed record BrowserSession(OrganisationId? Organisation, string Key)
+/// <param name="SessionKey">The complete session key.</param>
+public sealed record BrowserSession(OrganisationId? Organisation, string SessionKey)
 {
     /// <summary>Omits the key, so that logs never contain it.</summary>
     public override string ToString() => $"BrowserSession {{ Organisation = {Organisation} }}";
@@ -31,26 +31,26 @@ public sealed record BrowserSession(OrganisationId? Organisation, string Key)
 public sealed class FieldTooLongException(int most, bool isList = false) : Exception
 {
     /// <summary>The maximum number of characters or lines.</summary>
-    public int Most => most;
+    public int Limit => most;
 
     /// <summary>True if there are too many lines.</summary>
-    public bool IsList => isList;
+    public bool HasTooManyLines => isList;
 }
 
 /// <summary>A request to the desk.</summary>
-/// <param name="At">The rendering context.</param>
+/// <param name="Context">The rendering context.</param>
 /// <param name="Path">The complete path.</param>
-/// <param name="Values">The route values, by name.</param>
+/// <param name="RouteValues">The route values, by name.</param>
 /// <param name="Query">The query string.</param>
-/// <param name="Device">The browser's <c>User-Agent</c>.</param>
-/// <param name="Sessions">The sessions of this browser.</param>
+/// <param name="UserAgent">The browser's <c>User-Agent</c>.</param>
+/// <param name="BrowserSessions">The sessions of this browser.</param>
 public sealed record DeskRequest(
-    DeskContext At,
+    DeskContext Context,
     string Path,
-    IReadOnlyDictionary<string, string> Values,
+    IReadOnlyDictionary<string, string> RouteValues,
     IQueryCollection Query,
-    string Device,
-    IReadOnlyList<BrowserSession> Sessions
+    string UserAgent,
+    IReadOnlyList<BrowserSession> BrowserSessions
 )
 {
     private const string FormNumberField = "nr";
@@ -58,102 +58,102 @@ public sealed record DeskRequest(
     private const int LongestPastedAddress = 320;
 
     /// <summary>Returns the request with a refusal as the error message.</summary>
-    public DeskRequest With(Refusal refusal) => this with { At = At.With(refusal) };
+    public DeskRequest WithError(Refusal refusal) => this with { Context = Context.WithError(refusal) };
 
     /// <summary>Returns the request with an error message.</summary>
-    public DeskRequest With(string? error) => this with { At = At.With(error) };
+    public DeskRequest WithError(string? error) => this with { Context = Context.WithError(error) };
 
     /// <summary>Returns the request with other values; a field without any is removed. Its commands stay the same.</summary>
     public DeskRequest WithFields(params IEnumerable<(string Name, StringValues Values)> fields)
     {
-        var all = Form.Select(it => (Name: it.Key, Values: it.Value))
+        var all = SubmittedFields.Select(it => (Name: it.Key, Values: it.Value))
             .Concat(fields)
             .GroupBy(it => it.Name, (_, same) => same.Last());
-        FormCollection form = new(all.Where(it => it.Values.Count > 0).ToDictionary(), Form.Files);
-        return this with { At = At with { Form = form }, Sent = Sent ?? Form };
+        FormCollection form = new(all.Where(it => it.Values.Count > 0).ToDictionary(), SubmittedFields.Files);
+        return this with { Context = Context with { SubmittedFields = form }, FormAsSubmitted = FormAsSubmitted ?? SubmittedFields };
     }
 
     /// <summary>Redirects to the list that the page belongs to, such as <c>/desk/sagatun/saker</c>, or else to the tasks.</summary>
-    public DeskResponse ToSection() =>
-        DeskResponse.To(
+    public DeskResponse RedirectToSection() =>
+        DeskResponse.Redirect(
             Path.Split('/') is [_, _, _, not VersionPaths.Segment and var section, _, ..]
-                ? $"{At.Home}/{section}"
-                : At.Home
+                ? $"{Context.HomePath}/{section}"
+                : Context.HomePath
         );
 
     /// <summary>The value of the button that was pressed; empty for none.</summary>
-    public string Button => Text("knapp");
+    public string PressedButton => ReadText("knapp");
 
     /// <summary>True if <see cref="Forms.EraseEarlier"/> is ticked.</summary>
-    public bool ErasesEarlier => Has("slett-gammelt");
+    public bool ErasesEarlierVersions => HasField("slett-gammelt");
 
-    /// <summary>True after <see cref="DeskResponse.OpensPage"/>, until the browser closes.</summary>
-    public bool HasOpened { get; init; }
+    /// <summary>True after <see cref="DeskResponse.MarksPageOpened"/>, until the browser closes.</summary>
+    public bool HasOpenedPage { get; init; }
 
     /// <summary>True if the sender's address has made too many sign-ups. The form is then given back, and nothing is done.</summary>
-    public bool IsOverLimit { get; init; }
+    public bool IsOverSignUpLimit { get; init; }
 
     /// <summary>The submitted fields; empty for a GET request.</summary>
-    public IFormCollection Form => At.Form;
+    public IFormCollection SubmittedFields => Context.SubmittedFields;
 
-    /// <summary>The fields as they were sent, if changes of others were merged into <see cref="Form"/> afterwards.</summary>
-    public IFormCollection? Sent { get; init; }
+    /// <summary>The fields as they were sent, if changes of others were merged into <see cref="SubmittedFields"/> afterwards.</summary>
+    public IFormCollection? FormAsSubmitted { get; init; }
 
     /// <summary>The caller.</summary>
-    public Caller By => At.By;
+    public Caller By => Context.By;
 
     /// <summary>The organisation that the page belongs to.</summary>
     public OrganisationId Organisation =>
-        At.Organisation ?? throw new InvalidOperationException("the page is no organisation's");
+        Context.Organisation ?? throw new InvalidOperationException("the page is no organisation's");
 
-    private static int? NumberIn(string? text) =>
+    private static int? ParseNumber(string? text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Parses an id in the path; null if it is invalid.</summary>
-    public TId? Id<TId>(string name = "id")
-        where TId : struct, IId<TId> => TId.TryFrom(Values.GetValueOrDefault(name), out var id) ? id : null;
+    public TId? RouteId<TId>(string name = "id")
+        where TId : struct, IId<TId> => TId.TryFrom(RouteValues.GetValueOrDefault(name), out var id) ? id : null;
 
     /// <summary>Returns a field as typed, with line feeds; empty if it is missing.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
-    public string Text(string name, int longest = 200_000)
+    public string ReadText(string name, int longest = 200_000)
     {
-        var text = Form[name].FirstOrDefault()?.ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal)
+        var text = SubmittedFields[name].FirstOrDefault()?.ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal)
             ?? "";
         return text.Length <= longest ? text : throw new FieldTooLongException(longest);
     }
 
     /// <summary>Returns a field without surrounding white space; null if it is empty.</summary>
-    public string? TextOrNull(string name, int longest = 200_000) =>
-        Text(name, longest).Trim() is { Length: > 0 } text ? text : null;
+    public string? ReadTextOrNull(string name, int longest = 200_000) =>
+        ReadText(name, longest).Trim() is { Length: > 0 } text ? text : null;
 
     /// <summary>Returns a field as a single line without surrounding white space.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
-    public string Line(string name, int longest = 300) =>
-        string.Concat(PastedControlCharacters.Replace(Text(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
+    public string ReadLine(string name, int longest = 300) =>
+        string.Concat(PastedControlCharacters.Replace(ReadText(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
 
     /// <summary>Returns a field as a single line, by default up to 200 characters; null if it is empty.</summary>
-    public string? LineOrNull(string name, int longest = 200) =>
-        Line(name, longest) is { Length: > 0 } line ? line : null;
+    public string? ReadLineOrNull(string name, int longest = 200) =>
+        ReadLine(name, longest) is { Length: > 0 } line ? line : null;
 
     /// <summary>Returns a URL, and adds <c>https://</c> before a host name; null if the field is empty.</summary>
-    public string? Address(string name, int longest = 2000) =>
-        LineOrNull(name, longest) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
+    public string? ReadUrl(string name, int longest = 2000) =>
+        ReadLineOrNull(name, longest) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
 
     /// <summary>Returns an e-mail address without what came along when it was pasted; null if the field is empty.</summary>
-    public string? Email(string name) =>
-        LineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
+    public string? ReadEmail(string name) =>
+        ReadLineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
 
     /// <summary>True if somebody typed something that cannot be an e-mail address. The form should ask back.</summary>
-    public bool HasImpossibleEmail(string name) =>
-        !IsUnchanged(name) && Email(name) is { } address && !EmailAddress.IsPossible(address);
+    public bool HasInvalidEmail(string name) =>
+        !IsFieldUnchanged(name) && ReadEmail(name) is { } address && !EmailAddress.IsPossible(address);
 
     /// <summary>Returns a list with one element per line, without empty lines and duplicates.</summary>
     /// <exception cref="FieldTooLongException">A line is too long, or there are too many.</exception>
-    public ImmutableArray<string> Lines(string name, int longest = 200, int most = 100)
+    public ImmutableArray<string> ReadLines(string name, int longest = 200, int most = 100)
     {
         ImmutableArray<string> lines =
         [
-            .. Text(name)
+            .. ReadText(name)
                 .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
                 .Distinct(StringComparer.Ordinal),
         ];
@@ -171,15 +171,15 @@ public sealed record DeskRequest(
     }
 
     /// <summary>Returns a whole number; null if it is invalid.</summary>
-    public int? Number(string name) => NumberIn(Text(name));
+    public int? ReadNumber(string name) => ParseNumber(ReadText(name));
 
     /// <summary>Returns a whole number from the path; null if it is invalid.</summary>
-    public int? NumberInPath(string name) => NumberIn(Values.GetValueOrDefault(name));
+    public int? RouteNumber(string name) => ParseNumber(RouteValues.GetValueOrDefault(name));
 
     /// <summary>Returns a <c>datetime-local</c> value as local time in Norway; null if it is invalid.</summary>
-    public Moment? Time(string name) =>
+    public Moment? ReadTime(string name) =>
         DateTime.TryParseExact(
-            Text(name),
+            ReadText(name),
             "yyyy-MM-dd'T'HH:mm",
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -189,48 +189,48 @@ public sealed record DeskRequest(
             : null;
 
     /// <summary>Returns one of several options; the default if it is invalid.</summary>
-    public TChoice Choice<TChoice>(string name, TChoice otherwise)
+    public TChoice ReadChoice<TChoice>(string name, TChoice otherwise)
         where TChoice : struct, Enum =>
-        Enum.TryParse<TChoice>(Text(name), out var chosen) && Enum.IsDefined(chosen) ? chosen : otherwise;
+        Enum.TryParse<TChoice>(ReadText(name), out var chosen) && Enum.IsDefined(chosen) ? chosen : otherwise;
 
     /// <summary>Returns the ticked values of an enum.</summary>
-    public ImmutableArray<T> Choices<T>(string name, Func<T, string>? value = null)
+    public ImmutableArray<T> ReadChoices<T>(string name, Func<T, string>? value = null)
         where T : struct, Enum =>
-        [.. Enum.GetValues<T>().Where(it => Form[name].Contains(value?.Invoke(it) ?? it.ToString()))];
+        [.. Enum.GetValues<T>().Where(it => SubmittedFields[name].Contains(value?.Invoke(it) ?? it.ToString()))];
 
     /// <summary>Returns the other organisations that are ticked, centres first.</summary>
-    public ImmutableArray<OrganisationId> Organisations(string name) => Centres(name).AddRange(Members(name));
+    public ImmutableArray<OrganisationId> TickedOrganisations(string name) => TickedCentres(name).AddRange(TickedMembers(name));
 
     /// <summary>Returns the other centres that are ticked, one by one or as all the regional ones.</summary>
-    public ImmutableArray<OrganisationId> Centres(string name)
+    public ImmutableArray<OrganisationId> TickedCentres(string name)
     {
-        var ticked = Form[name].ToHashSet();
+        var ticked = SubmittedFields[name].ToHashSet();
         if (ticked.Contains(Forms.OrganisationChoice.AllRegional))
         {
-            ticked.UnionWith(At.OtherRegionalCentres);
+            ticked.UnionWith(Context.OtherRegionalCentreIds);
         }
 
-        return [.. At.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && ticked.Contains(it.Value))];
+        return [.. Context.Site.Centres.Select(it => it.Id).Where(it => it != Organisation && ticked.Contains(it.Value))];
     }
 
     /// <summary>Returns the other member organisations that are ticked.</summary>
-    public ImmutableArray<OrganisationId> Members(string name) =>
-        [.. At.Site.Partners.Select(it => it.Id).Where(it => it != Organisation && Form[name].Contains(it.Value))];
+    public ImmutableArray<OrganisationId> TickedMembers(string name) =>
+        [.. Context.Site.MemberOrganisations.Select(it => it.Id).Where(it => it != Organisation && SubmittedFields[name].Contains(it.Value))];
 
     /// <summary>Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and <c>kontakt</c>.</summary>
-    public RegistrantDetails Registrant() =>
-        Text("kontakt").Contains('@', StringComparison.Ordinal)
+    public RegistrantDetails ReadRegistrant() =>
+        ReadText("kontakt").Contains('@', StringComparison.Ordinal)
             ? new(
-                Line("navn", RegistrantDetailsLimits.Name),
-                Email("kontakt"),
+                ReadLine("navn", RegistrantDetailsLimits.Name),
+                ReadEmail("kontakt"),
                 Phone: null,
                 Note: null,
                 ExternalId: null
             )
             : new(
-                Line("navn", RegistrantDetailsLimits.Name),
+                ReadLine("navn", RegistrantDetailsLimits.Name),
                 Email: null,
-                LineOrNull("kontakt", 254),
+                ReadLineOrNull("kontakt", 254),
                 Note: null,
                 ExternalId: null
             );
@@ -239,51 +239,51 @@ public sealed record DeskRequest(
     /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and <c>merknad</c>. Empty fields are cleared.
     /// An address or number that was not touched is left out: somebody else can have corrected it meanwhile, and the wrong one would get the link.
     /// </summary>
-    public RegistrantDetails CorrectedRegistrant() =>
+    public RegistrantDetails ReadCorrectedRegistrant() =>
         new(
-            Name: Line("navn", RegistrantDetailsLimits.Name),
-            Email: IsUnchanged("epost") ? null : Email("epost") ?? "",
-            Phone: IsUnchanged("telefon") ? null : Line("telefon", RegistrantDetailsLimits.Phone),
-            Note: Text("merknad", RegistrantDetailsLimits.Note).Trim(),
+            Name: ReadLine("navn", RegistrantDetailsLimits.Name),
+            Email: IsFieldUnchanged("epost") ? null : ReadEmail("epost") ?? "",
+            Phone: IsFieldUnchanged("telefon") ? null : ReadLine("telefon", RegistrantDetailsLimits.Phone),
+            Note: ReadText("merknad", RegistrantDetailsLimits.Note).Trim(),
             ExternalId: null
         )
         {
-            Answers = Answers(),
+            Answers = ReadSignUpAnswers(),
         };
 
     /// <summary>The number of people in a registration; null if none is given.</summary>
-    public int? Party => Number("antall") is > 0 and var people ? people : null;
+    public int? PartySize => ReadNumber("antall") is > 0 and var people ? people : null;
 
     /// <summary>True if a field has what the page showed. Forms have that in a hidden field whose name begins with <c>var-</c>.</summary>
-    private bool IsUnchanged(string name) => Has($"var-{name}") && Text(name) == Text($"var-{name}");
+    private bool IsFieldUnchanged(string name) => HasField($"var-{name}") && ReadText(name) == ReadText($"var-{name}");
 
     /// <summary>
     /// Returns the answers to an activity's questions, from the fields <c>mat</c>, <c>overnatting</c> and <c>transport</c>. Missing fields keep their answers.
     /// </summary>
-    public SignUpAnswers Answers() =>
+    public SignUpAnswers ReadSignUpAnswers() =>
         new(
-            Has("mat") ? Line("mat") : null,
-            Text("overnatting") switch
+            HasField("mat") ? ReadLine("mat") : null,
+            ReadText("overnatting") switch
             {
                 "ja" => true,
                 "nei" => false,
                 _ => null,
             },
-            Has("transport") ? Line("transport") : null
+            HasField("transport") ? ReadLine("transport") : null
         );
 
     /// <summary>
     /// True if the form has the random number of our own forms. Without it, two people who send the same would count as one, and get the same private link.
     /// </summary>
-    public bool HasFormNumber => Form[FormNumberField].ToString().Length >= ShortestFormNumber;
+    public bool HasFormNonce => SubmittedFields[FormNumberField].ToString().Length >= ShortestFormNumber;
 
     /// <summary>True for a selected checkbox, and for the button that was clicked.</summary>
-    public bool Has(string name) => Form.ContainsKey(name);
+    public bool HasField(string name) => SubmittedFields.ContainsKey(name);
 
     /// <summary>Returns an uploaded file; null if none was chosen.</summary>
-    public async Task<byte[]?> File(string name, CancellationToken cancellation)
+    public async Task<byte[]?> ReadFile(string name, CancellationToken cancellation)
     {
-        if (Form.Files[name] is not { Length: > 0 } file)
+        if (SubmittedFields.Files[name] is not { Length: > 0 } file)
         {
             return null;
         }
@@ -297,32 +297,32 @@ public sealed record DeskRequest(
     /// <summary>Creates an idempotent command from the form. Other content makes another command.</summary>
     /// <param name="step">Distinguishes several commands of one form.</param>
     /// <param name="expected">The expected version, if it matters.</param>
-    public Command Command(string step = "", long? expected = null) => new(By, $"{Digest()}{step}", "desk", expected);
+    public Command CreateCommand(string step = "", long? expected = null) => new(By, $"{SubmissionDigest()}{step}", "desk", expected);
 
     /// <summary>Returns an id for a resource that the form creates. The same form always gives the same id.</summary>
-    public TId Made<TId>(string prefix, string step = "")
+    public TId DeriveId<TId>(string prefix, string step = "")
         where TId : struct, IId<TId> =>
-        TId.TryFrom($"{prefix}-{Digest(step)[..24]}", out var id)
+        TId.TryFrom($"{prefix}-{SubmissionDigest(step)[..24]}", out var id)
             ? id
             : throw new InvalidOperationException("made an id of the wrong form");
 
     /// <summary>Returns a new random id.</summary>
-    public static string NewId(string prefix) =>
+    public static string NewRandomId(string prefix) =>
         $"{prefix}-{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 24)}";
 
     /// <summary>Returns a digest of the form and its content, which identifies the submission.</summary>
-    public string Digest(string step = "")
+    public string SubmissionDigest(string step = "")
     {
-        var sent = Sent ?? Form;
+        var sent = FormAsSubmitted ?? SubmittedFields;
         var fields = sent.OrderBy(it => it.Key, StringComparer.Ordinal)
             .Select(it => $"{it.Key}={string.Join('\u001f', it.Value.ToArray())}");
-        var files = Form.Files.Select(it => string.Create(CultureInfo.InvariantCulture, $"{it.Name}={it.Length}"));
+        var files = SubmittedFields.Files.Select(it => string.Create(CultureInfo.InvariantCulture, $"{it.Name}={it.Length}"));
         return Convert.ToHexStringLower(
             SHA256.HashData(
                 Encoding.UTF8.GetBytes(
                     string.Join(
                         '\n',
-                        [By.Key?.Value, Path, Form[FormNumberField].ToString(), step, .. fields, .. files]
+                        [By.Key?.Value, Path, SubmittedFields[FormNumberField].ToString(), step, .. fields, .. files]
                     )
                 )
             )

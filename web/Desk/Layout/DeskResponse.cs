@@ -13,55 +13,55 @@ namespace NetworkBackend.Web.Desk.Layout;
 public sealed record DeskResponse
 {
     /// <summary>The complete page; null for a redirect.</summary>
-    public string? Page { get; init; }
+    public string? PageContent { get; init; }
 
     /// <summary>A file instead of a page. Its name is the last segment of the URL.</summary>
-    public ImmutableArray<byte>? File { get; init; }
+    public ImmutableArray<byte>? FileContent { get; init; }
 
-    /// <summary>The name under which a browser saves <see cref="File"/>; null for the last segment of the URL.</summary>
+    /// <summary>The name under which a browser saves <see cref="FileContent"/>; null for the last segment of the URL.</summary>
     public string? FileName { get; init; }
 
     /// <summary>A file of an update instead of a page, which is sent in parts.</summary>
-    public ServedFile? Attached { get; init; }
+    public ServedFile? StreamedFile { get; init; }
 
     /// <summary>The media type of the page: HTML, or JSON for the desk's own script.</summary>
     public string MediaType { get; init; } = "text/html; charset=utf-8";
 
     /// <summary>The HTTP status.</summary>
-    public int Status { get; init; } = StatusCodes.Status200OK;
+    public int StatusCode { get; init; } = StatusCodes.Status200OK;
 
     /// <summary>The path to redirect to.</summary>
     public string? RedirectTo { get; init; }
 
     /// <summary>True if the text of the submitted form is saved now, and no copy of unsaved text is needed.</summary>
-    public bool HasSaved { get; init; }
+    public bool HasSavedText { get; init; }
 
     /// <summary>The session to start.</summary>
-    public KeyView? SignedIn { get; init; }
+    public KeyView? NewSession { get; init; }
 
     /// <summary>Further sessions to start, for other organisations.</summary>
-    public ImmutableArray<KeyView> AlsoSignedIn { get; init; } = [];
+    public ImmutableArray<KeyView> AdditionalSessions { get; init; } = [];
 
     /// <summary>True on a shared device: the session then ends with the browser.</summary>
-    public bool IsShared { get; init; }
+    public bool IsSharedDevice { get; init; }
 
     /// <summary>Ended sessions, whose cookies are deleted.</summary>
-    public ImmutableArray<BrowserSession> Ended { get; init; } = [];
+    public ImmutableArray<BrowserSession> EndedSessions { get; init; } = [];
 
     /// <summary>
     /// True if this browser may see the page from now on. Chats and mail programs open links to show or scan them, so other people's names wait for a button.
     /// </summary>
-    public bool OpensPage { get; init; }
+    public bool MarksPageOpened { get; init; }
 
     /// <summary>True for an invalid link or code, which counts towards the rate limit against guessing.</summary>
     public bool CountsAsGuess { get; init; }
 
     /// <summary>Returns a Word document.</summary>
-    public static DeskResponse Word(ImmutableArray<byte> content) =>
-        new() { File = content, MediaType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document" };
+    public static DeskResponse WordDocument(ImmutableArray<byte> content) =>
+        new() { FileContent = content, MediaType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document" };
 
     /// <summary>Returns HTML documents of one kind as a page to print. It has no script, so a line above says how, and leads back.</summary>
-    internal static DeskResponse ToPrint(IEnumerable<ImmutableArray<byte>> documents, string back, DeskWords words)
+    internal static DeskResponse PrintablePage(IEnumerable<ImmutableArray<byte>> documents, string back, DeskWords words)
     {
         var parts = documents
             .Select(it => Encoding.UTF8.GetString(it.AsSpan()).Split(["<body>", "</body>"], StringSplitOptions.None))
@@ -72,27 +72,27 @@ public sealed record DeskResponse
             <p class="back"><a href="{{{back}}}">{{{words.Back}}}</a> · {{{words.PrintFromMenu}}}</p>
             {{{string.Concat(parts.Select(it => it[1]))}}}</body></html>
             """;
-        return new() { File = [.. Encoding.UTF8.GetBytes(page)] };
+        return new() { FileContent = [.. Encoding.UTF8.GetBytes(page)] };
     }
 
     /// <summary>Returns the options of a WebAuthn request.</summary>
-    internal static DeskResponse Of(PasskeyChallenge question) =>
+    internal static DeskResponse FromPasskeyChallenge(PasskeyChallenge question) =>
         new()
         {
-            Page = $$"""{"attempt":"{{question.Attempt}}","options":{{question.Options}}}""",
+            PageContent = $$"""{"attempt":"{{question.AttemptId}}","options":{{question.Options}}}""",
             MediaType = "application/json",
         };
 
     /// <summary>Redirects to another page.</summary>
     /// <param name="address">The path.</param>
     /// <param name="done">A success message to show there.</param>
-    internal static DeskResponse To(string address, DeskMessage? done = null) =>
+    internal static DeskResponse Redirect(string address, DeskMessage? done = null) =>
         new()
         {
             RedirectTo = done is null
                 ? address
                 : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done.Key}",
-            HasSaved = done is not null,
+            HasSavedText = done is not null,
         };
 
     /// <summary>The query parameter with the key of the success message.</summary>

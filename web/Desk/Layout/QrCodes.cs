@@ -6,7 +6,7 @@ namespace NetworkBackend.Web.Desk.Layout;
 internal static class QrCodes
 {
     /// <summary>Returns the QR code as SVG.</summary>
-    public static string Of(string address)
+    public static string ToSvg(string address)
     {
         using QRCodeGenerator generator = new();
         using var code = generator.CreateQrCode(address, QRCodeGenerator.ECCLevel.M);

@@ -12,9 +12,9 @@ internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
 {
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
-        [new("deskFile", "GET", DeskLinks.Routes.Home + FileUrls.Folder + "/{id}/{navn}", Role.Reader, Show)];
+        [new("deskFile", "GET", DeskLinks.Routes.HomePath + FileUrls.Folder + "/{id}/{navn}", Role.Reader, ServeFile)];
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ServeFile(DeskRequest request, CancellationToken cancellation)
     {
         var hasVersion = int.TryParse(
             request.Query[FileUrls.Version],
@@ -24,14 +24,14 @@ internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
         );
         int? number = hasVersion ? wanted : null;
         return
-            request.Id<FileId>() is { } id
+            request.RouteId<FileId>() is { } id
             && await grains.FileQueries.Serve(request.By, id, number, cancellation) is { } file
-            ? new() { Attached = file }
+            ? new() { StreamedFile = file }
             : new()
             {
-                Page = "",
+                PageContent = "",
                 MediaType = "text/plain",
-                Status = 404,
+                StatusCode = 404,
             };
     }
 }

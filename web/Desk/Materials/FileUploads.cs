@@ -14,10 +14,10 @@ using NetworkBackend.Web.Materials;
 namespace NetworkBackend.Web.Desk.Materials;
 
 /// <summary>A file as it arrives in a form.</summary>
-/// <param name="Field">The field with the file.</param>
+/// <param name="FieldName">The field with the file.</param>
 /// <param name="Name">The name of the file.</param>
 /// <param name="Content">The file.</param>
-internal sealed record SentFile(string Field, string Name, Stream Content);
+internal sealed record UploadedFormFile(string FieldName, string Name, Stream Content);
 
 /// <summary>
 /// Files sent with a form. They are stored as they arrive, so that none is whole in memory and nobody has to choose them again after an error. The form then
@@ -49,28 +49,28 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     private const string InPlaceOf = "fil-for-";
 
     /// <summary>The id of the new version that a form was sent with; <paramref name="id"/> if it has none.</summary>
-    public static string NewestOf(IFormCollection form, string id) =>
+    public static string NewestVersionId(IFormCollection form, string id) =>
         form[$"{InPlaceOf}{id}"].FirstOrDefault() is { Length: > 0 } newer ? newer : id;
 
     /// <summary>True for the fields of a form that send files to be stored as they arrive.</summary>
-    public static bool IsOne(string field) => field == New || field.StartsWith(NewVersion, StringComparison.Ordinal);
+    public static bool IsUploadField(string field) => field == New || field.StartsWith(NewVersion, StringComparison.Ordinal);
 
     /// <summary>Receives a file and stores it. Returns the field that the form has instead.</summary>
     /// <param name="by">The caller, an editor of the organisation.</param>
     /// <param name="sent">The file.</param>
     /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
-    public async Task<KeyValuePair<string, StringValues>> Take(
+    public async Task<KeyValuePair<string, StringValues>> ReceiveFile(
         Caller by,
         OrganisationId organisation,
-        SentFile sent,
+        UploadedFormFile sent,
         ReadingTime time,
         CancellationToken cancellation
     )
     {
         try
         {
-            return await Stored(by, organisation, sent, time, cancellation);
+            return await StoreFile(by, organisation, sent, time, cancellation);
         }
         catch (StorageException e) when (e.IsFull)
         {
@@ -79,7 +79,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     }
 
     /// <summary>Returns the files after a form. What others added or removed since it was opened stays so.</summary>
-    public static async Task<ImmutableArray<AttachedFile>> Chosen(
+    public static async Task<ImmutableArray<AttachedFile>> ResolveAttachedFiles(
         DeskContext at,
         ImmutableArray<AttachedFile> currentFiles,
         CancellationToken cancellation
@@ -87,13 +87,13 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     {
         ImmutableArray<FileId> ids =
         [
-            .. from text in at.Form[Ids]
-            where !at.Form[Removed].Contains(text)
-            let id = FileId.TryFrom(NewestOf(at.Form, text ?? ""), out var known) ? known : (FileId?)null
+            .. from text in at.SubmittedFields[Ids]
+            where !at.SubmittedFields[Removed].Contains(text)
+            let id = FileId.TryFrom(NewestVersionId(at.SubmittedFields, text ?? ""), out var known) ? known : (FileId?)null
             where id is not null
             select id.Value,
         ];
-        var before = at.Form[Before].ToString().Split(' ');
+        var before = at.SubmittedFields[Before].ToString().Split(' ');
         ImmutableArray<FileId> added =
         [
             .. ids.Except(currentFiles.Select(file => file.Id)).Where(id => !before.Contains(id.Value)),
@@ -113,8 +113,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <param name="published">The files that are public already.</param>
     /// <param name="chosen">The files after the form.</param>
     /// <param name="desk">The start page of the organisation's desk.</param>
-    public async Task<PublicForm> In(
-        PublicForm form,
+    public async Task<TextsToPublish> AddTextsOfNewFiles(
+        TextsToPublish form,
         ImmutableArray<AttachedFile> published,
         ImmutableArray<AttachedFile> chosen,
         string desk,
@@ -124,20 +124,20 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             [
                 .. form.Texts,
                 // The name of a file can say something about somebody, too.
-                .. (await Texts([.. chosen.Except(published)], cancellation)).Select(extracted => new PublicText(
+                .. (await ReadFileTexts([.. chosen.Except(published)], cancellation)).Select(extracted => new PublicText(
                     $"{extracted.File.Name}\n{extracted.Text}",
                     extracted.File.Name,
-                    FileUrls.OfVersion(extracted.File, desk)
+                    FileUrls.ExactVersionPath(extracted.File, desk)
                 )),
             ],
-            [.. form.Before, .. (await Texts(published, cancellation)).Select(it => it.Text)]
+            [.. form.ExistingTexts, .. (await ReadFileTexts(published, cancellation)).Select(it => it.Text)]
         )
         {
-            NotableFiles = await Notable([.. chosen.Except(published)], cancellation),
+            FilesNeedingReview = await FindFilesToReview([.. chosen.Except(published)], cancellation),
         };
 
     /// <summary>The files that were not checked whole, or whose properties say what their pages do not.</summary>
-    private async Task<ImmutableArray<NotableFile>> Notable(
+    private async Task<ImmutableArray<FileNeedingReview>> FindFilesToReview(
         ImmutableArray<AttachedFile> files,
         CancellationToken cancellation
     )
@@ -145,7 +145,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
         var all = files.IsEmpty
             ? []
             : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
-        List<NotableFile> notable = [];
+        List<FileNeedingReview> notable = [];
         foreach (var properties in all)
         {
             var file = files.First(it => it.Id == properties.Id);
@@ -154,7 +154,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
                 || await HasHiddenTitle(file, properties.Title)
             )
             {
-                notable.Add(new(file.Name, properties));
+                notable.Add(new FileNeedingReview(file.Name, properties));
             }
         }
 
@@ -162,39 +162,39 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
 
         // The text has the title once as a property, and again if it is on a page. There it can run over several lines.
         async Task<bool> HasHiddenTitle(AttachedFile file, string title) =>
-            title.Length > 0 && Letters((await Texts([file], cancellation))[0].Text).AsSpan().Count(Letters(title)) < 2;
+            title.Length > 0 && Letters((await ReadFileTexts([file], cancellation))[0].Text).AsSpan().Count(Letters(title)) < 2;
 
         static string Letters(string text) => string.Concat(text.Where(char.IsLetterOrDigit)).ToUpperInvariant();
     }
 
     /// <summary>Says what is wrong with the files of a form; null if nothing is.</summary>
-    public static string? Error(DeskRequest request) =>
-        request.Text(Wrong).Split(' ', 2) switch
+    public static string? DescribeUploadError(DeskRequest request) =>
+        request.ReadText(Wrong).Split(' ', 2) switch
         {
             [""] => null,
             [StorageException.Full, _] =>
-                $"{request.At.Words.ServerIsFull}. {request.At.Words.TellTheOperator} {request.At.Words.ChooseAgain(Refused(request))}",
-            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => request.At.Words.WrongFile(
+                $"{request.Context.Words.ServerIsFull}. {request.Context.Words.TellTheOperator} {request.Context.Words.ChooseFilesAgain(RefusedFileNames(request))}",
+            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => request.Context.Words.DescribeFileFault(
                 known,
                 name
             ),
-            _ => request.At.Words.ChooseAgain(Refused(request)),
+            _ => request.Context.Words.ChooseFilesAgain(RefusedFileNames(request)),
         };
 
     /// <summary>The names of the pictures and files that are lost if a form is not handled.</summary>
-    public static string NotStored(DeskRequest request) =>
+    public static string UnstoredFileNames(DeskRequest request) =>
         string.Join(
             ", ",
-            request.Form.Files.Select(it => it.FileName).Append(Refused(request)).Where(it => it.Length > 0)
+            request.SubmittedFields.Files.Select(it => it.FileName).Append(RefusedFileNames(request)).Where(it => it.Length > 0)
         );
 
-    private static string Refused(DeskRequest request) =>
-        string.Join(", ", request.Form[Wrong].Select(it => it?.Split(' ', 2)[^1]));
+    private static string RefusedFileNames(DeskRequest request) =>
+        string.Join(", ", request.SubmittedFields[Wrong].Select(it => it?.Split(' ', 2)[^1]));
 
-    private async Task<KeyValuePair<string, StringValues>> Stored(
+    private async Task<KeyValuePair<string, StringValues>> StoreFile(
         Caller by,
         OrganisationId organisation,
-        SentFile sent,
+        UploadedFormFile sent,
         ReadingTime time,
         CancellationToken cancellation
     )
@@ -227,7 +227,7 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
             : new(Ids, stored.Value.File.Id.Value);
     }
 
-    private async Task<ImmutableArray<(AttachedFile File, string Text)>> Texts(
+    private async Task<ImmutableArray<(AttachedFile File, string Text)>> ReadFileTexts(
         ImmutableArray<AttachedFile> files,
         CancellationToken cancellation
     ) =>

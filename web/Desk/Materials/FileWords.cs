@@ -63,7 +63,7 @@ internal static class FileWords
             "Has subtitles or a transcript"];
         public string OnlySound => words["Det er bare lyd", "Det er berre lyd", "It is sound only"];
 
-        public string WrongFile(FileFault fault, string name) => fault switch
+        public string DescribeFileFault(FileFault fault, string name) => fault switch
         {
             FileFault.Empty => words[
                 $"Fila «{name}» er tom. Åpne den og lagre den på nytt.",

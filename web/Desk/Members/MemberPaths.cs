@@ -7,6 +7,6 @@ internal static class MemberPaths
 {
     extension(DeskLinks links)
     {
-        public string MemberProfile => $"{links.Home}/organisasjonen";
+        public string MemberProfile => $"{links.HomePath}/organisasjonen";
     }
 }

@@ -22,47 +22,47 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
     public static DeskMenuEntry Menu { get; } =
         new(4, links => links.MemberProfile, at => at.Words.OurOrganisation)
         {
-            Help = words => words.HelpWithMemberProfile,
-            IsMore = true,
-            IsFor = at => at.MayLead && at.IsMember,
+            HelpTopics = words => words.HelpWithMemberProfile,
+            IsInMoreMenu = true,
+            IsVisibleTo = at => at.MayManageStaff && at.IsMember,
         };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("memberProfilePage", "GET", DeskLinks.Routes.MemberProfile, Role.Leader, renderer.Shows<MemberProfilePage, MemberProfileModel>(Load)),
-        new("saveMemberProfile", "POST", DeskLinks.Routes.MemberProfile, Role.Leader, editor.Saves<MemberProfilePage, MemberProfileModel>(Load, Write)),
+        new("memberProfilePage", "GET", DeskLinks.Routes.MemberProfile, Role.Leader, renderer.ShowHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel)),
+        new("saveMemberProfile", "POST", DeskLinks.Routes.MemberProfile, Role.Leader, editor.SaveHandler<MemberProfilePage, MemberProfileModel>(LoadFormModel, SaveProfile)),
     ];
 
-    private async Task<MemberProfileModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<MemberProfileModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
         if ((await grains.Member(request.Organisation).Get(cancellation)).Value is not { } member)
         {
             return null;
         }
 
-        var at = request.At;
+        var at = request.Context;
         Form<MemberProfile> form = new(member.Profile)
         {
-            Version = member.Version,
-            Stream = ("member", member.Id.Value),
+            StoredVersion = member.Version,
+            EventStreamKey = ("member", member.Id.Value),
             IsPublic = true,
         };
         return new(
-            form.Text(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
-                .Text(MemberProfileFields.Telephone, at.Words.TelephoneForActivities, "telefon")
-                .Text(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
-                .Logo(at.Words, member.Profile.Logo, (it, logo) => it with { Logo = logo })
-                .Text(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted")
+            form.AddText(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
+                .AddText(MemberProfileFields.Telephone, at.Words.TelephoneForActivities, "telefon")
+                .AddText(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
+                .AddLogoField(at.Words, member.Profile.Logo, (it, logo) => it with { Logo = logo })
+                .AddText(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted")
         );
     }
 
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, MemberProfileModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveProfile(SubmittedEdit edit, MemberProfileModel model, CancellationToken cancellation)
     {
-        var member = edit.Request.Organisation;
-        var profile = model.Form.Bind(edit.Request);
+        var member = edit.MergedRequest.Organisation;
+        var profile = model.Form.ApplySubmittedChanges(edit.MergedRequest);
         var refusal = await grains.SignInAddresses.CheckContact(
-            edit.Request.By,
+            edit.MergedRequest.By,
             member,
             profile.RecoveryContacts,
             cancellation
@@ -73,6 +73,6 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         }
 
         var saved = await grains.Member(member).Put(edit.Command, profile, cancellation);
-        return saved.Select(_ => DeskResponse.To(edit.Request.Path, SharedMessages.Saved));
+        return saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, SharedMessages.Saved));
     }
 }

@@ -10,7 +10,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Members;
 
 /// <summary>The people whom a co-organising member has signed up for an activity.</summary>
-public sealed record PartnerListModel(ActivityView Activity, ImmutableArray<RegistrationView> People);
+public sealed record PartnerListModel(ActivityView Activity, ImmutableArray<RegistrationView> SignedUpByPartner);
 
 /// <summary>Lets a member that co-organises an activity sign people up and off. The grain shows it nobody else.</summary>
 internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -18,18 +18,18 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("partnerListPage", "GET", ActivityLinks.Route.PartnerList, Role.Editor, renderer.Shows<PartnerListPage, PartnerListModel>(Load))
+        new("partnerListPage", "GET", ActivityLinks.Route.PartnerSignUpList, Role.Editor, renderer.ShowHandler<PartnerListPage, PartnerListModel>(LoadModel))
             { NeedsRecentSignIn = true },
-        new("changePartnerList", "POST", ActivityLinks.Route.PartnerList, Role.Editor, DeskHandlers.With<PartnerListModel>(Load, Change))
+        new("changePartnerList", "POST", ActivityLinks.Route.PartnerSignUpList, Role.Editor, DeskHandlers.Resolving<PartnerListModel>(LoadModel, ChangeSignUps))
         {
             NeedsRecentSignIn = true,
             HasPersonalData = true,
         },
     ];
 
-    private async Task<PartnerListModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<PartnerListModel?> LoadModel(DeskRequest request, CancellationToken cancellation)
     {
-        var activity = request.Id<ActivityId>() is { } id
+        var activity = request.RouteId<ActivityId>() is { } id
             ? (await grains.Activity(id).Get(request.By, cancellation)).Value
             : null;
         if (activity is null || !activity.Profile.Partners.Contains(new(request.Organisation, PartnerRole.CoOrganiser)))
@@ -37,7 +37,7 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             return null;
         }
 
-        var people = await AllPages.Read<RegistrationView>(
+        var people = await AllPages.ReadAll<RegistrationView>(
             async (last, limit) =>
             {
                 var page = await grains
@@ -49,12 +49,12 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
         return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
     }
 
-    private async Task<DeskResponse> Change(DeskRequest request, PartnerListModel model, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeSignUps(DeskRequest request, PartnerListModel model, CancellationToken cancellation)
     {
         var activity = grains.Activity(model.Activity.Id);
-        var isOnline = model.Activity.Format == ActivityFormat.Digital || request.Has("nett");
+        var isOnline = model.Activity.Format == ActivityFormat.Digital || request.HasField("nett");
         // A partner owns a registration through an id of its own.
-        var details = request.Registrant() with { ExternalId = request.Made<RegistrationId>("reg").Value };
+        var details = request.ReadRegistrant() with { ExternalId = request.DeriveId<RegistrationId>("reg").Value };
         NewRegistration entered = new(
             isOnline ? AttendanceMode.Digital : AttendanceMode.Physical,
             Party: 1,
@@ -63,11 +63,11 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
             Person: null,
             details
         );
-        var outcome = RegistrationId.TryFrom(request.Text("meld-av"), out var leaving)
-            ? await activity.Cancel(request.Command(), leaving, cancellation)
-            : await activity.Enter(request.Command(), entered, cancellation);
+        var outcome = RegistrationId.TryFrom(request.ReadText("meld-av"), out var leaving)
+            ? await activity.Cancel(request.CreateCommand(), leaving, cancellation)
+            : await activity.Enter(request.CreateCommand(), entered, cancellation);
         return outcome.Succeeded
-            ? DeskResponse.To(request.Path, SharedMessages.Saved)
-            : await renderer.Desk<PartnerListPage>(request.At.With(outcome.Refusal), model);
+            ? DeskResponse.Redirect(request.Path, SharedMessages.Saved)
+            : await renderer.RenderDeskPage<PartnerListPage>(request.Context.WithError(outcome.Refusal), model);
     }
 }

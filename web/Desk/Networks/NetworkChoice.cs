@@ -9,14 +9,14 @@ namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>The networks that the form of an item offers.</summary>
 /// <param name="Options">Those in which the organisation may post, and those that the item has.</param>
-/// <param name="Suggested">The one that a new item begins with; null for none.</param>
-/// <param name="National">The national network, if a new joint item can go there.</param>
-/// <param name="InNational">Its members.</param>
+/// <param name="SuggestedNetwork">The one that a new item begins with; null for none.</param>
+/// <param name="NationalNetwork">The national network, if a new joint item can go there.</param>
+/// <param name="NationalMembers">Its members.</param>
 public sealed record NetworkChoice(
     ImmutableArray<(string Value, string Label)> Options,
-    NetworkId? Suggested,
-    NetworkId? National,
-    ImmutableArray<OrganisationId> InNational
+    NetworkId? SuggestedNetwork,
+    NetworkId? NationalNetwork,
+    ImmutableArray<OrganisationId> NationalMembers
 )
 {
     /// <summary>The name of the input, and of the parameter with which a network's page fills it in.</summary>
@@ -25,7 +25,7 @@ public sealed record NetworkChoice(
     /// <summary>The box that stands in for the script which ticks the national network.</summary>
     public const string IfJoint = "nasjonalt-hvis-felles";
 
-    public static NetworkChoice None { get; } = new(Options: [], Suggested: null, National: null, InNational: []);
+    public static NetworkChoice None { get; } = new(Options: [], SuggestedNetwork: null, NationalNetwork: null, NationalMembers: []);
 
     /// <param name="owner">The item's owner.</param>
     /// <param name="stored">The item's networks; null for a new item.</param>
@@ -35,17 +35,17 @@ public sealed record NetworkChoice(
         OrganisationId owner,
         IEnumerable<NetworkId>? stored,
         CancellationToken cancellation
-    ) => await Among(request, await request.At.Grains.NetworkQueries.OpenTo(owner, cancellation), stored, cancellation);
+    ) => await LoadAmong(request, await request.Context.Grains.NetworkQueries.OpenTo(owner, cancellation), stored, cancellation);
 
     /// <summary>The same, given the networks in which the owner may post.</summary>
-    internal static async Task<NetworkChoice> Among(
+    internal static async Task<NetworkChoice> LoadAmong(
         DeskRequest request,
         ImmutableArray<NetworkId> open,
         IEnumerable<NetworkId>? stored,
         CancellationToken cancellation
     )
     {
-        var at = request.At;
+        var at = request.Context;
         var choice = None with { Options = [.. open.Union(stored ?? []).Select(it => (it.Value, at.Site.NameOf(it)))] };
         if (stored is not null)
         {
@@ -54,12 +54,12 @@ public sealed record NetworkChoice(
 
         if (NetworkId.TryFrom(request.Query[Name], out var named) && open.Contains(named))
         {
-            return choice with { Suggested = named };
+            return choice with { SuggestedNetwork = named };
         }
 
         if (!at.IsCentre && open is [var only])
         {
-            return choice with { Suggested = only };
+            return choice with { SuggestedNetwork = only };
         }
 
         if (at.Site.NationalNetwork is not { } national || !open.Contains(national.Id))
@@ -67,23 +67,23 @@ public sealed record NetworkChoice(
             return choice;
         }
 
-        var members = await NetworkSetupPages.MembersOf(at.Grains, national.Id, role: null, cancellation);
-        return choice with { National = national.Id, InNational = [.. members.Select(it => it.Member)] };
+        var members = await NetworkSetupPages.LoadCurrentMembers(at.Grains, national.Id, role: null, cancellation);
+        return choice with { NationalNetwork = national.Id, NationalMembers = [.. members.Select(it => it.Member)] };
     }
 
     /// <summary>The query that hands the network of a request on to the next page; empty for none.</summary>
-    internal static string QueryOf(DeskRequest request) =>
+    internal static string NetworkQueryString(DeskRequest request) =>
         NetworkId.TryFrom(request.Query[Name], out var id) ? $"?{Name}={id}" : "";
 
     /// <summary>The national network, if a form without a script asks for it and all invited centres belong to it.</summary>
-    internal NetworkId? ForJoint(DeskRequest request, ImmutableArray<OrganisationId> invited)
+    internal NetworkId? NetworkForJointItem(DeskRequest request, ImmutableArray<OrganisationId> invited)
     {
-        var centres = invited.Intersect(request.At.Site.Centres.Select(it => it.Id)).ToList();
-        return request.Has(IfJoint) && centres.Count > 0 && centres.TrueForAll(InNational.Contains) ? National : null;
+        var centres = invited.Intersect(request.Context.Site.Centres.Select(it => it.Id)).ToList();
+        return request.HasField(IfJoint) && centres.Count > 0 && centres.TrueForAll(NationalMembers.Contains) ? NationalNetwork : null;
     }
 
     /// <summary>The input for an item that has at most one network. <see cref="NetworkInputs"/> shows it.</summary>
-    internal Field OneOf(DeskContext at, NetworkId? stored) =>
+    internal Field SingleChoiceField(DeskContext at, NetworkId? stored) =>
         Field.Radios(
             at.Words.WhichNetwork,
             Name,
@@ -91,12 +91,12 @@ public sealed record NetworkChoice(
             stored?.Value ?? ""
         ) with
         {
-            Fold = Form.Unplaced,
+            FoldTitle = Form.Unplaced,
         };
 
-    internal static NetworkId? ChosenIn(DeskRequest request) =>
-        NetworkId.TryFrom(request.Text(Name), out var id) ? id : null;
+    internal static NetworkId? ReadChosen(DeskRequest request) =>
+        NetworkId.TryFrom(request.ReadText(Name), out var id) ? id : null;
 
-    internal ImmutableArray<NetworkId> TickedIn(DeskRequest request) =>
-        [.. Options.Where(it => request.Form[Name].Contains(it.Value)).Select(it => new NetworkId(it.Value))];
+    internal ImmutableArray<NetworkId> ReadTicked(DeskRequest request) =>
+        [.. Options.Where(it => request.SubmittedFields[Name].Contains(it.Value)).Select(it => new NetworkId(it.Value))];
 }

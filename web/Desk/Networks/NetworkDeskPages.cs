@@ -20,28 +20,28 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <param name="Memberships">Its memberships in every state.</param>
 /// <param name="MayPost">True if the organisation may begin an item in it: after the last day, only news and activities.</param>
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
-/// <param name="Older">The cursor of the next page; null for none.</param>
+/// <param name="NextCursor">The cursor of the next page; null for none.</param>
 public sealed record NetworkDeskModel(
     NetworkView Network,
     ImmutableArray<MembershipView> Memberships,
     bool MayPost,
     ImmutableArray<UpdateSummary> News,
-    string? Older
+    string? NextCursor
 )
 {
     /// <summary>Its activities that are not over, soonest first.</summary>
-    public ImmutableArray<ActivityView> Coming { get; init; } = [];
+    public ImmutableArray<ActivityView> UpcomingActivities { get; init; } = [];
 
     public ImmutableArray<OfferingView> Offerings { get; init; } = [];
 
     /// <summary>Its public consultations and op-eds, latest deadline first.</summary>
     public ImmutableArray<ConsultationView> JointTexts { get; init; } = [];
 
-    /// <summary>The invited organisations whose yes a coordinator can record.</summary>
-    public ImmutableArray<OrganisationId> Recordable { get; init; } = [];
+    /// <summary>The invited organisations whose acceptance a coordinator can record.</summary>
+    public ImmutableArray<OrganisationId> RecordableInvitees { get; init; } = [];
 
     /// <summary>The membership that a coordinator has chosen to change; null for none.</summary>
-    public MembershipView? Chosen { get; init; }
+    public MembershipView? SelectedMembership { get; init; }
 }
 
 /// <summary>An organisation's networks, and their memberships.</summary>
@@ -52,38 +52,38 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     public static DeskMenuEntry MenuOfCentres { get; } =
         new(4, links => links.Networks, at => at.Site.Words.Networks)
         {
-            Help = words => words.HelpWithNetworks,
-            IsMore = true,
+            HelpTopics = words => words.HelpWithNetworks,
+            IsInMoreMenu = true,
         };
 
     /// <summary>Networks are what a member comes for, and its menu has room.</summary>
     public static DeskMenuEntry MenuOfMembers { get; } =
         MenuOfCentres with
         {
-            IsMore = false,
-            IsFor = at => !at.IsCentre,
+            IsInMoreMenu = false,
+            IsVisibleTo = at => !at.IsCentre,
         };
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("ownNetworksPage", "GET", DeskLinks.Routes.Networks, Role.Reader, List),
-            new("ownNetworkPage", "GET", NetworkLinks.Route, Role.Reader, DeskHandlers.With<NetworkId>(Show)),
+            new("ownNetworksPage", "GET", DeskLinks.Routes.Networks, Role.Reader, ShowOwnNetworks),
+            new("ownNetworkPage", "GET", NetworkLinks.Route, Role.Reader, DeskHandlers.Resolving<NetworkId>(ShowNetwork)),
             new(
                 "inviteToNetwork",
                 "POST",
                 NetworkLinks.Route.Invite,
                 Role.Leader,
-                DeskHandlers.With<NetworkId>(Invite)
+                DeskHandlers.Resolving<NetworkId>(InviteAndRedirect)
             ),
             new(
                 "changeMembership",
                 "POST",
                 NetworkLinks.Route.Membership,
                 Role.Leader,
-                DeskHandlers.With<NetworkId>(Change)
+                DeskHandlers.Resolving<NetworkId>(ChangeMembership)
             )
             {
-                Buttons =
+                AllowedButtonValues =
                 [
                     MembershipButtons.Accept,
                     MembershipButtons.End,
@@ -99,14 +99,14 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     public static async Task<Refusal?> InviteTicked(DeskRequest request, NetworkId network)
     {
         Refusal? refusal = null;
-        foreach (var organisation in request.Organisations("hvem"))
+        foreach (var organisation in request.TickedOrganisations("hvem"))
         {
             // Not the caller's token: a browser that leaves must not stop the list halfway.
             var invited = await request
-                .At.Grains.Membership(network, organisation)
+                .Context.Grains.Membership(network, organisation)
                 .Invite(
-                    request.Command($":{organisation}"),
-                    request.LineOrNull("rolle") ?? "member",
+                    request.CreateCommand($":{organisation}"),
+                    request.ReadLineOrNull("rolle") ?? "member",
                     CancellationToken.None
                 );
             refusal ??= invited.Refusal;
@@ -115,31 +115,31 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         return refusal;
     }
 
-    private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<OwnNetworksPage>(
-            request.At,
+    private async Task<DeskResponse> ShowOwnNetworks(DeskRequest request, CancellationToken cancellation) =>
+        await renderer.RenderDeskPage<OwnNetworksPage>(
+            request.Context,
             await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation)
         );
 
-    private async Task<DeskResponse> Show(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowNetwork(DeskRequest request, NetworkId id, CancellationToken cancellation)
     {
         if ((await grains.Network(id).Get(cancellation)).Value is not { } network)
         {
-            return request.ToSection();
+            return request.RedirectToSection();
         }
 
-        var memberships = await AllPages.Read<MembershipView>(
+        var memberships = await AllPages.ReadAll<MembershipView>(
             (last, limit) =>
-                grains.NetworkQueries.Members(id, new(State: null, Role: null), last?.Member.Value, limit, cancellation)
+                grains.NetworkQueries.Members(id, new MembershipFilter(State: null, Role: null), last?.Member.Value, limit, cancellation)
         );
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
 
-        var activities = await NetworkPages.ActivitiesOf(grains, id, cancellation);
-        var coming = activities.Where(it => (it.Ends ?? it.Dated) > request.At.Site.Now).Reverse();
+        var activities = await NetworkPages.LoadListedActivities(grains, id, cancellation);
+        var coming = activities.Where(it => (it.Ends ?? it.Dated) > request.Context.Site.Now).Reverse();
 
         // An activity that is listed needs no announcement beside it.
         var filter = UpdateFilter.Published with { Network = id, NotAnnouncing = [.. coming.Select(it => it.Id)] };
-        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update)
+        var before = PageQuery.ParseCursor<UpdateId>(request.Query["eldre"]) is var (dated, update)
             ? new UpdateCursor(dated, update)
             : null;
         var found = await grains.UpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
@@ -149,21 +149,21 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
         NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older)
         {
-            Coming = [.. coming],
-            Offerings = await OfferingsOf(id, cancellation),
+            UpcomingActivities = [.. coming],
+            Offerings = await LoadPublicOfferings(id, cancellation),
             JointTexts = await JointTextsOf(id, cancellation),
-            Recordable = await grains.NetworkQueries.Recordable(id, cancellation),
-            Chosen = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
+            RecordableInvitees = await grains.NetworkQueries.Recordable(id, cancellation),
+            SelectedMembership = memberships.FirstOrDefault(it => it.Member.Value == request.Query["medlem"]),
         };
-        return await renderer.Desk<OwnNetworkPage>(request.At, model);
+        return await renderer.RenderDeskPage<OwnNetworkPage>(request.Context, model);
     }
 
-    private Task<ImmutableArray<OfferingView>> OfferingsOf(NetworkId id, CancellationToken cancellation) =>
-        AllPages.Read<OfferingView>(
+    private Task<ImmutableArray<OfferingView>> LoadPublicOfferings(NetworkId id, CancellationToken cancellation) =>
+        AllPages.ReadAll<OfferingView>(
             (last, limit) =>
                 grains.OfferingQueries.Select(
                     Caller.Public,
-                    new() { Networks = [id] },
+                    new Selection() { Networks = [id] },
                     last?.Id.Value,
                     limit,
                     cancellation
@@ -174,7 +174,7 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     {
         var kinds = Enum.GetValues<JointTextKind>().Select(it => SelectionRules.NameOf(it));
         Selection selection = new() { Networks = [id], Kinds = [.. kinds] };
-        return AllPages.Read<ConsultationView>(
+        return AllPages.ReadAll<ConsultationView>(
             (last, limit) =>
                 grains.ConsultationQueries.Select(
                     Caller.Public,
@@ -187,24 +187,24 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         );
     }
 
-    private async Task<DeskResponse> Invite(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    private async Task<DeskResponse> InviteAndRedirect(DeskRequest request, NetworkId id, CancellationToken cancellation)
     {
-        var refusal = request.Has("hvem")
+        var refusal = request.HasField("hvem")
             ? await InviteTicked(request, id)
-            : DeskWords.Unreadable(request.At.Words.ChooseMembers);
+            : DeskWords.InvalidInputRefusal(request.Context.Words.ChooseMembers);
         return refusal is null
-            ? DeskResponse.To(request.At.Links.Network(id), NetworkMessages.Invited)
-            : await Show(request.With(refusal), id, cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Network(id), NetworkMessages.Invited)
+            : await ShowNetwork(request.WithError(refusal), id, cancellation);
     }
 
-    private async Task<DeskResponse> Change(DeskRequest request, NetworkId id, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeMembership(DeskRequest request, NetworkId id, CancellationToken cancellation)
     {
-        var member = OrganisationId.TryFrom(request.Text("medlem"), out var named) ? named : request.Organisation;
+        var member = OrganisationId.TryFrom(request.ReadText("medlem"), out var named) ? named : request.Organisation;
         var membership = grains.Membership(id, member);
 
         // Without the version, a late "no" would end a membership that a colleague has just accepted.
-        var command = request.Command(expected: request.Number("versjon"));
-        var outcome = request.Button switch
+        var command = request.CreateCommand(expected: request.ReadNumber("versjon"));
+        var outcome = request.PressedButton switch
         {
             MembershipButtons.Accept => await membership.Accept(command, since: null, cancellation),
             MembershipButtons.End => await membership.End(command, cancellation),
@@ -216,10 +216,10 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
                 role,
                 cancellation
             ),
-            _ => request.At.Words.UnknownButton,
+            _ => request.Context.Words.UnknownButton,
         };
         return outcome.Succeeded
-            ? DeskResponse.To(request.At.Links.Network(id), SharedMessages.Saved)
-            : await Show(request.With(outcome.Refusal), id, cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Network(id), SharedMessages.Saved)
+            : await ShowNetwork(request.WithError(outcome.Refusal), id, cancellation);
     }
 }

@@ -74,7 +74,7 @@ internal static class NetworkDeskWords
             "Spør dem, og trykk når de har sagt ja. Da viser nettstedet at de er med «ifølge koordinatoren». De får ingen tilgang.",
             "Spør dei, og trykk når dei har sagt ja. Då viser nettstaden at dei er med «ifølgje koordinatoren». Dei får ingen tilgang.",
             "Ask them, and press when they have said yes. The site then lists them ‘according to the coordinator’. They get no access."];
-        public string HasSaidYesToUs(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has said yes"];
+        public string HasAcceptedInvitation(string name) => words[$"{name} har sagt ja", $"{name} har sagt ja", $"{name} has said yes"];
         public string TakeBackYes => words["Ta tilbake svaret", "Ta tilbake svaret", "Take back the answer"];
         public string DenyRecordedYes => words[
             "Si nei, og fjern navnet for godt", "Sei nei, og fjern namnet for godt", "Say no, and remove the name for good"];
@@ -92,15 +92,15 @@ internal static class NetworkDeskWords
             "En leder hos dere svarer på dette.",
             "Ein leiar hos dykk svarar på dette.",
             "One of your leaders answers this."];
-        public string InvitedAs(string role) => words[
+        public string InvitedAsLabel(string role) => words[
             $"Invitert som {role}",
             $"Invitert som {role}",
             $"Invited as {role}"];
-        public string AppliesAs(string role) => words[
+        public string AppliesAsLabel(string role) => words[
             $"Søker om å bli {role}",
             $"Søkjer om å bli {role}",
             $"Applies to join as {role}"];
-        public string MakeRole(string role) => words[$"Gjør til {role}", $"Gjer til {role}", $"Make {role}"];
+        public string ChangeRoleLabel(string role) => words[$"Gjør til {role}", $"Gjer til {role}", $"Make {role}"];
         public string HasLeftOrDeclined => words["Ikke med", "Ikkje med", "Not taking part"];
         public string NewsInNetwork => words["Saker i nettverket", "Saker i nettverket", "Updates in the network"];
         public string NothingPosted => words[
@@ -124,7 +124,7 @@ internal static class NetworkDeskWords
             "For å legge ut noe selv må dere være med i et nettverk som åpner for det. Spør koordinatoren.",
             "For å leggje ut noko sjølve må de vere med i eit nettverk som opnar for det. Spør koordinatoren.",
             "To post under your own name, you must be in a network that allows it. Ask its coordinator."];
-        public string AlsoNational(string name) => words[
+        public string AlsoShowNationallyLabel(string name) => words[
             $"Vis hos {name} hvis dere spør andre sentre, og alle sentrene er med der",
             $"Vis hos {name} om de spør andre senter, og alle sentera er med der",
             $"Show in {name} if you ask other centres, and all of these belong to it"];
@@ -141,7 +141,7 @@ internal static class NetworkDeskWords
             "Dette kan ikke angres. En sak fra et medlem, eller bare for medlemmer, trekkes tilbake hvis den ikke har flere nettverk.",
             "Dette kan ikkje angrast. Ei sak frå ein medlem, eller berre for medlemmer, blir trekt tilbake om ho ikkje har fleire nettverk.",
             "This cannot be undone. An update by a member, or for members only, is withdrawn if it has no other network."];
-        public string TakenOutOf(string name) => words[
+        public string RemovedByCoordinatorNotice(string name) => words[
             $"Koordinatoren har tatt dette ut av {name}.",
             $"Koordinatoren har teke dette ut av {name}.",
             $"The coordinator has removed this from {name}."];
@@ -206,15 +206,15 @@ internal static class NetworkDeskWords
     }
 
     /// <summary>The state and role of a membership, in a few words.</summary>
-    public static string Describe(this DeskContext at, MembershipView membership)
+    public static string DescribeMembership(this DeskContext at, MembershipView membership)
     {
-        var role = at.Site.Words.RoleOf(membership.Role);
+        var role = at.Site.Words.RoleLabel(membership.Role);
         return membership.State switch
         {
-            MembershipState.Active => NorwegianDates.Capital(role),
+            MembershipState.Active => NorwegianDates.Capitalise(role),
             MembershipState.Invited when membership.HasRecordedYes => at.Site.Words.AccordingToCoordinator,
-            MembershipState.Invited => at.Words.InvitedAs(role),
-            MembershipState.Applied => at.Words.AppliesAs(role),
+            MembershipState.Invited => at.Words.InvitedAsLabel(role),
+            MembershipState.Applied => at.Words.AppliesAsLabel(role),
             _ => at.Words.HasLeftOrDeclined,
         };
     }

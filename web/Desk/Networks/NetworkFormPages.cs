@@ -16,9 +16,9 @@ using NetworkBackend.Web.Networks;
 namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>The model of the form that starts or edits a network.</summary>
-/// <param name="Saved">The network; null for a new one.</param>
+/// <param name="StoredNetwork">The network; null for a new one.</param>
 /// <param name="Form">Its fields.</param>
-public sealed record NetworkFormModel(NetworkView? Saved, Form<NetworkProfile> Form) : IFormModel<NetworkProfile>;
+public sealed record NetworkFormModel(NetworkView? StoredNetwork, Form<NetworkProfile> Form) : IFormModel<NetworkProfile>;
 
 /// <summary>Lets leaders start a network, and edit one that they coordinate.</summary>
 internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
@@ -32,41 +32,41 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
                 "GET",
                 DeskLinks.Routes.NewNetwork,
                 Role.Leader,
-                renderer.Shows<NetworkFormPage, NetworkFormModel>(Blank)
+                renderer.ShowHandler<NetworkFormPage, NetworkFormModel>(BlankModel)
             ),
             new(
                 "startNetwork",
                 "POST",
                 DeskLinks.Routes.NewNetwork,
                 Role.Leader,
-                editor.Saves<NetworkFormPage, NetworkFormModel>(Blank, Write)
+                editor.SaveHandler<NetworkFormPage, NetworkFormModel>(BlankModel, SaveNetwork)
             ),
             new(
                 "editNetworkPage",
                 "GET",
                 NetworkLinks.Route.Edit,
                 Role.Leader,
-                renderer.Shows<NetworkFormPage, NetworkFormModel>(Load)
+                renderer.ShowHandler<NetworkFormPage, NetworkFormModel>(LoadFormModel)
             ),
             new(
                 "saveNetwork",
                 "POST",
                 NetworkLinks.Route.Edit,
                 Role.Leader,
-                editor.Saves<NetworkFormPage, NetworkFormModel>(Load, Write)
+                editor.SaveHandler<NetworkFormPage, NetworkFormModel>(LoadFormModel, SaveNetwork)
             ),
         ];
 
-    private static Task<NetworkFormModel?> Blank(DeskRequest request, CancellationToken _) =>
-        Task.FromResult<NetworkFormModel?>(new(Saved: null, FormOf(request.At, saved: null)));
+    private static Task<NetworkFormModel?> BlankModel(DeskRequest request, CancellationToken _) =>
+        Task.FromResult<NetworkFormModel?>(new(StoredNetwork: null, BuildForm(request.Context, saved: null)));
 
-    private async Task<NetworkFormModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<NetworkFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        var saved = request.Id<NetworkId>() is { } id ? (await grains.Network(id).Get(cancellation)).Value : null;
-        return saved is null ? null : new(saved, FormOf(request.At, saved));
+        var saved = request.RouteId<NetworkId>() is { } id ? (await grains.Network(id).Get(cancellation)).Value : null;
+        return saved is null ? null : new(saved, BuildForm(request.Context, saved));
     }
 
-    private static Form<NetworkProfile> FormOf(DeskContext at, NetworkView? saved)
+    private static Form<NetworkProfile> BuildForm(DeskContext at, NetworkView? saved)
     {
         var words = at.Words;
         var profile = saved?.Profile ?? new(NetworkKind.Regional, Name: "", Goals: [], From: null, To: null);
@@ -82,42 +82,42 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         );
 
         // The field for a contact asks for an address, so that needs no question about personal data.
-        var contact = at.Form["kontakt"].ToString();
+        var contact = at.SubmittedFields["kontakt"].ToString();
         Form<NetworkProfile> form = new(profile)
         {
-            Version = saved?.Version ?? 0,
-            Stream = ("network", $"{saved?.Id}"),
+            StoredVersion = saved?.Version ?? 0,
+            EventStreamKey = ("network", $"{saved?.Id}"),
             IsPublic = true,
-            Known = EmailAddressFinder.FindIn(contact).Select(it => contact.Substring(it.Start, it.Length)),
+            KnownPublicTexts = EmailAddressFinder.FindIn(contact).Select(it => contact.Substring(it.Start, it.Length)),
         };
-        return form.Text(NetworkProfileFields.Name, words.TheirName, "navn")
-            .Text(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")
-            .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
+        return form.AddText(NetworkProfileFields.Name, words.TheirName, "navn")
+            .AddText(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")
+            .AddLogoField(words, profile.Logo, (it, logo) => it with { Logo = logo })
             .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null, (networkProfile, request) =>
                 networkProfile with
                 {
-                    Kind = request.Choice("slag", networkProfile.Kind),
+                    Kind = request.ReadChoice("slag", networkProfile.Kind),
                 }
             )
             .Add(at.By.IsOperator || !isNational ? period : null, (networkProfile, request) =>
                 networkProfile with
                 {
-                    From = DayIn(request, "fra"),
-                    To = DayIn(request, "til"),
+                    From = ReadDate(request, "fra"),
+                    To = ReadDate(request, "til"),
                 }
             )
             .Add(
                 Field.Checkbox(words.LetMembersPublish, "medlemmer-legger-ut", profile.MembersPublish is true),
-                (it, request) => it with { MembersPublish = request.Has("medlemmer-legger-ut") }
+                (it, request) => it with { MembersPublish = request.HasField("medlemmer-legger-ut") }
             )
-            .Folded(words.GoalsAndContact)
-            .Text(NetworkProfileFields.Goals, $"{at.Site.Words.Goals} ({words.OnePerLine})", "mal")
-            .Text(NetworkProfileFields.Contact, words.WhomToContact, "kontakt");
+            .BeginFold(words.GoalsAndContact)
+            .AddText(NetworkProfileFields.Goals, $"{at.Site.Words.Goals} ({words.OnePerLine})", "mal")
+            .AddText(NetworkProfileFields.Contact, words.WhomToContact, "kontakt");
     }
 
-    private static DateOnly? DayIn(DeskRequest request, string name) =>
+    private static DateOnly? ReadDate(DeskRequest request, string name) =>
         DateOnly.TryParseExact(
-            request.Line(name),
+            request.ReadLine(name),
             "yyyy-MM-dd",
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -126,43 +126,43 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             ? day
             : null;
 
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, NetworkFormModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveNetwork(SubmittedEdit edit, NetworkFormModel model, CancellationToken cancellation)
     {
-        var request = edit.Request;
+        var request = edit.MergedRequest;
         if (IsUnreadable("fra") || IsUnreadable("til"))
         {
-            return DeskWords.Unreadable(request.At.Words.ChooseDayOrNone);
+            return DeskWords.InvalidInputRefusal(request.Context.Words.ChooseDayOrNone);
         }
 
-        var profile = model.Form.Bind(request);
-        if (model.Saved is null)
+        var profile = model.Form.ApplySubmittedChanges(request);
+        if (model.StoredNetwork is null)
         {
-            return await Start(request, profile, cancellation);
+            return await CreateNetwork(request, profile, cancellation);
         }
 
-        var saved = await grains.Network(model.Saved.Id).Put(edit.Command, profile, cancellation);
-        return saved.Select(it => DeskResponse.To(request.At.Links.Network(it.Id), SharedMessages.Saved));
+        var saved = await grains.Network(model.StoredNetwork.Id).Put(edit.Command, profile, cancellation);
+        return saved.Select(it => DeskResponse.Redirect(request.Context.Links.Network(it.Id), SharedMessages.Saved));
 
-        bool IsUnreadable(string name) => request.Line(name).Length > 0 && DayIn(request, name) is null;
+        bool IsUnreadable(string name) => request.ReadLine(name).Length > 0 && ReadDate(request, name) is null;
     }
 
-    private async Task<Outcome<DeskResponse>> Start(
+    private async Task<Outcome<DeskResponse>> CreateNetwork(
         DeskRequest request,
         NetworkProfile profile,
         CancellationToken cancellation
     )
     {
-        var words = request.At.Words;
-        if (IdFor(profile.Name, request.At.Site) is not { } id)
+        var words = request.Context.Words;
+        if (DeriveNetworkId(profile.Name, request.Context.Site) is not { } id)
         {
-            return DeskWords.Unreadable(words.NameNeedsLetters);
+            return DeskWords.InvalidInputRefusal(words.NameNeedsLetters);
         }
 
-        var started = await grains.Network(id).Put(request.Command(expected: 0), profile, cancellation);
+        var started = await grains.Network(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
         if (!started.Succeeded)
         {
             var exists = (await grains.Network(id).Get(cancellation)).Succeeded;
-            return exists ? DeskWords.Unreadable(words.RefusalOf("network.name_taken")!) : started.Refusal;
+            return exists ? DeskWords.InvalidInputRefusal(words.RefusalMessageFor("network.name_taken")!) : started.Refusal;
         }
 
         if (request.By.IsOperator)
@@ -170,18 +170,18 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             // An operator belongs to no organisation, so the network cannot know at whose desk it was started.
             await grains
                 .Membership(id, request.Organisation)
-                .Sync(request.Command(":coordinator"), MembershipView.Coordinator, since: null, CancellationToken.None);
+                .Sync(request.CreateCommand(":coordinator"), MembershipView.Coordinator, since: null, CancellationToken.None);
         }
 
         // The next page shows who is invited, and offers the others again.
         await NetworkDeskPages.InviteTicked(request, id);
-        return DeskResponse.To(request.At.Links.Network(id), NetworkMessages.Started);
+        return DeskResponse.Redirect(request.Context.Links.Network(id), NetworkMessages.Started);
     }
 
     /// <summary>A renamed network keeps its id, so a free name may need a number. A repeated form finds its own network.</summary>
-    private static NetworkId? IdFor(string name, SiteContext site)
+    private static NetworkId? DeriveNetworkId(string name, SiteContext site)
     {
-        var slug = string.Concat(SiteLinks.Slug(name).Take(LongestSlug)).TrimEnd('-');
+        var slug = string.Concat(SiteLinks.Slugify(name).Take(LongestSlug)).TrimEnd('-');
         var taken = site.Networks.Where(it => it.Profile.Name != name).Select(it => it.Id.Value);
         var candidates = Enumerable.Range(2, site.Networks.Length).Select(it => $"{slug}-{it}").Prepend(slug);
         return NetworkId.TryFrom(candidates.Except(taken).First(), out var id) ? id : null;

@@ -8,9 +8,9 @@ internal static class NetworkPaths
 {
     extension(DeskLinks links)
     {
-        public string Networks => $"{links.Home}/nettverk";
+        public string Networks => $"{links.HomePath}/nettverk";
 
-        public string NewNetwork => $"{links.Home}/nytt-nettverk";
+        public string NewNetwork => $"{links.HomePath}/nytt-nettverk";
 
         public NetworkLinks Network(NetworkId id) => new($"{links.Networks}/{id}");
     }
@@ -27,7 +27,7 @@ internal sealed record NetworkLinks(string Path) : DeskAddress(Path)
 
     public string Membership => $"{Path}/medlemskap";
 
-    public string Removal(string? item) => $"{Path}/ta-ut/{item}";
+    public string ItemRemoval(string? item) => $"{Path}/ta-ut/{item}";
 
-    public string AcknowledgeRemoval(string? item) => $"{Removal(item)}/lest";
+    public string AcknowledgeRemoval(string? item) => $"{ItemRemoval(item)}/lest";
 }

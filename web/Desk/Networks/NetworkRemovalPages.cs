@@ -12,15 +12,15 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Networks;
 
 /// <summary>An item that a coordinator is about to remove from its network.</summary>
-/// <param name="Id">The item's id.</param>
-/// <param name="Consequence">What happens to it, in words.</param>
-/// <param name="Remove">The command of its grain.</param>
+/// <param name="ItemId">The item's id.</param>
+/// <param name="ConsequenceText">What happens to it, in words.</param>
+/// <param name="RemovalCommand">The command of its grain.</param>
 public sealed record RemovableItem(
     NetworkId Network,
-    string Id,
+    string ItemId,
     string Title,
-    string Consequence,
-    Func<Command, NetworkRemoval, CancellationToken, Task<Outcome<NetworkRemoval>>> Remove
+    string ConsequenceText,
+    Func<Command, NetworkRemoval, CancellationToken, Task<Outcome<NetworkRemoval>>> RemovalCommand
 );
 
 /// <summary>Lets coordinators remove their network from an item.</summary>
@@ -31,55 +31,55 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
             new(
                 "networkRemovalPage",
                 "GET",
-                NetworkLinks.Route.Removal("{item}"),
+                NetworkLinks.Route.ItemRemoval("{item}"),
                 Role.Leader,
-                renderer.Shows<NetworkRemovalPage, RemovableItem>(Find)
+                renderer.ShowHandler<NetworkRemovalPage, RemovableItem>(FindItem)
             ),
             new(
                 "removeFromNetwork",
                 "POST",
-                NetworkLinks.Route.Removal("{item}"),
+                NetworkLinks.Route.ItemRemoval("{item}"),
                 Role.Leader,
-                DeskHandlers.With<RemovableItem>(Find, Remove)
+                DeskHandlers.Resolving<RemovableItem>(FindItem, RemoveFromNetwork)
             ),
             new(
                 "acknowledgeRemoval",
                 "POST",
                 NetworkLinks.Route.AcknowledgeRemoval("{item}"),
                 Role.Editor,
-                DeskHandlers.With<NetworkId>(Acknowledge)
+                DeskHandlers.Resolving<NetworkId>(AcknowledgeRemoval)
             ),
         ];
 
-    private async Task<RemovableItem?> Find(DeskRequest request, CancellationToken cancellation)
+    private async Task<RemovableItem?> FindItem(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<NetworkId>() is not { } network)
+        if (request.RouteId<NetworkId>() is not { } network)
         {
             return null;
         }
 
-        if (request.Id<OfferingId>("item") is { } offering)
+        if (request.RouteId<OfferingId>("item") is { } offering)
         {
-            return await Offering(request, network, offering, cancellation);
+            return await FindOffering(request, network, offering, cancellation);
         }
 
         // What is announced has to go, and its announcement follows. Staff may have given that further networks.
-        var update = request.Id<UpdateId>("item");
+        var update = request.RouteId<UpdateId>("item");
         var announced = update is null ? null : await grains.UpdateQueries.Announced(update.Value, cancellation);
         RemovableItem? item = null;
-        if ((request.Id<ActivityId>("item") ?? announced?.Activity) is { } activity)
+        if ((request.RouteId<ActivityId>("item") ?? announced?.Activity) is { } activity)
         {
-            item = await Activity(request, network, activity, cancellation);
+            item = await FindActivity(request, network, activity, cancellation);
         }
-        else if ((request.Id<ConsultationId>("item") ?? announced?.Consultation) is { } consultation)
+        else if ((request.RouteId<ConsultationId>("item") ?? announced?.Consultation) is { } consultation)
         {
-            item = await JointText(request, network, consultation, cancellation);
+            item = await FindJointText(request, network, consultation, cancellation);
         }
 
-        return item is null && update is not null ? await Update(request, network, update.Value, cancellation) : item;
+        return item is null && update is not null ? await FindUpdate(request, network, update.Value, cancellation) : item;
     }
 
-    private async Task<RemovableItem?> Update(
+    private async Task<RemovableItem?> FindUpdate(
         DeskRequest request,
         NetworkId network,
         UpdateId id,
@@ -87,13 +87,13 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     )
     {
         var grain = grains.Update(id);
-        var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
+        var text = request.Context.ChooseText((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
         return text is null
             ? null
-            : new(network, id.Value, text.Title, request.At.Words.TakingOutMeans, grain.RemoveNetwork);
+            : new(network, id.Value, text.Title, request.Context.Words.TakingOutMeans, grain.RemoveNetwork);
     }
 
-    private async Task<RemovableItem?> Offering(
+    private async Task<RemovableItem?> FindOffering(
         DeskRequest request,
         NetworkId network,
         OfferingId id,
@@ -101,13 +101,13 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     )
     {
         var grain = grains.Offering(id);
-        var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Facts.Texts ?? []);
+        var text = request.Context.ChooseText((await grain.Get(request.By, cancellation)).Value?.Facts.Texts ?? []);
         return text is null
             ? null
-            : new(network, id.Value, text.Title, request.At.Words.TakingOutKeepsPage, grain.RemoveNetwork);
+            : new(network, id.Value, text.Title, request.Context.Words.TakingOutKeepsPage, grain.RemoveNetwork);
     }
 
-    private async Task<RemovableItem?> Activity(
+    private async Task<RemovableItem?> FindActivity(
         DeskRequest request,
         NetworkId network,
         ActivityId id,
@@ -117,11 +117,11 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         var grain = grains.Activity(id);
         var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;
         return profile is not null && profile.Network == network
-            ? new(network, id.Value, profile.Title, request.At.Words.TakingOutActivityMeans, grain.RemoveNetwork)
+            ? new(network, id.Value, profile.Title, request.Context.Words.TakingOutActivityMeans, grain.RemoveNetwork)
             : null;
     }
 
-    private async Task<RemovableItem?> JointText(
+    private async Task<RemovableItem?> FindJointText(
         DeskRequest request,
         NetworkId network,
         ConsultationId id,
@@ -131,38 +131,38 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         var grain = grains.Consultation(id);
         var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;
         return profile is not null && profile.Network == network
-            ? new(network, id.Value, profile.Title, request.At.Words.TakingOutKeepsPage, grain.RemoveNetwork)
+            ? new(network, id.Value, profile.Title, request.Context.Words.TakingOutKeepsPage, grain.RemoveNetwork)
             : null;
     }
 
     /// <summary>The next page lists the tasks, so it shows whether this one is gone.</summary>
-    private async Task<DeskResponse> Acknowledge(DeskRequest request, NetworkId network, CancellationToken cancellation)
+    private async Task<DeskResponse> AcknowledgeRemoval(DeskRequest request, NetworkId network, CancellationToken cancellation)
     {
-        if (request.Id<OfferingId>("item") is { } offering)
+        if (request.RouteId<OfferingId>("item") is { } offering)
         {
-            await grains.Offering(offering).AcknowledgeRemoval(request.Command(), network, cancellation);
+            await grains.Offering(offering).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
         }
-        else if (request.Id<ConsultationId>("item") is { } consultation)
+        else if (request.RouteId<ConsultationId>("item") is { } consultation)
         {
-            await grains.Consultation(consultation).AcknowledgeRemoval(request.Command(), network, cancellation);
+            await grains.Consultation(consultation).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
         }
-        else if (request.Id<ActivityId>("item") is { } activity)
+        else if (request.RouteId<ActivityId>("item") is { } activity)
         {
-            await grains.Activity(activity).AcknowledgeRemoval(request.Command(), network, cancellation);
+            await grains.Activity(activity).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
         }
-        else if (request.Id<UpdateId>("item") is { } update)
+        else if (request.RouteId<UpdateId>("item") is { } update)
         {
-            await grains.Update(update).AcknowledgeRemoval(request.Command(), network, cancellation);
+            await grains.Update(update).AcknowledgeRemoval(request.CreateCommand(), network, cancellation);
         }
 
-        return DeskResponse.To(request.At.Home);
+        return DeskResponse.Redirect(request.Context.HomePath);
     }
 
-    private async Task<DeskResponse> Remove(DeskRequest request, RemovableItem item, CancellationToken cancellation)
+    private async Task<DeskResponse> RemoveFromNetwork(DeskRequest request, RemovableItem item, CancellationToken cancellation)
     {
-        var removed = await item.Remove(request.Command(), new(item.Network, request.Text("grunn")), cancellation);
+        var removed = await item.RemovalCommand(request.CreateCommand(), new NetworkRemoval(item.Network, request.ReadText("grunn")), cancellation);
         return removed.Succeeded
-            ? DeskResponse.To(request.At.Links.Network(item.Network), NetworkMessages.Removed)
-            : await renderer.Desk<NetworkRemovalPage>(request.At.With(removed.Refusal), item);
+            ? DeskResponse.Redirect(request.Context.Links.Network(item.Network), NetworkMessages.Removed)
+            : await renderer.RenderDeskPage<NetworkRemovalPage>(request.Context.WithError(removed.Refusal), item);
     }
 }

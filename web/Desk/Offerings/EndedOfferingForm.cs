@@ -9,42 +9,42 @@ namespace NetworkBackend.Web.Desk.Offerings;
 /// <summary>The form of an offering that has ended: the texts of the usual form, and the reasons of its dates.</summary>
 internal static class EndedOfferingForm
 {
-    public static Form<OfferingFacts> Reduce(Form<OfferingFacts> form, OfferingFacts stored, DeskContext at)
+    public static Form<OfferingFacts> ReduceToTexts(Form<OfferingFacts> form, OfferingFacts stored, DeskContext at)
     {
         string?[] folds = [at.Words.Tags, at.Words.InAnotherLanguage];
-        var texts = form.Fields.FindAll(it => it.MaxLength is not null || folds.Contains(it.Fold));
+        var texts = form.Fields.FindAll(it => it.MaxLength is not null || folds.Contains(it.FoldTitle));
         var reasons =
             from exception in stored.Times.Exceptions.Index()
             where exception.Item.Reason is not null
-            let day = NorwegianDates.Heading(exception.Item.Date.ToDateTime(default), at.Site.Words, at.Site.Now)
+            let day = NorwegianDates.FormatDayHeading(exception.Item.Date.ToDateTime(default), at.Site.Words, at.Site.Now)
             select Field.For(
                 WeeklyExceptionFields.Reason,
                 day,
-                NameOf(exception.Item, exception.Index),
+                ReasonFieldName(exception.Item, exception.Index),
                 exception.Item.Reason
             );
         form.Fields.Clear();
-        return form.Folded(null)
-            .AddEach(texts.Select(it => folds.Contains(it.Fold) ? it : it with { Fold = null }))
-            .AddEach(reasons);
+        return form.BeginFold(null)
+            .AddFields(texts.Select(it => folds.Contains(it.FoldTitle) ? it : it with { FoldTitle = null }))
+            .AddFields(reasons);
     }
 
     /// <summary>The stored facts with the texts of a merged form.</summary>
-    public static OfferingFacts Read(OfferingForm stored, DeskRequest request)
+    public static OfferingFacts ReadEditedTexts(OfferingForm stored, DeskRequest request)
     {
-        var typed = stored.Form.Bind(request);
+        var typed = stored.Form.ApplySubmittedChanges(request);
         var times = stored.Facts.Times;
         var exceptions = times.Exceptions.Select(
-            (it, index) => it with { Reason = request.LineOrNull(NameOf(it, index)) }
+            (it, index) => it with { Reason = request.ReadLineOrNull(ReasonFieldName(it, index)) }
         );
-        return stored.Form.Restore(typed) with
+        return stored.Form.RestoreTexts(typed) with
         {
-            Texts = stored.TextsIn(request),
+            Texts = stored.ReadTexts(request),
             Tags = typed.Tags,
             Times = times with { Exceptions = [.. exceptions] },
         };
     }
 
-    private static string NameOf(WeeklyException exception, int index) =>
-        $"grunn-{OfferingForm.Machine(exception.Date)}-{index}";
+    private static string ReasonFieldName(WeeklyException exception, int index) =>
+        $"grunn-{OfferingForm.FormatDateInput(exception.Date)}-{index}";
 }

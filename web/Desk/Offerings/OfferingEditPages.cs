@@ -34,68 +34,68 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     public ImmutableArray<DeskPage> Pages =>
     [
         new("newOfferingPage", "GET", DeskLinks.Routes.NewOffering, Role.Editor, Show),
-        new("addOffering", "POST", DeskLinks.Routes.NewOffering, Role.Editor, Save) { Buttons = [OfferingButtons.Publish] },
+        new("addOffering", "POST", DeskLinks.Routes.NewOffering, Role.Editor, Save) { AllowedButtonValues = [OfferingButtons.Publish] },
         new("offeringPage", "GET", OfferingLinks.Route, Role.Reader, Show),
-        new("saveOffering", "POST", OfferingLinks.Route, Role.Editor, Save) { Buttons = [OfferingButtons.Publish] },
-        new("changeOfferingDate", "POST", OfferingLinks.Route.Date, Role.Editor, With(Find, ChangeDate))
-            { Publishes = PublicForm.OfReason, ButtonName = "svar", Buttons = OfferingDateButtons.All },
-        new("countOffering", "POST", OfferingLinks.Route.Count, Role.Editor, With(Find, Count)),
-        new("confirmOffering", "POST", OfferingLinks.Route.Confirm, Role.Editor, With(Find, Check)),
+        new("saveOffering", "POST", OfferingLinks.Route, Role.Editor, Save) { AllowedButtonValues = [OfferingButtons.Publish] },
+        new("changeOfferingDate", "POST", OfferingLinks.Route.ChangeDate, Role.Editor, Resolving(FindOwnOffering, ChangeDate))
+            { FindPublicTexts = TextsToPublish.FromExceptionReason, ButtonName = "svar", AllowedButtonValues = OfferingDateButtons.All },
+        new("countOffering", "POST", OfferingLinks.Route.Count, Role.Editor, Resolving(FindOwnOffering, Count)),
+        new("confirmOffering", "POST", OfferingLinks.Route.ConfirmStillCorrect, Role.Editor, Resolving(FindOwnOffering, ConfirmStillCorrect)),
         new("endOfferingPage", "GET", OfferingLinks.Route.End, Role.Editor, AskToEnd),
-        new("moveOffering", "POST", OfferingLinks.Route.End, Role.Editor, With(Find, Move))
-            { ButtonName = "til", Buttons = [OfferingButtons.Pause, OfferingButtons.Publish, OfferingButtons.End, DeskButtons.Erase] },
+        new("moveOffering", "POST", OfferingLinks.Route.End, Role.Editor, Resolving(FindOwnOffering, ChangeState))
+            { ButtonName = "til", AllowedButtonValues = [OfferingButtons.Pause, OfferingButtons.Publish, OfferingButtons.End, DeskButtons.Erase] },
     ];
 
-    private DeskHandler Show => renderer.Shows<OfferingEditPage, OfferingForm>(Load);
+    private DeskHandler Show => renderer.ShowHandler<OfferingEditPage, OfferingForm>(LoadFormModel);
 
-    private DeskHandler Save => editor.Saves<OfferingEditPage, OfferingForm>(Load, Write);
+    private DeskHandler Save => editor.SaveHandler<OfferingEditPage, OfferingForm>(LoadFormModel, SaveOrPublish);
 
     /// <summary>Saves an offering. A new one or a draft can be published in the same step.</summary>
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, OfferingForm stored, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveOrPublish(SubmittedEdit edit, OfferingForm stored, CancellationToken cancellation)
     {
-        var request = edit.Request;
-        var wasDraft = stored.Saved is null or { State: OfferingState.Draft };
+        var request = edit.MergedRequest;
+        var wasDraft = stored.StoredOffering is null or { State: OfferingState.Draft };
 
         // A form with times was opened before the offering ended. It goes the usual way, and is refused.
-        if (stored.Saved is { State: OfferingState.Ended } ended && !request.Form.ContainsKey("kl-fra-0"))
+        if (stored.StoredOffering is { State: OfferingState.Ended } ended && !request.SubmittedFields.ContainsKey("kl-fra-0"))
         {
             var corrected = await grains
                 .Offering(ended.Id)
-                .Correct(edit.Command, EndedOfferingForm.Read(stored, request), cancellation);
-            return corrected.Select(_ => ToPage(request, SharedMessages.Saved));
+                .Correct(edit.Command, EndedOfferingForm.ReadEditedTexts(stored, request), cancellation);
+            return corrected.Select(_ => RedirectToOffering(request, SharedMessages.Saved));
         }
 
-        var publishes = wasDraft && request.Button == OfferingButtons.Publish;
-        var (facts, error) = stored.Read(request, isDraft: wasDraft && !publishes, request.At.Site.Today);
+        var publishes = wasDraft && request.PressedButton == OfferingButtons.Publish;
+        var (facts, error) = stored.ReadSubmittedFacts(request, isDraft: wasDraft && !publishes, request.Context.Site.Today);
         if (facts is null)
         {
-            return DeskWords.Unreadable(error!);
+            return DeskWords.InvalidInputRefusal(error!);
         }
 
         var done = publishes ? OfferingMessages.Published : SharedMessages.Saved;
-        if (stored.Saved is not { } before)
+        if (stored.StoredOffering is not { } before)
         {
-            var offering = grains.Offering(request.Made<OfferingId>("off"));
+            var offering = grains.Offering(request.DeriveId<OfferingId>("off"));
             var created = await offering.Create(
-                request.Command(),
+                request.CreateCommand(),
                 request.Organisation,
                 facts,
                 publishes,
                 cancellation
             );
-            return created.Select(_ => ToList(request, done));
+            return created.Select(_ => RedirectToList(request, done));
         }
 
         var saved = publishes
             ? await grains.Offering(before.Id).ChangeAndPublish(edit.Command, facts, cancellation)
             : await grains.Offering(before.Id).ChangeSeries(edit.Command, facts, cancellation);
-        var address = UnchangedTranslations.AddTo(
-            request.At.Links.Offering(before.Id),
+        var address = UnchangedTranslations.AddToUrl(
+            request.Context.Links.Offering(before.Id),
             before.Facts.Texts,
             facts.Texts
         );
         return saved.Select(after =>
-            DeskResponse.To(address, !publishes && HasLostDates(before, after) ? OfferingMessages.DatesRemoved : done)
+            DeskResponse.Redirect(address, !publishes && HasLostDates(before, after) ? OfferingMessages.DatesRemoved : done)
         );
     }
 
@@ -106,27 +106,27 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     /// <summary>Cancels one date, adds one, gives it another time, or lets it be as usual again.</summary>
     private async Task<DeskResponse> ChangeDate(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var answer = request.Text("svar");
-        var reason = request.LineOrNull("grunn");
-        var hasOnlyReason = request.Has("grunn") && HoursForm.IsEmpty(request, "kl-fra", "kl-til");
+        var answer = request.ReadText("svar");
+        var reason = request.ReadLineOrNull("grunn");
+        var hasOnlyReason = request.HasField("grunn") && HoursForm.IsTimeRangeEmpty(request, "kl-fra", "kl-til");
         answer = answer switch
         {
             "" or DeskButtons.Save => hasOnlyReason ? OfferingDateButtons.Cancel : OfferingDateButtons.ChangeTime,
             _ => answer,
         };
-        var time = answer == OfferingDateButtons.ChangeTime ? HoursForm.TimesIn(request, "kl-fra", "kl-til") : null;
-        if (HoursForm.Day(request.Line("dato")) is not { } day)
+        var time = answer == OfferingDateButtons.ChangeTime ? HoursForm.ReadTimeRange(request, "kl-fra", "kl-til") : null;
+        if (HoursForm.ParseDate(request.ReadLine("dato")) is not { } day)
         {
-            return await Show(request.With(request.At.Words.NoSuchDay), cancellation);
+            return await Show(request.WithError(request.Context.Words.NoSuchDay), cancellation);
         }
 
         if (answer == OfferingDateButtons.ChangeTime && time is null)
         {
-            return await Show(request.With(request.At.Words.NoSuchTime), cancellation);
+            return await Show(request.WithError(request.Context.Words.NoSuchTime), cancellation);
         }
 
         var house = answer == OfferingDateButtons.GoAhead ? saved.Facts.Place.Location?.Centre : null;
-        if (await HostQuestion.Ask(renderer, request, house, request.At.Links.Offering(saved.Id)) is { } aboutHost)
+        if (await HostQuestion.AskIfNeeded(renderer, request, house, request.Context.Links.Offering(saved.Id)) is { } aboutHost)
         {
             return aboutHost;
         }
@@ -146,7 +146,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             OfferingDateButtons.Undo when isOwn => new(saved.Owner, saved.Id, saved.Facts.Times.Without(day)),
             _ => new(saved.Owner, saved.Id, saved.Facts.Times.With(date)),
         };
-        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
@@ -154,30 +154,30 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         var done = await (
             answer switch
             {
-                OfferingDateButtons.GoAhead => offering.GoOn(request.Command(), [day], goesOn: true, cancellation),
-                OfferingDateButtons.Undo when isOwn => offering.RestoreDate(request.Command(), day, cancellation),
-                _ when time is not null && request.Has("ekstra") => offering.AddTime(
-                    request.Command(),
+                OfferingDateButtons.GoAhead => offering.GoOn(request.CreateCommand(), [day], goesOn: true, cancellation),
+                OfferingDateButtons.Undo when isOwn => offering.RestoreDate(request.CreateCommand(), day, cancellation),
+                _ when time is not null && request.HasField("ekstra") => offering.AddTime(
+                    request.CreateCommand(),
                     day,
                     time,
                     cancellation
                 ),
-                _ => offering.ChangeDate(request.Command(), date, cancellation),
+                _ => offering.ChangeDate(request.CreateCommand(), date, cancellation),
             }
         );
         if (!done.Succeeded)
         {
-            return await Show(request.With(done.Refusal), cancellation);
+            return await Show(request.WithError(done.Refusal), cancellation);
         }
 
         var isClosed =
             answer is OfferingDateButtons.ChangeTime or OfferingDateButtons.Undo
-            && (await ShownClosing.Read(grains, request, day, day, cancellation)).Dates.Any(date =>
+            && (await ShownClosing.LoadAffectedItems(grains, request, day, day, cancellation)).AffectedOfferingDates.Any(date =>
                 date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date)
             );
         if (isClosed)
         {
-            return DeskResponse.To(ShownClosing.AddressOf(request.At, day, day), OfferingMessages.SavedButClosed);
+            return DeskResponse.Redirect(ShownClosing.PagePathFor(request.Context, day, day), OfferingMessages.SavedButClosed);
         }
 
         var message = answer switch
@@ -188,7 +188,7 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             OfferingDateButtons.GoAhead => OfferingMessages.GoesAhead,
             _ => OfferingMessages.DateCancelled,
         };
-        return Back(request, message);
+        return RedirectBack(request, message);
     }
 
     /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>
@@ -196,124 +196,124 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     {
         ImmutableArray<OfferingCount> counts =
         [
-            .. from day in (await Load(request, cancellation))?.PastDays ?? []
-            where request.Line(OfferingForm.FieldOf(day)).Length > 0
-            select new OfferingCount(day, request.Number(OfferingForm.FieldOf(day)) ?? -1),
+            .. from day in (await LoadFormModel(request, cancellation))?.PastDays ?? []
+            where request.ReadLine(OfferingForm.AttendanceFieldName(day)).Length > 0
+            select new OfferingCount(day, request.ReadNumber(OfferingForm.AttendanceFieldName(day)) ?? -1),
         ];
         var done = counts.Any(count => count.People is < 0 or > OfferingForm.MostPeople)
-            ? DeskWords.Unreadable(request.At.Words.NotANumberOfPeople)
-            : await grains.Offering(saved.Id).CountDays(request.Command(), counts, cancellation);
+            ? DeskWords.InvalidInputRefusal(request.Context.Words.NotANumberOfPeople)
+            : await grains.Offering(saved.Id).CountDays(request.CreateCommand(), counts, cancellation);
         return done.Succeeded
-            ? ToPage(request, SharedMessages.Saved)
-            : await Show(request.With(done.Refusal), cancellation);
+            ? RedirectToOffering(request, SharedMessages.Saved)
+            : await Show(request.WithError(done.Refusal), cancellation);
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
-    private async Task<DeskResponse> Check(DeskRequest request, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmStillCorrect(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var done = await grains.Offering(saved.Id).Check(request.Command(), cancellation);
+        var done = await grains.Offering(saved.Id).Check(request.CreateCommand(), cancellation);
         return done.Succeeded
-            ? Back(request, OfferingMessages.Confirmed)
-            : await Show(request.With(done.Refusal), cancellation);
+            ? RedirectBack(request, OfferingMessages.Confirmed)
+            : await Show(request.WithError(done.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> AskToEnd(DeskRequest request, CancellationToken cancellation) =>
-        await Find(request, cancellation) is { State: not OfferingState.Ended } saved
-            ? await renderer.Desk<EndOfferingPage>(request.At, saved)
-            : ToList(request);
+        await FindOwnOffering(request, cancellation) is { State: not OfferingState.Ended } saved
+            ? await renderer.RenderDeskPage<EndOfferingPage>(request.Context, saved)
+            : RedirectToList(request);
 
     /// <summary>Pauses an offering, publishes it again, ends it, or erases the texts of one that has ended.</summary>
-    private async Task<DeskResponse> Move(DeskRequest request, OfferingView saved, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeState(DeskRequest request, OfferingView saved, CancellationToken cancellation)
     {
-        var (to, done) = request.Text("til") switch
+        var (to, done) = request.ReadText("til") switch
         {
             OfferingButtons.Pause => (OfferingState.Paused, OfferingMessages.Paused),
             OfferingButtons.Publish => (OfferingState.Published, OfferingMessages.Published),
             OfferingButtons.End => (OfferingState.Ended, OfferingMessages.Ended),
-            _ when request.Button == DeskButtons.Erase => (saved.State, SharedMessages.Deleted),
+            _ when request.PressedButton == DeskButtons.Erase => (saved.State, SharedMessages.Deleted),
             _ => (saved.State, SharedMessages.Saved),
         };
-        if (request.Has(PersonalDataQuestion.Correct))
+        if (request.HasField(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To(request.At.Links.Offering(saved.Id));
+            return DeskResponse.Redirect(request.Context.Links.Offering(saved.Id));
         }
 
         // Activities follow the dates only of a published offering.
         var times = to == OfferingState.Published ? saved.Facts.Times : WeeklyTimes.None;
         var isResumed = to == OfferingState.Published && saved.State != to && saved.Facts.MembersOf is null or [];
         PlannedChange planned = new(saved.Owner, saved.Id, times, IsResumed: isResumed);
-        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
 
         var moved =
-            request.Button == DeskButtons.Erase
+            request.PressedButton == DeskButtons.Erase
                 ? await grains
                     .Offering(saved.Id)
-                    .Redact(request.Command(), request.At.Words.ErasedByCentre, cancellation)
-                : await grains.Offering(saved.Id).Move(request.Command(), to, cancellation);
+                    .Redact(request.CreateCommand(), request.Context.Words.ErasedByCentre, cancellation)
+                : await grains.Offering(saved.Id).Move(request.CreateCommand(), to, cancellation);
         if (!moved.Succeeded)
         {
-            return await Show(request.With(moved.Refusal), cancellation);
+            return await Show(request.WithError(moved.Refusal), cancellation);
         }
 
-        return to == OfferingState.Ended ? ToList(request, done) : ToPage(request, done);
+        return to == OfferingState.Ended ? RedirectToList(request, done) : RedirectToOffering(request, done);
     }
 
-    private static DeskResponse ToList(DeskRequest request, DeskMessage? done = null) =>
-        DeskResponse.To(request.At.Links.Offerings, done);
+    private static DeskResponse RedirectToList(DeskRequest request, DeskMessage? done = null) =>
+        DeskResponse.Redirect(request.Context.Links.Offerings, done);
 
-    private static DeskResponse ToPage(DeskRequest request, DeskMessage done) =>
-        DeskResponse.To(request.At.Links.Offering(new(request.Values["id"])), done);
+    private static DeskResponse RedirectToOffering(DeskRequest request, DeskMessage done) =>
+        DeskResponse.Redirect(request.Context.Links.Offering(new(request.RouteValues["id"])), done);
 
     /// <summary>Returns to the page with the button.</summary>
-    private static DeskResponse Back(DeskRequest request, DeskMessage done) =>
-        request.Text("side") switch
+    private static DeskResponse RedirectBack(DeskRequest request, DeskMessage done) =>
+        request.ReadText("side") switch
         {
-            "oppgaver" => DeskResponse.To(request.At.Home, done),
-            "liste" => ToList(request, done),
-            _ => ToPage(request, done),
+            "oppgaver" => DeskResponse.Redirect(request.Context.HomePath, done),
+            "liste" => RedirectToList(request, done),
+            _ => RedirectToOffering(request, done),
         };
 
     /// <summary>The centre's own offering in the path; null for those of others.</summary>
-    private async Task<OfferingView?> Find(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<OfferingId>() is { } id
+    private async Task<OfferingView?> FindOwnOffering(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<OfferingId>() is { } id
         && (await grains.Offering(id).Get(request.By, cancellation)).Value is { } saved
         && saved.Owner == request.Organisation
             ? saved
             : null;
 
-    private async Task<OfferingForm?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<OfferingForm?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Find(request, cancellation) is not { Id: var id } saved)
+        if (await FindOwnOffering(request, cancellation) is not { Id: var id } saved)
         {
-            return request.Values.ContainsKey("id")
+            return request.RouteValues.ContainsKey("id")
                 ? null
                 : OfferingForm
-                    .New(request.At, (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile)
-                    .WithForm(
+                    .New(request.Context, (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile)
+                    .WithFormFields(
                         request,
                         await NetworkChoice.Load(request, request.Organisation, stored: null, cancellation)
                     );
         }
 
-        var now = request.At.Site.Now;
-        var next = Dates(request, now, DaysAhead, MostDates, cancellation);
-        var past = await Dates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
+        var now = request.Context.Site.Now;
+        var next = ReadOfferingDates(request, now, DaysAhead, MostDates, cancellation);
+        var past = await ReadOfferingDates(request, now.AddDays(-DaysCounted), DaysCounted, int.MaxValue, cancellation);
         return new OfferingForm(saved.Facts, saved)
         {
-            Language = request.At.WrittenLanguage,
-            Dates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
-            Past = [.. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled)],
-        }.WithForm(
+            CentreLanguage = request.Context.WrittenLanguage,
+            NextDates = [.. (await next).Dates.Where(date => date.Offering!.Id == id)],
+            PastDates = [.. past.Dates.Where(date => date.Offering!.Id == id && date.Starts <= now && !date.IsCancelled)],
+        }.WithFormFields(
             request,
             await NetworkChoice.Load(request, request.Organisation, saved.Facts.ShownIn ?? [], cancellation)
         );
     }
 
     /// <summary>The dates of the centre's published offerings.</summary>
-    private Task<OfferingDays> Dates(
+    private Task<OfferingDays> ReadOfferingDates(
         DeskRequest request,
         DateTimeOffset from,
         int days,

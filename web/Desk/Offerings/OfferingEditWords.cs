@@ -54,7 +54,7 @@ internal static class OfferingEditWords
             "Skriv antallet som et tall, for eksempel 12.",
             "Skriv talet på folk som eit tal, til dømes 12.",
             "Enter a number, such as 12."];
-        public string CameInYear(int year, int visits, int days) => words[
+        public string AttendanceInYear(int year, int visits, int days) => words[
             $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dager")} med telling.",
             $"{year}: {visits} besøk på {days} {(days == 1 ? "dag" : "dagar")} med teljing.",
             $"{year}: {visits} {(visits == 1 ? "visit" : "visits")} on {days} counted {(days == 1 ? "day" : "days")}."];
@@ -147,7 +147,7 @@ internal static class OfferingEditWords
             "Skriv kva by eller kommune det er i, eller kryss av for nett eller telefon.",
             "Enter the town or municipality, or tick online or by phone."];
 
-        public string Of(OfferingKind kind) => kind switch
+        public string LabelOf(OfferingKind kind) => kind switch
         {
             OfferingKind.SelfHelpGroup => words["Selvhjelpsgruppe", "Sjølvhjelpsgruppe", "Self-help group"],
             OfferingKind.DropIn => words[
@@ -161,7 +161,7 @@ internal static class OfferingEditWords
             _ => words["Kurs", "Kurs", "Course"],
         };
 
-        public string Of(OfferingAccess access) => access switch
+        public string LabelOf(OfferingAccess access) => access switch
         {
             OfferingAccess.WalkIn => words["Bare kom", "Berre kom", "Just come"],
             OfferingAccess.ContactFirst => words["Ring eller skriv først", "Ring eller skriv først", "Ring or write first"],
@@ -169,7 +169,7 @@ internal static class OfferingEditWords
             _ => words["Med henvisning", "Med tilvising", "By referral"],
         };
 
-        public string Of(ForWhom people) => people switch
+        public string LabelOf(ForWhom people) => people switch
         {
             ForWhom.Users => words["Folk med egen erfaring", "Folk med eiga erfaring", "People with lived experience"],
             ForWhom.Relatives => words["Pårørende", "Pårørande", "Family and friends"],
@@ -177,7 +177,7 @@ internal static class OfferingEditWords
             _ => words["Ansatte i tjenestene", "Tilsette i tenestene", "Staff in the services"],
         };
 
-        public string Of(Facility facility) => facility switch
+        public string LabelOf(Facility facility) => facility switch
         {
             Facility.StepFree => words["Uten trapper", "Utan trapper", "Step-free"],
             Facility.Toilet => words["Tilpasset toalett", "Tilpassa toalett", "Accessible toilet"],
@@ -186,39 +186,39 @@ internal static class OfferingEditWords
         };
 
         /// <summary>How often a time returns, as the form has it.</summary>
-        public string HowOftenOf(WeeklyTime? time) =>
+        public string RecurrenceLabelOf(WeeklyTime? time) =>
             time switch
             {
-                { OfMonth: { } week } => words.Of(week),
+                { OfMonth: { } week } => words.LabelOf(week),
                 { Every: 2 } => words.OtherWeeks,
                 _ => words.EveryWeek,
             };
 
         /// <summary>Says what matters to people who want to come, e.g. "Bare kom · Gratis · For alle · Storgata 1, 2317 Hamar".</summary>
-        public string Summary(OfferingFacts facts) => string.Join(" · ", new[]
+        public string SummaryForVisitors(OfferingFacts facts) => string.Join(" · ", new[]
         {
-            words.Of(facts.Access), facts.Price ?? words.Free, facts.ForWhom.IsEmpty ? words.ForAll : string.Join(", ", facts.ForWhom.Select(words.Of)),
+            words.LabelOf(facts.Access), facts.Price ?? words.Free, facts.ForWhom.IsEmpty ? words.ForAll : string.Join(", ", facts.ForWhom.Select(words.LabelOf)),
             facts.Place.Town is null ? words.OnlineOrByTelephone : facts.Place.Address ?? $"{facts.Place.Town}. {words.AddressOnContact}",
         });
 
         /// <summary>Says when a time returns, e.g. "mandager og torsdager 18–20" or "første mandag i måneden 18–20".</summary>
-        public string Said(WeeklyTime time, SiteWords site)
+        public string DescribeTimes(WeeklyTime time, SiteWords site)
         {
             var isPlain = time is { Every: 1, OfMonth: null };
-            var days = words.InARow([.. time.Days.Select(day => $"{site.Of(day)}{(isPlain ? words["er", "ar", "s"] : "")}")]);
+            var days = words.JoinWithAnd([.. time.Days.Select(day => $"{site.NameOfWeekday(day)}{(isPlain ? words["er", "ar", "s"] : "")}")]);
             var when = time.OfMonth switch
             {
                 null => time.Every == 1 ? days : $"{words["annenhver", "annankvar", "every other"]} {days}",
-                { } week => $"{words.Ordinal(week)} {days} {words["i måneden", "i månaden", "of the month"]}",
+                { } week => $"{words.OrdinalOf(week)} {days} {words["i måneden", "i månaden", "of the month"]}",
             };
-            return $"{when} {NorwegianDates.Clocks(time.Starts, time.Ends, words)}";
+            return $"{when} {NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words)}";
         }
 
         /// <summary>Says all times, e.g. "Mandager 18–20, torsdager 12–14".</summary>
-        public string Said(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
-            : NorwegianDates.Capital(string.Join(", ", times.Times.Select(it => words.Said(it, site))));
+        public string DescribeTimes(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
+            : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(it => words.DescribeTimes(it, site))));
 
-        public string Ordinal(WeekOfMonth week) => week switch
+        public string OrdinalOf(WeekOfMonth week) => week switch
         {
             WeekOfMonth.First => words["første", "første", "first"],
             WeekOfMonth.Second => words["andre", "andre", "second"],

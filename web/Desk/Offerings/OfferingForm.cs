@@ -24,14 +24,14 @@ namespace NetworkBackend.Web.Desk.Offerings;
 
 /// <summary>The model of an offering at the desk.</summary>
 /// <param name="Facts">What is stored, or what a new one begins with.</param>
-/// <param name="Saved">The stored offering; null for a new one.</param>
-public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IFormModel<OfferingFacts>
+/// <param name="StoredOffering">The stored offering; null for a new one.</param>
+public sealed record OfferingForm(OfferingFacts Facts, OfferingView? StoredOffering) : IFormModel<OfferingFacts>
 {
     /// <summary>The forms of all times are compared with what is stored, also those that the page does not show.</summary>
     private const int FewestTimes = 6;
 
     /// <summary>The values of boxes are their labels in Bokmål, in all languages of the interface.</summary>
-    private static readonly DeskWords names = DeskWords.In("nb");
+    private static readonly DeskWords names = DeskWords.ForLanguage("nb");
 
     private static readonly string[] usualLanguages = ["se", "en", "nsl", "uk", "ar", "pl", "so"];
 
@@ -40,23 +40,23 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>More fields would make the page long on a telephone.</summary>
     private const int DaysToCount = 5;
 
-    /// <summary>Its fields; see <see cref="WithForm"/>.</summary>
+    /// <summary>Its fields; see <see cref="WithFormFields"/>.</summary>
     public Form<OfferingFacts> Form { get; private init; } = new(Facts);
 
     /// <summary>The networks that it can name.</summary>
-    public NetworkChoice Networks { get; private init; } = NetworkChoice.None;
+    public NetworkChoice NetworkOptions { get; private init; } = NetworkChoice.None;
 
     /// <summary>Its next dates.</summary>
-    public ImmutableArray<Occurrence> Dates { get; init; } = [];
+    public ImmutableArray<Occurrence> NextDates { get; init; } = [];
 
     /// <summary>Its dates of the last weeks, to count who came.</summary>
-    public ImmutableArray<Occurrence> Past { get; init; } = [];
+    public ImmutableArray<Occurrence> PastDates { get; init; } = [];
 
     /// <summary>The last days on which it took place, latest first.</summary>
-    internal IEnumerable<DateOnly> PastDays => Past.Select(DayOf).Distinct().OrderDescending().Take(DaysToCount);
+    internal IEnumerable<DateOnly> PastDays => PastDates.Select(DayOf).Distinct().OrderDescending().Take(DaysToCount);
 
     /// <summary>The language that the centre writes in.</summary>
-    public required string Language { get; init; }
+    public required string CentreLanguage { get; init; }
 
     /// <summary>What a centre's new offering begins with.</summary>
     internal static OfferingForm New(DeskContext at, CentreProfile? centre)
@@ -64,7 +64,7 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         var address = centre?.Contact?.Address;
         var town = centre?.Place ?? address?[(address.LastIndexOf(',') + 1)..].Trim();
         return new(
-            new(
+            new OfferingFacts(
                 OfferingKind.DropIn,
                 Texts: [],
                 Topics: [],
@@ -73,102 +73,102 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                 Price: null,
                 WeeklyTimes.None,
                 OfferingAccess.WalkIn,
-                new(town, Venue: null, address, Facilities: []),
+                new OfferingPlace(town, Venue: null, address, Facilities: []),
                 FirstTime: null
             ),
             null
         )
         {
-            Language = at.LanguageOfNewText,
+            CentreLanguage = at.LanguageOfNewText,
         };
     }
 
     /// <summary>The languages of its texts, the main one first.</summary>
-    internal IEnumerable<string> Languages =>
-        Facts.Texts.Select(it => it.Language).DefaultIfEmpty(Language).Concat(UpdateForm.AllLanguages).Distinct();
+    internal IEnumerable<string> TextLanguages =>
+        Facts.Texts.Select(it => it.Language).DefaultIfEmpty(CentreLanguage).Concat(UpdateForm.AllLanguages).Distinct();
 
-    internal UpdateText? TextIn(string language) => Facts.Texts.FirstOrDefault(it => it.Language == language);
+    internal UpdateText? TextInLanguage(string language) => Facts.Texts.FirstOrDefault(it => it.Language == language);
 
     /// <summary>True if the desk asks whether everything is still right.</summary>
-    internal bool NeedsCheck(DateOnly today) => Saved is { } saved && NeedsCheck(saved, today);
+    internal bool NeedsConfirmation(DateOnly today) => StoredOffering is { } saved && NeedsConfirmation(saved, today);
 
-    internal static bool NeedsCheck(OfferingView offering, DateOnly today) =>
+    internal static bool NeedsConfirmation(OfferingView offering, DateOnly today) =>
         offering.State is OfferingState.Published or OfferingState.Paused
         && offering.IsUncheckedFor(OfferingView.DaysUntilCheck, today);
 
     /// <summary>True if people agree on a time.</summary>
-    internal bool IsOnRequest => Saved is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
+    internal bool IsOnRequest => StoredOffering is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
 
-    internal OfferingForm WithForm(DeskRequest request, NetworkChoice networks)
+    internal OfferingForm WithFormFields(DeskRequest request, NetworkChoice networks)
     {
-        var words = request.At.Words;
-        var main = Languages.First();
-        var isPublic = Saved?.State is OfferingState.Published or OfferingState.Paused;
+        var words = request.Context.Words;
+        var main = TextLanguages.First();
+        var isPublic = StoredOffering?.State is OfferingState.Published or OfferingState.Paused;
         Form<OfferingFacts> form = new(Facts)
         {
-            Version = Saved?.Version ?? 0,
-            Stream = ("offering", $"{Saved?.Id}"),
+            StoredVersion = StoredOffering?.Version ?? 0,
+            EventStreamKey = ("offering", $"{StoredOffering?.Id}"),
             IsPublic = isPublic,
-            Publishes = it => isPublic || it.Button == OfferingButtons.Publish,
+            IsPublicAfter = it => isPublic || it.PressedButton == OfferingButtons.Publish,
         };
         form.Add(Title(main, "") with { Placeholder = words.TitleExample })
-            .AddEach(
+            .AddFields(
                 Enumerable
                     .Range(0, Math.Max(FewestTimes, Facts.Times.Times.Length + 1))
-                    .Select(it => TimeField(it, request.At))
+                    .Select(it => WeeklyTimeField(it, request.Context))
             )
-            .Folded(words.MoreChoices)
+            .BeginFold(words.MoreChoices)
             .Add(Body(main, ""))
-            .Folded(words.HowOften)
+            .BeginFold(words.HowOften)
             .Add(Field.Date(words.FirstTimeOn, "forste-dag", Facts.Times.From))
             .Add(Field.Date(words.LastTimeOn, "siste-dag", Facts.Times.Until))
             .Add(Field.Checkbox(words.AlsoOnHolidays, "helligdag", Facts.Times.OnHolidays))
             .Add(Field.Checkbox(words.NoFixedTimes, "uten-tider", IsOnRequest))
-            .Folded(words.WhereIsIt)
-            .Add(LocationField.Of(request.At, Facts.Place.Location), WithLocation)
-            .Add(Field.Checkbox(words.OnlineOrByTelephone, "nett", Saved is not null && Facts.Place.Town is null))
-            .Text(OfferingFactsFields.PlaceTown, words.TownOf, "sted")
-            .Text(OfferingFactsFields.PlaceVenue, words.HouseOrRoom, "hus")
-            .Text(OfferingFactsFields.PlaceAddress, words.StreetAddress, "adresse")
+            .BeginFold(words.WhereIsIt)
+            .Add(LocationField.ToField(request.Context, Facts.Place.Location), WithLocationFromForm)
+            .Add(Field.Checkbox(words.OnlineOrByTelephone, "nett", StoredOffering is not null && Facts.Place.Town is null))
+            .AddText(OfferingFactsFields.PlaceTown, words.TownOf, "sted")
+            .AddText(OfferingFactsFields.PlaceVenue, words.HouseOrRoom, "hus")
+            .AddText(OfferingFactsFields.PlaceAddress, words.StreetAddress, "adresse")
             .Add(Field.Checkbox(words.AddressOnContact, "skjult", HidesAddress))
             .Add(
                 Field.Checkboxes(
                     words.EasyToUse,
                     "tilgang",
-                    Field.All<Facility>(words.Of, names.Of),
-                    Facts.Place.Facilities.Select(names.Of)
+                    Field.EnumOptions<Facility>(words.LabelOf, names.LabelOf),
+                    Facts.Place.Facilities.Select(names.LabelOf)
                 ),
                 (facts, typed) =>
                     facts with
                     {
-                        Place = facts.Place with { Facilities = typed.Choices<Facility>("tilgang", names.Of) },
+                        Place = facts.Place with { Facilities = typed.ReadChoices<Facility>("tilgang", names.LabelOf) },
                     }
             )
-            .Folded(words.WhoAndHow)
+            .BeginFold(words.WhoAndHow)
             .Add(
                 Field.Radios(
                     words.HowToCome,
                     "adgang",
-                    Field.All<OfferingAccess>(words.Of, names.Of),
-                    names.Of(Facts.Access)
+                    Field.EnumOptions<OfferingAccess>(words.LabelOf, names.LabelOf),
+                    names.LabelOf(Facts.Access)
                 ),
                 (facts, typed) =>
                     facts with
                     {
-                        Access = typed.Choices<OfferingAccess>("adgang", names.Of).FirstOrDefault(facts.Access),
+                        Access = typed.ReadChoices<OfferingAccess>("adgang", names.LabelOf).FirstOrDefault(facts.Access),
                     }
             )
             .Add(
                 Field.Checkboxes(
                     $"{words.ForWhomIsIt} {words.ForEverybody}",
                     "for",
-                    Field.All<ForWhom>(words.Of, names.Of),
-                    Facts.ForWhom.Select(names.Of)
+                    Field.EnumOptions<ForWhom>(words.LabelOf, names.LabelOf),
+                    Facts.ForWhom.Select(names.LabelOf)
                 ),
-                (it, typed) => it with { ForWhom = typed.Choices<ForWhom>("for", names.Of) }
+                (it, typed) => it with { ForWhom = typed.ReadChoices<ForWhom>("for", names.LabelOf) }
             )
-            .Text(OfferingFactsFields.Price, words.WhatItCosts, "pris")
-            .Text(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", field =>
+            .AddText(OfferingFactsFields.Price, words.WhatItCosts, "pris")
+            .AddText(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", field =>
                 field with
                 {
                     Placeholder = words.TheFirstTimeExample,
@@ -178,24 +178,24 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                 Field.Checkboxes(
                     words.SpokenThere,
                     "snakker",
-                    SpokenLanguages.Select(it => (it, SpokenName(it, words))),
+                    SpokenLanguageOptions.Select(it => (it, NativeLanguageName(it, words))),
                     Facts.Languages
                 ),
-                (it, typed) => it with { Languages = [.. SpokenLanguages.Where(typed.Form["snakker"].Contains)] }
+                (it, typed) => it with { Languages = [.. SpokenLanguageOptions.Where(typed.SubmittedFields["snakker"].Contains)] }
             )
-            .Folded(words.WhatKind)
+            .BeginFold(words.WhatKind)
             .Add(
                 Field.Radios(
-                    Saved is null ? words.KindFromTitle : words.WhatKind,
+                    StoredOffering is null ? words.KindFromTitle : words.WhatKind,
                     "slag",
-                    Field.All<OfferingKind>(words.Of, names.Of),
-                    Saved is null ? null : names.Of(Facts.Kind)
+                    Field.EnumOptions<OfferingKind>(words.LabelOf, names.LabelOf),
+                    StoredOffering is null ? null : names.LabelOf(Facts.Kind)
                 )
             )
-            .Folded(words.Tags)
-            .Tags(OfferingFactsFields.Tags, words)
-            .Topics(request.At, Facts.Topics, (it, topics) => it with { Topics = topics })
-            .Folded(Forms.Form.Unplaced)
+            .BeginFold(words.Tags)
+            .AddTags(OfferingFactsFields.Tags, words)
+            .AddTopics(request.Context, Facts.Topics, (it, topics) => it with { Topics = topics })
+            .BeginFold(Forms.Form.Unplaced)
             .Add(
                 Field.Checkboxes(
                     words.WhichNetwork,
@@ -203,10 +203,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                     networks.Options,
                     (Facts.ShownIn ?? []).Select(it => it.Value)
                 ),
-                (it, typed) => it with { ShownIn = networks.TickedIn(typed) }
+                (it, typed) => it with { ShownIn = networks.ReadTicked(typed) }
             )
-            .Folded(words.InAnotherLanguage);
-        foreach (var language in Languages.Skip(1))
+            .BeginFold(words.InAnotherLanguage);
+        foreach (var language in TextLanguages.Skip(1))
         {
             var suffix = $" ({words.NameOfLanguage(language)})";
             form.Add(Title(language, suffix) with { IsRequired = false }).Add(Body(language, suffix));
@@ -214,8 +214,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
 
         return this with
         {
-            Networks = networks,
-            Form = Saved?.State == OfferingState.Ended ? EndedOfferingForm.Reduce(form, Facts, request.At) : form,
+            NetworkOptions = networks,
+            Form = StoredOffering?.State == OfferingState.Ended ? EndedOfferingForm.ReduceToTexts(form, Facts, request.Context) : form,
         };
 
         Field Title(string language, string suffix) =>
@@ -223,40 +223,40 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                 UpdateTextFields.Title,
                 words.WhatIsItCalled + suffix,
                 $"tittel-{language}",
-                TextIn(language)?.Title
+                TextInLanguage(language)?.Title
             ) with
             {
-                Language = language,
+                TextLanguage = language,
             };
 
         Field Body(string language, string suffix) =>
-            Field.For(UpdateTextFields.Body, words.WhatHappens + suffix, $"om-{language}", TextIn(language)?.Body) with
+            Field.For(UpdateTextFields.Body, words.WhatHappens + suffix, $"om-{language}", TextInLanguage(language)?.Body) with
             {
-                Language = language,
+                TextLanguage = language,
             };
     }
 
     /// <summary>True if people get the address when they make contact.</summary>
-    internal bool HidesAddress => Facts.Place is { Town: not null, Address: null } && Saved is not null;
+    internal bool HidesAddress => Facts.Place is { Town: not null, Address: null } && StoredOffering is not null;
 
     /// <summary>What the form says. Dates that differ stay as they are.</summary>
     /// <param name="request">The form, merged with what others have saved.</param>
     /// <param name="isDraft">True if the times may still be missing.</param>
-    internal (OfferingFacts? Facts, string? Error) Read(DeskRequest request, bool isDraft, DateOnly today)
+    internal (OfferingFacts? Facts, string? Error) ReadSubmittedFacts(DeskRequest request, bool isDraft, DateOnly today)
     {
-        var typed = Form.Bind(request);
-        var texts = TextsIn(request);
-        var words = request.At.Words;
-        var (times, hasError) = TimesIn(request);
-        var isOnRequest = request.Has("uten-tider") && (times.IsEmpty || !IsOnRequest);
-        var first = HoursForm.Day(request.Line("forste-dag"));
-        var last = HoursForm.Day(request.Line("siste-dag"));
-        var isOnline = request.Has("nett");
-        var movesOnline = isOnline && (Saved is null || Facts.Place.Town is not null);
-        var town = isOnline ? null : typed.Place.Town ?? (Saved is null ? Facts.Place.Town : null);
+        var typed = Form.ApplySubmittedChanges(request);
+        var texts = ReadTexts(request);
+        var words = request.Context.Words;
+        var (times, hasError) = ReadTimes(request);
+        var isOnRequest = request.HasField("uten-tider") && (times.IsEmpty || !IsOnRequest);
+        var first = HoursForm.ParseDate(request.ReadLine("forste-dag"));
+        var last = HoursForm.ParseDate(request.ReadLine("siste-dag"));
+        var isOnline = request.HasField("nett");
+        var movesOnline = isOnline && (StoredOffering is null || Facts.Place.Town is not null);
+        var town = isOnline ? null : typed.Place.Town ?? (StoredOffering is null ? Facts.Place.Town : null);
         if (texts.IsEmpty)
         {
-            return (null, words.RefusalOf("offering.no_text"));
+            return (null, words.RefusalMessageFor("offering.no_text"));
         }
 
         if (hasError && !isOnRequest)
@@ -270,8 +270,8 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         }
 
         if (
-            (first is null && request.Line("forste-dag").Length > 0)
-            || (last is null && request.Line("siste-dag").Length > 0)
+            (first is null && request.ReadLine("forste-dag").Length > 0)
+            || (last is null && request.ReadLine("siste-dag").Length > 0)
         )
         {
             return (null, words.NoSuchDay);
@@ -285,9 +285,9 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         return (
             typed with
             {
-                Kind = request.Choices<OfferingKind>("slag", names.Of) is [var kind, ..]
+                Kind = request.ReadChoices<OfferingKind>("slag", names.LabelOf) is [var kind, ..]
                     ? kind
-                    : KindOf(texts[0].Title),
+                    : GuessKindFromTitle(texts[0].Title),
                 Texts = texts,
                 Times = isOnRequest
                     ? Facts.Times with
@@ -299,28 +299,28 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
                     : Facts.Times with
                     {
                         Times = times,
-                        From = first ?? FirstOfTwoWeeks(times, today),
+                        From = first ?? FortnightlyStartDate(times, today),
                         Until = last,
-                        OnHolidays = request.Has("helligdag"),
+                        OnHolidays = request.HasField("helligdag"),
                     },
                 Place = typed.Place with
                 {
                     Town = town,
-                    Address = movesOnline || request.Has("skjult") ? null : typed.Place.Address,
+                    Address = movesOnline || request.HasField("skjult") ? null : typed.Place.Address,
                 },
 
                 // The page asked whether everything is right, and this is the answer.
-                Checked = NeedsCheck(today) ? today : null,
+                Checked = NeedsConfirmation(today) ? today : null,
             },
             null
         );
     }
 
     /// <summary>Languages that are spoken at centres, and those that are stored.</summary>
-    internal IEnumerable<string> SpokenLanguages => usualLanguages.Union(Facts.Languages);
+    internal IEnumerable<string> SpokenLanguageOptions => usualLanguages.Union(Facts.Languages);
 
     /// <summary>The name of a language in itself, for those who look for it.</summary>
-    internal static string SpokenName(string language, DeskWords words) =>
+    internal static string NativeLanguageName(string language, DeskWords words) =>
         language switch
         {
             "nsl" => words["tegnspråk", "teiknspråk", "Norwegian Sign Language"],
@@ -331,24 +331,24 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             _ => words.NameOfLanguage(language),
         };
 
-    internal static string ValueOf(DayOfWeek day) => SiteWords.Bokmal.Of(day);
+    internal static string FormValueOf(DayOfWeek day) => SiteWords.Bokmal.NameOfWeekday(day);
 
     /// <summary>How often a time returns.</summary>
-    internal static string ValueOf(WeeklyTime? time) => names.HowOftenOf(time);
+    internal static string FormValueOf(WeeklyTime? time) => names.RecurrenceLabelOf(time);
 
     /// <summary>The day of a date in Norway.</summary>
     internal static DateOnly DayOf(Occurrence occurrence) =>
-        DateOnly.FromDateTime(NorwegianDates.Local(occurrence.Starts));
+        DateOnly.FromDateTime(NorwegianDates.ToLocal(occurrence.Starts));
 
     /// <summary>The field for the number of people on a day.</summary>
-    internal static string FieldOf(DateOnly day) => $"antall-{Machine(day)}";
+    internal static string AttendanceFieldName(DateOnly day) => $"antall-{FormatDateInput(day)}";
 
     /// <summary>The dates of an offering by day, because a day is cancelled as a whole.</summary>
-    internal static IEnumerable<ImmutableArray<Occurrence>> ByDay(IEnumerable<Occurrence> dates) =>
+    internal static IEnumerable<ImmutableArray<Occurrence>> GroupByDay(IEnumerable<Occurrence> dates) =>
         dates.GroupBy(DayOf).Select(it => it.ToImmutableArray());
 
     /// <summary>The ways in which a time can return, each with an example.</summary>
-    internal static ImmutableArray<WeeklyTime> Rhythms { get; } =
+    internal static ImmutableArray<WeeklyTime> RecurrenceOptions { get; } =
     [
         new([], default, default),
         new([], default, default, 2),
@@ -356,14 +356,14 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     ];
 
     /// <summary>A day as <c>date</c> fields have it.</summary>
-    internal static string? Machine(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    internal static string? FormatDateInput(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-    /// <summary>A chosen house brings its town and address. Elsewhere, the centre's own address is no longer right.</summary>
-    private static OfferingFacts WithLocation(OfferingFacts facts, DeskRequest request)
+    /// <summary>Applies the submitted location. A chosen centre brings its town and address. Elsewhere, the centre's own address is no longer right.</summary>
+    private static OfferingFacts WithLocationFromForm(OfferingFacts facts, DeskRequest request)
     {
-        var location = LocationField.In(request);
+        var location = LocationField.Read(request);
         var centre = location?.Centre ?? facts.Place.Location?.Centre ?? request.Organisation;
-        var house = New(request.At, request.At.Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile).Facts.Place;
+        var house = New(request.Context, request.Context.Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile).Facts.Place;
         var place = location switch
         {
             { Kind: LocationKind.House } => facts.Place with
@@ -378,38 +378,38 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     }
 
     /// <summary>The stored times are seen at first, apart from how often they are. One empty time is folded away.</summary>
-    private Field TimeField(int index, DeskContext at)
+    private Field WeeklyTimeField(int index, DeskContext at)
     {
         var words = at.Words;
         var time = Facts.Times.Times.ElementAtOrDefault(index);
         var shown = Math.Max(1, Facts.Times.Times.Length);
-        var days = HoursForm.Days.Select(it => (ValueOf(it), NorwegianDates.Capital(at.Site.Words.Of(it))));
+        var days = HoursForm.DaysOfWeek.Select(it => (FormValueOf(it), NorwegianDates.Capitalise(at.Site.Words.NameOfWeekday(it))));
         var often = Field.Radios(
-            time is null || shown == 1 ? words.HowOften : words.Said(time, at.Site.Words),
+            time is null || shown == 1 ? words.HowOften : words.DescribeTimes(time, at.Site.Words),
             $"ofte-{index}",
-            Rhythms.Select(it => (ValueOf(it), words.HowOftenOf(it))),
-            ValueOf(time)
+            RecurrenceOptions.Select(it => (FormValueOf(it), words.RecurrenceLabelOf(it))),
+            FormValueOf(time)
         );
         var group = Field.Group(
             words.WhenIsIt,
-            Field.Checkboxes("", $"dag-{index}", days, time?.Days.Select(ValueOf) ?? []),
+            Field.Checkboxes("", $"dag-{index}", days, time?.Days.Select(FormValueOf) ?? []),
             Field.Time(words.From, $"kl-fra-{index}", time?.Starts),
             Field.Time(words.To, $"kl-til-{index}", time?.Ends),
             often with
             {
-                Fold = index < shown ? words.HowOften : null,
+                FoldTitle = index < shown ? words.HowOften : null,
             }
         );
-        return index < shown ? group : group with { Fold = index == shown ? words.AnotherTime : Forms.Form.Unplaced };
+        return index < shown ? group : group with { FoldTitle = index == shown ? words.AnotherTime : Forms.Form.Unplaced };
     }
 
-    internal ImmutableArray<UpdateText> TextsIn(DeskRequest request)
+    internal ImmutableArray<UpdateText> ReadTexts(DeskRequest request)
     {
-        var typed = Languages
+        var typed = TextLanguages
             .Select(language => new UpdateText(
                 language,
-                request.Line($"tittel-{language}"),
-                request.Text($"om-{language}").Trim()
+                request.ReadLine($"tittel-{language}"),
+                request.ReadText($"om-{language}").Trim()
             ))
             .ToArray();
         var written = typed.Where(text => text.Title.Length + text.Body.Length > 0);
@@ -419,28 +419,28 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     }
 
     /// <summary>The times in the form. A row without a day and without times is none.</summary>
-    private (ImmutableArray<WeeklyTime> Times, bool HasError) TimesIn(DeskRequest request)
+    private (ImmutableArray<WeeklyTime> Times, bool HasError) ReadTimes(DeskRequest request)
     {
         List<WeeklyTime> times = [];
-        for (var index = 0; request.Has($"kl-fra-{index}"); index++)
+        for (var index = 0; request.HasField($"kl-fra-{index}"); index++)
         {
             var days = HoursForm
-                .Days.Where(day => request.Form[$"dag-{index}"].Contains(ValueOf(day)))
+                .DaysOfWeek.Where(day => request.SubmittedFields[$"dag-{index}"].Contains(FormValueOf(day)))
                 .ToImmutableArray();
             var starts = $"kl-fra-{index}";
             var ends = $"kl-til-{index}";
-            if (days.IsEmpty && request.Line(starts).Length + request.Line(ends).Length == 0)
+            if (days.IsEmpty && request.ReadLine(starts).Length + request.ReadLine(ends).Length == 0)
             {
                 continue;
             }
 
-            if (days.IsEmpty || HoursForm.TimesIn(request, starts, ends, Facts.Times) is not { } time)
+            if (days.IsEmpty || HoursForm.ReadTimeRange(request, starts, ends, Facts.Times) is not { } time)
             {
                 return ([], true);
             }
 
-            var rhythm = Rhythms.FirstOrDefault(one => request.Form[$"ofte-{index}"].Contains(ValueOf(one)))
-                ?? Rhythms[0];
+            var rhythm = RecurrenceOptions.FirstOrDefault(one => request.SubmittedFields[$"ofte-{index}"].Contains(FormValueOf(one)))
+                ?? RecurrenceOptions[0];
             times.Add(rhythm with { Days = days, Starts = time.Starts, Ends = time.Ends, Overnight = time.Overnight });
         }
 
@@ -448,13 +448,13 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     }
 
     /// <summary>Every second week counts from a first day: without one, the next of its weekdays.</summary>
-    private static DateOnly? FirstOfTwoWeeks(ImmutableArray<WeeklyTime> times, DateOnly today) =>
+    private static DateOnly? FortnightlyStartDate(ImmutableArray<WeeklyTime> times, DateOnly today) =>
         times.FirstOrDefault(it => it.Every == 2) is { } time
             ? Enumerable.Range(0, 7).Select(today.AddDays).First(day => time.Days.Contains(day.DayOfWeek))
             : null;
 
     /// <summary>What a title says about the kind of offering.</summary>
-    private static OfferingKind KindOf(string title)
+    private static OfferingKind GuessKindFromTitle(string title)
     {
         bool Mentions(params string[] words) => words.Any(it => title.Contains(it, StringComparison.OrdinalIgnoreCase));
 

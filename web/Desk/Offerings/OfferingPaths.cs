@@ -8,7 +8,7 @@ internal static class OfferingPaths
 {
     extension(DeskLinks links)
     {
-        public string Offerings => $"{links.Home}/tilbud";
+        public string Offerings => $"{links.HomePath}/tilbud";
 
         public string NewOffering => $"{links.Offerings}/{DeskLinks.New}";
 
@@ -23,11 +23,11 @@ internal sealed record OfferingLinks(string Path) : DeskAddress(Path)
 {
     public static OfferingLinks Route { get; } = DeskLinks.Routes.Offering(new("{id}"));
 
-    public string Date => $"{Path}/dato";
+    public string ChangeDate => $"{Path}/dato";
 
     public string Count => $"{Path}/antall";
 
-    public string Confirm => $"{Path}/{DeskLinks.Confirm}";
+    public string ConfirmStillCorrect => $"{Path}/{DeskLinks.Confirm}";
 
     public string End => $"{Path}/avslutt";
 }

@@ -16,12 +16,12 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 
 /// <summary>The model of the page with the help words.</summary>
 /// <param name="Entries">The stored entries.</param>
-/// <param name="Forms">A form for each, and one for a new entry.</param>
-/// <param name="Index">The entry that the submitted form is about.</param>
-public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, ImmutableArray<Form> Forms, int Index)
+/// <param name="EntryForms">A form for each, and one for a new entry.</param>
+/// <param name="EntryIndex">The entry that the submitted form is about.</param>
+public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, ImmutableArray<Form> EntryForms, int EntryIndex)
     : IFormModel
 {
-    public Form Form => Forms[Index];
+    public Form Form => EntryForms[EntryIndex];
 }
 
 /// <summary>The words for which the search shows help first. All centres share the list, and each entry has a form of its own.</summary>
@@ -33,63 +33,63 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("helpWordsPage", "GET", DeskLinks.Routes.HelpWords, Role.Reader, renderer.Shows<HelpWordsPage, HelpWordsModel>(Load)),
-        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor, editor.Saves<HelpWordsPage, HelpWordsModel>(Load, Write)),
+        new("helpWordsPage", "GET", DeskLinks.Routes.HelpWords, Role.Reader, renderer.ShowHandler<HelpWordsPage, HelpWordsModel>(LoadModel)),
+        new("saveHelpWords", "POST", DeskLinks.Routes.HelpWords, Role.Editor, editor.SaveHandler<HelpWordsPage, HelpWordsModel>(LoadModel, SaveEntry)),
     ];
 
-    private async Task<HelpWordsModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<HelpWordsModel?> LoadModel(DeskRequest request, CancellationToken cancellation)
     {
         var list = (await grains.HelpWords.Get(cancellation)).Value!;
         var known = HelpEntryFields
             .All.SelectMany(field => list.Entries.Select(field.Get))
             .OfType<string>()
-            .Concat(PublicForm.FieldsOf(request, "til-").Select(it => $"Telefon {it}"));
+            .Concat(TextsToPublish.FieldValuesWithPrefix(request, "til-").Select(it => $"Telefon {it}"));
         var forms =
-            from entry in list.Entries.Append(new(Words: [], LeadsTo: []))
+            from entry in list.Entries.Append(new HelpEntry(Words: [], LeadsTo: []))
             select new Form<HelpEntry>(entry)
             {
-                Version = list.Version,
-                Stream = ("help-words", "help-words"),
+                StoredVersion = list.Version,
+                EventStreamKey = ("help-words", "help-words"),
                 IsPublic = true,
-                Known = known,
-            }.AddEach(FieldsOf(entry, request.At));
-        return new(list.Entries, [.. forms], IndexOf(request, list.Entries));
+                KnownPublicTexts = known,
+            }.AddFields(FieldsOf(entry, request.Context));
+        return new(list.Entries, [.. forms], FindEntryIndex(request, list.Entries));
     }
 
     /// <summary>Saves one entry. Without words, it is removed; after the last one, it is new.</summary>
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, HelpWordsModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveEntry(SubmittedEdit edit, HelpWordsModel model, CancellationToken cancellation)
     {
-        var noSuchTarget = DeskWords.Unreadable(edit.Request.At.Words.NoSuchTarget);
-        if (Written(edit.Request, model.Entries.ElementAtOrDefault(model.Index)) is not { } written)
+        var noSuchTarget = DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.NoSuchTarget);
+        if (WithFormInput(edit.MergedRequest, model.Entries.ElementAtOrDefault(model.EntryIndex)) is not { } written)
         {
             return noSuchTarget;
         }
 
         if (written is { Words.IsEmpty: false, LeadsTo.IsEmpty: true })
         {
-            return DeskWords.Unreadable(edit.Request.At.Words.WordsNeedTarget);
+            return DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.WordsNeedTarget);
         }
 
         HelpEntry[] kept = written.Words.IsEmpty ? [] : [written];
         var saved = await grains.HelpWords.Write(
             edit.Command,
-            [.. model.Entries.Take(model.Index), .. kept, .. model.Entries.Skip(model.Index + 1)],
+            [.. model.Entries.Take(model.EntryIndex), .. kept, .. model.Entries.Skip(model.EntryIndex + 1)],
             cancellation
         );
         return saved.Refusal?.Kind == RefusalKind.Invalid
             ? noSuchTarget
-            : saved.Select(_ => DeskResponse.To(edit.Request.Path, SharedMessages.Saved));
+            : saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Path, SharedMessages.Saved));
     }
 
     /// <summary>The fields of an entry's form; null for a new entry.</summary>
     private static IEnumerable<Field> FieldsOf(HelpEntry? entry, DeskContext at)
     {
-        yield return Field.Text(at.Words.WordsToFind, "ord", string.Join('\n', entry?.Words ?? []));
+        yield return Field.TextArea(at.Words.WordsToFind, "ord", string.Join('\n', entry?.Words ?? []));
         for (var row = 0; row < Targets; row++)
         {
             var target = entry?.LeadsTo.ElementAtOrDefault(row);
-            var (title, text) = TextsOf(target, at.Words.Language);
-            yield return Field.Line(at.Words.LeadsTo, $"til-{row}", AddressOf(target, at)) with
+            var (title, text) = TitleAndTextOf(target, at.Words.Language);
+            yield return Field.SingleLine(at.Words.LeadsTo, $"til-{row}", FormatTarget(target, at)) with
             {
                 MaxLength = HelpTargetLimits.Target,
             };
@@ -99,22 +99,22 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     }
 
     /// <summary>What an entry leads to, as people type it.</summary>
-    internal static string? AddressOf(HelpTarget? target, DeskContext at) =>
+    internal static string? FormatTarget(HelpTarget? target, DeskContext at) =>
         target is { Kind: HelpKind.Centre } ? at.Site.NameOf(new OrganisationId(target.Target)) : target?.Target;
 
     /// <summary>
     /// Finds the entry that the form is about. Its number alone is not enough, because others can have removed entries before it: the entry still has some of
     /// the fields that the form was based on. If nothing is left of it, somebody removed it, and the form's entry is a new one.
     /// </summary>
-    private static int IndexOf(DeskRequest request, ImmutableArray<HelpEntry> entries)
+    private static int FindEntryIndex(DeskRequest request, ImmutableArray<HelpEntry> entries)
     {
-        var nothing = FieldsOf(null, request.At).Select(DigestOf).ToHashSet();
-        var fields = request.Text(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();
-        var number = request.Number("nummer") ?? entries.Length;
+        var nothing = FieldsOf(null, request.Context).Select(DigestOf).ToHashSet();
+        var fields = request.ReadText(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();
+        var number = request.ReadNumber("nummer") ?? entries.Length;
         var alike = entries
             .Select(
                 (entry, i) =>
-                    (Index: i, Same: FieldsOf(entry, request.At).Count(field => fields.Contains(DigestOf(field))))
+                    (Index: i, Same: FieldsOf(entry, request.Context).Count(field => fields.Contains(DigestOf(field))))
             )
             .OrderByDescending(one => one.Same)
             .ThenBy(one => Math.Abs(one.Index - number))
@@ -124,31 +124,31 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
             return alike.Index;
         }
 
-        return request.Has(FormMerge.Base) ? entries.Length : Math.Min(number, entries.Length);
+        return request.HasField(FormMerge.Base) ? entries.Length : Math.Min(number, entries.Length);
 
-        static string DigestOf(Field field) => FormMerge.BaseOf([field]);
+        static string DigestOf(Field field) => FormMerge.BaseDigestsOf([field]);
     }
 
     /// <summary>Reads an entry; null if it leads nowhere.</summary>
-    private static HelpEntry? Written(DeskRequest request, HelpEntry? old)
+    private static HelpEntry? WithFormInput(DeskRequest request, HelpEntry? old)
     {
         List<HelpTarget> targets = [];
         for (var row = 0; row < Targets; row++)
         {
-            if (request.LineOrNull($"til-{row}", 500) is { } typed)
+            if (request.ReadLineOrNull($"til-{row}", 500) is { } typed)
             {
-                if (Target(request.At, typed) is not (var kind, var target))
+                if (ParseTarget(request.Context, typed) is not (var kind, var target))
                 {
                     return null;
                 }
 
                 var before = old?.LeadsTo.FirstOrDefault(one => (one.Kind, one.Target) == (kind, target));
                 targets.Add(
-                    Written(
+                    WithFormInput(
                         request,
                         before ?? new(kind, target, ""),
-                        request.Line($"navn-{row}", 200),
-                        request.Line($"tekst-{row}", 500)
+                        request.ReadLine($"navn-{row}", 200),
+                        request.ReadLine($"tekst-{row}", 500)
                     )
                 );
             }
@@ -156,13 +156,13 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
 
         // The API allows more help than the form has rows.
         return new(
-            request.Lines("ord", HelpEntryFields.Words.MaxLength, HelpEntryFields.Words.MaxItems),
+            request.ReadLines("ord", HelpEntryFields.Words.MaxLength, HelpEntryFields.Words.MaxItems),
             [.. targets, .. old?.LeadsTo.Skip(Targets) ?? []]
         );
     }
 
     /// <summary>What somebody typed: a number, an address, or a centre by its name.</summary>
-    private static (HelpKind Kind, string Target)? Target(DeskContext at, string typed)
+    private static (HelpKind Kind, string Target)? ParseTarget(DeskContext at, string typed)
     {
         if (typed.All(it => char.IsAsciiDigit(it) || it is ' ' or '+'))
         {
@@ -179,26 +179,26 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
             return (HelpKind.Page, $"https://{typed}");
         }
 
-        return at.Site.Centres.FirstOrDefault(it => IsCalled(it, typed)) is { } centre
+        return at.Site.Centres.FirstOrDefault(it => MatchesIdOrName(it, typed)) is { } centre
             ? (HelpKind.Centre, centre.Id.Value)
             : null;
     }
 
-    private static bool IsCalled(CentreView centre, string typed) =>
+    private static bool MatchesIdOrName(CentreView centre, string typed) =>
         centre.Id.Value == typed || string.Equals(centre.Profile.Name, typed, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Changes the texts in the language of the interface. A new text is the same in all until somebody writes the others.</summary>
-    private static HelpTarget Written(DeskRequest request, HelpTarget old, string title, string text) =>
-        request.At.Words.Language switch
+    private static HelpTarget WithFormInput(DeskRequest request, HelpTarget old, string title, string text) =>
+        request.Context.Words.Language switch
         {
-            var language when TextsOf(old, language) == (title, text) => old,
+            var language when TitleAndTextOf(old, language) == (title, text) => old,
             "nn" when old.Title.Length > 0 => old with { TitleInNynorsk = title, TextInNynorsk = text },
             "en" when old.Title.Length > 0 => old with { TitleInEnglish = title, TextInEnglish = text },
             "en" => old with { Title = title, Text = text, TitleInEnglish = title, TextInEnglish = text },
             _ => old with { Title = title, Text = text },
         };
 
-    private static (string? Title, string? Text) TextsOf(HelpTarget? target, string language) =>
+    private static (string? Title, string? Text) TitleAndTextOf(HelpTarget? target, string language) =>
         language switch
         {
             "nn" => (target?.TitleInNynorsk ?? target?.Title, target?.TextInNynorsk ?? target?.Text),

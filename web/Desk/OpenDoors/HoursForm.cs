@@ -14,19 +14,19 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 
 /// <summary>The model of a centre's opening hours at the desk.</summary>
 /// <param name="Hours">The hours in the form.</param>
-/// <param name="Version">The version that it is based on; 0 if there are none yet.</param>
-/// <param name="Question">The season that the desk asks about; null for none.</param>
-/// <param name="NeedsCheck">True if somebody should confirm the hours.</param>
-public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? Question, bool NeedsCheck)
+/// <param name="StoredVersion">The version that it is based on; 0 if there are none yet.</param>
+/// <param name="PendingSeasonQuestion">The season that the desk asks about; null for none.</param>
+/// <param name="NeedsConfirmation">True if somebody should confirm the hours.</param>
+public sealed record HoursForm(CentreHours Hours, long StoredVersion, SeasonQuestion? PendingSeasonQuestion, bool NeedsConfirmation)
 {
     /// <summary>The telephone number and the address in the centre's profile, where the hours have others; null if they agree.</summary>
-    public CentreContact? InProfile { get; init; }
+    public CentreContact? DifferingProfileContact { get; init; }
 
     /// <summary>The refusal of days that differ, if it is a question to their author.</summary>
-    public Refusal? Asked { get; init; }
+    public Refusal? RefusalToConfirm { get; init; }
 
     /// <summary>Monday to Sunday.</summary>
-    internal static ImmutableArray<DayOfWeek> Days { get; } =
+    internal static ImmutableArray<DayOfWeek> DaysOfWeek { get; } =
     [
         DayOfWeek.Monday,
         DayOfWeek.Tuesday,
@@ -41,20 +41,20 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     private const string StepFree = "trinnfri";
 
     /// <summary>The first time of a weekday that returns every week; null if it has none.</summary>
-    internal WeeklyTime? TimeOn(DayOfWeek day) =>
-        Hours.Week.Times.FirstOrDefault(it => IsPlain(it) && it.Days.Contains(day));
+    internal WeeklyTime? FirstWeeklyTimeOn(DayOfWeek day) =>
+        Hours.Week.Times.FirstOrDefault(it => IsEveryWeek(it) && it.Days.Contains(day));
 
     /// <summary>The times that the seven rows do not show, each with the days on which they do not: further ones on a day, and those of some weeks.</summary>
-    internal IEnumerable<WeeklyTime> Others =>
+    internal IEnumerable<WeeklyTime> AdditionalTimes =>
         Hours
-            .Week.Times.Select(it => it with { Days = it.Days.RemoveAll(day => ReferenceEquals(TimeOn(day), it)) })
+            .Week.Times.Select(it => it with { Days = it.Days.RemoveAll(day => ReferenceEquals(FirstWeeklyTimeOn(day), it)) })
             .Where(it => !it.Days.IsEmpty);
 
     /// <summary>True if the times have a last day, or a first one that is still to come. People should ring first on other days.</summary>
-    internal bool HasPeriod(DateOnly today) => Hours.Week.Until is not null || Hours.Week.From > today;
+    internal bool HasEndOrFutureStart(DateOnly today) => Hours.Week.Until is not null || Hours.Week.From > today;
 
     /// <summary>The Monday of the next week, or this one, in which a new time for every second week would be; null if its author can choose.</summary>
-    internal DateOnly? FixedSecondWeek(DateOnly today)
+    internal DateOnly? FixedFortnightlyMonday(DateOnly today)
     {
         if (Hours.Week.From is not { } first || (first <= today && Hours.Week.Times.All(it => it.Every == 1)))
         {
@@ -62,34 +62,34 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         }
 
         var monday = MondayOf(first > today ? first : today);
-        return AreTwoWeeksApart(first, monday) ? monday : monday.AddDays(Days.Length);
+        return AreEvenWeeksApart(first, monday) ? monday : monday.AddDays(DaysOfWeek.Length);
     }
 
     /// <summary>
     /// Reads the week from the form: a row for each weekday, one for all workdays that were not changed themselves, the other times, and a new one. Null if a
     /// time is wrong.
     /// </summary>
-    internal WeeklyTimes? Week(DeskRequest request, DateOnly today)
+    internal WeeklyTimes? ReadWeek(DeskRequest request, DateOnly today)
     {
         List<WeeklyTime> times = [];
-        foreach (var (index, day) in Days.Index())
+        foreach (var (index, day) in DaysOfWeek.Index())
         {
             var starts = $"{Starts}{index}";
             var ends = $"{Ends}{index}";
             var isUnchanged =
-                (Time(request.Line(starts)), End(request.Line(ends))) == (TimeOn(day)?.Starts, TimeOn(day)?.Ends);
-            if (index < Workdays && isUnchanged && !IsEmpty(request, AllStart, AllEnd))
+                (ParseTime(request.ReadLine(starts)), ParseEndTime(request.ReadLine(ends))) == (FirstWeeklyTimeOn(day)?.Starts, FirstWeeklyTimeOn(day)?.Ends);
+            if (index < Workdays && isUnchanged && !IsTimeRangeEmpty(request, AllStart, AllEnd))
             {
                 starts = AllStart;
                 ends = AllEnd;
             }
 
-            if (IsEmpty(request, starts, ends))
+            if (IsTimeRangeEmpty(request, starts, ends))
             {
                 continue;
             }
 
-            if (TimesIn(request, starts, ends, Hours.Week) is not { } time)
+            if (ReadTimeRange(request, starts, ends, Hours.Week) is not { } time)
             {
                 return null;
             }
@@ -104,60 +104,60 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             }
         }
 
-        var others = Others.Where(other => !request.Form["bort"].Contains(NameOf(other)));
+        var others = AdditionalTimes.Where(other => !request.SubmittedFields["bort"].Contains(KeyOf(other)));
         ImmutableArray<WeeklyTime> all = [.. times, .. others];
 
         // Times that say the same stay grouped as their author had them.
         var week = Hours.Week with
         {
-            Times = ByDay(all).SetEquals(ByDay(Hours.Week.Times)) ? Hours.Week.Times : all,
-            OnHolidays = request.Has("helligdag"),
+            Times = SplitByWeekday(all).SetEquals(SplitByWeekday(Hours.Week.Times)) ? Hours.Week.Times : all,
+            OnHolidays = request.HasField("helligdag"),
         };
-        week = request.Form["bort"].Contains(Period) ? WithoutPeriod(week, today) : week;
-        if (IsEmpty(request, $"{Starts}ny", $"{Ends}ny"))
+        week = request.SubmittedFields["bort"].Contains(Period) ? WithoutValidityPeriod(week, today) : week;
+        if (IsTimeRangeEmpty(request, $"{Starts}ny", $"{Ends}ny"))
         {
             return week;
         }
 
-        return TimesIn(request, $"{Starts}ny", $"{Ends}ny") is { } more
-            ? WithMore(week, more, DaysIn(request), request.Text("ofte"), today)
+        return ReadTimeRange(request, $"{Starts}ny", $"{Ends}ny") is { } more
+            ? WithAddedTime(week, more, ReadChosenDays(request), request.ReadText("ofte"), today)
             : null;
     }
 
-    internal Form<CentreHours> FormOf(DeskContext at)
+    internal Form<CentreHours> BuildForm(DeskContext at)
     {
         var words = at.Words;
         var site = at.Site.Words;
         return new Form<CentreHours>(Hours)
         {
-            Version = Version,
-            Stream = ("hours", $"{at.Organisation}"),
+            StoredVersion = StoredVersion,
+            EventStreamKey = ("hours", $"{at.Organisation}"),
             IsPublic = true,
         }
-            .Add(Span(words, words.SameTime, AllStart, AllEnd))
-            .Folded(words.OrByDay)
-            .AddEach(
-                Days.Select(
+            .Add(TimeRangeField(words, words.SameTime, AllStart, AllEnd))
+            .BeginFold(words.OrByDay)
+            .AddFields(
+                DaysOfWeek.Select(
                     (day, i) =>
-                        Span(words, NorwegianDates.Capital(site.Of(day)), $"{Starts}{i}", $"{Ends}{i}", TimeOn(day))
+                        TimeRangeField(words, NorwegianDates.Capitalise(site.NameOfWeekday(day)), $"{Starts}{i}", $"{Ends}{i}", FirstWeeklyTimeOn(day))
                 )
             )
             .Add(Field.Checkbox(words.OnHolidays, "helligdag", Hours.Week.OnHolidays))
-            .Folded(words.AboutVisits)
+            .BeginFold(words.AboutVisits)
             .Add(
-                Field.Radios(words.CanOneCome, "besok", Field.All<Visits>(words.Of), $"{Hours.Visits}"),
-                (hours, typed) => hours with { Visits = typed.Choice("besok", hours.Visits) }
+                Field.Radios(words.CanOneCome, "besok", Field.EnumOptions<Visits>(words.LabelOf), $"{Hours.Visits}"),
+                (hours, typed) => hours with { Visits = typed.ReadChoice("besok", hours.Visits) }
             )
             .Add(
                 Field.Radios(
                     words.IsEntranceStepFree,
                     StepFree,
-                    Field.All<StepFreeEntrance>(words.Of),
+                    Field.EnumOptions<StepFreeEntrance>(words.LabelOf),
                     $"{Hours.StepFree ?? StepFreeEntrance.NotStated}"
                 ),
                 WithStepFree
             )
-            .Text(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", field =>
+            .AddText(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", field =>
                 field with
                 {
                     Placeholder = words.FirstVisitExample,
@@ -166,28 +166,28 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone), (hours, typed) =>
                 hours with
                 {
-                    Telephone = typed.Line("telefon"),
+                    Telephone = typed.ReadLine("telefon"),
                 }
             )
             .Add(
                 Field.For(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address),
-                (hours, typed) => hours with { Address = typed.Line("adresse") }
+                (hours, typed) => hours with { Address = typed.ReadLine("adresse") }
             );
     }
 
     /// <summary>The inputs for a start and an end.</summary>
-    internal static Field Span(DeskWords words, string label, string starts, string ends, WeeklyTime? time = null) =>
+    internal static Field TimeRangeField(DeskWords words, string label, string starts, string ends, WeeklyTime? time = null) =>
         Field.Group(label, Field.Time(words.From, starts, time?.Starts), Field.Time(words.To, ends, time?.Ends));
 
-    /// <summary>Names a time by all that it is, so that the form removes no other one that has taken its place.</summary>
-    internal static string NameOf(WeeklyTime time) =>
+    /// <summary>Identifies a time by all its values, so that the form removes no other one that has taken its place.</summary>
+    internal static string KeyOf(WeeklyTime time) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{string.Join('+', time.Days)} {Clock(time.Starts)}-{Clock(time.Ends)} {time.Every} {time.OfMonth}"
+            $"{string.Join('+', time.Days)} {FormatTimeInput(time.Starts)}-{FormatTimeInput(time.Ends)} {time.Every} {time.OfMonth}"
         );
 
     /// <summary>A time of day as <c>time</c> fields have it.</summary>
-    internal static string? Clock(TimeOnly? time) => time?.ToString("HH:mm", CultureInfo.InvariantCulture);
+    internal static string? FormatTimeInput(TimeOnly? time) => time?.ToString("HH:mm", CultureInfo.InvariantCulture);
 
     /// <summary>The names of the fields, before the number of the weekday.</summary>
     internal const string Starts = "fra-";
@@ -204,9 +204,9 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     internal const string Period = "periode";
 
     /// <summary>Reads two times of day; null if one is missing or wrong. A night that somebody confirmed in the stored times needs no new answer.</summary>
-    internal static TimeOfDay? TimesIn(DeskRequest request, string starts, string ends, WeeklyTimes? stored = null)
+    internal static TimeOfDay? ReadTimeRange(DeskRequest request, string starts, string ends, WeeklyTimes? stored = null)
     {
-        if (Time(request.Line(starts)) is not { } from || End(request.Line(ends)) is not { } to)
+        if (ParseTime(request.ReadLine(starts)) is not { } from || ParseEndTime(request.ReadLine(ends)) is not { } to)
         {
             return null;
         }
@@ -214,14 +214,14 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         TimeOfDay plain = new(from, to),
             confirmed = new(from, to, Overnight: true);
         return
-            (plain.LooksLikeSlip && request.Has(Overnight))
+            (plain.LooksLikeSlip && request.HasField(Overnight))
             || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true
             ? confirmed
             : plain;
     }
 
     /// <summary>Reads a date from a field; null if it is empty or none.</summary>
-    internal static DateOnly? Day(string typed) =>
+    internal static DateOnly? ParseDate(string typed) =>
         DateOnly.TryParseExact(
             typed,
             ["yyyy-MM-dd", "d.M.yyyy"],
@@ -233,7 +233,7 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             : null;
 
     /// <summary>Browsers send 09:30; people whose browser has no field for times type 9.30, 930 or 9.</summary>
-    internal static TimeOnly? Time(string typed) =>
+    internal static TimeOnly? ParseTime(string typed) =>
         TimeOnly.TryParseExact(
             typed.Replace("kl", "", StringComparison.OrdinalIgnoreCase).Trim(' ', '.').Replace('.', ':'),
             ["HH:mm", "H:mm", "HH:mm:ss", "%H", "HHmm"],
@@ -244,40 +244,40 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             ? time
             : null;
 
-    private static TimeOnly? End(string typed) =>
-        typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : Time(typed);
+    private static TimeOnly? ParseEndTime(string typed) =>
+        typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : ParseTime(typed);
 
-    internal static bool IsEmpty(DeskRequest request, string starts, string ends) =>
-        request.Line(starts).Length == 0 && request.Line(ends).Length == 0;
+    internal static bool IsTimeRangeEmpty(DeskRequest request, string starts, string ends) =>
+        request.ReadLine(starts).Length == 0 && request.ReadLine(ends).Length == 0;
 
     /// <summary>The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a check.</summary>
     private static CentreHours WithStepFree(CentreHours hours, DeskRequest typed)
     {
         var stored = hours.StepFree ?? StepFreeEntrance.NotStated;
-        var chosen = typed.Choice(StepFree, stored);
+        var chosen = typed.ReadChoice(StepFree, stored);
         return chosen == stored ? hours : hours with { StepFree = chosen };
     }
 
-    private static bool IsPlain(WeeklyTime time) => time is { Every: 1, OfMonth: null };
+    private static bool IsEveryWeek(WeeklyTime time) => time is { Every: 1, OfMonth: null };
 
-    private static HashSet<(DayOfWeek, WeeklyTime)> ByDay(IEnumerable<WeeklyTime> times) =>
+    private static HashSet<(DayOfWeek, WeeklyTime)> SplitByWeekday(IEnumerable<WeeklyTime> times) =>
         [.. times.SelectMany(it => it.Days.Select(day => (day, it with { Days = [] })))];
 
-    private static ImmutableArray<DayOfWeek> DaysIn(DeskRequest request) =>
-        request.Text("dag") switch
+    private static ImmutableArray<DayOfWeek> ReadChosenDays(DeskRequest request) =>
+        request.ReadText("dag") switch
         {
-            OnWorkdays => Days[..Workdays],
-            OnAllDays => Days,
-            _ => [request.Choice("dag", DayOfWeek.Monday)],
+            OnWorkdays => DaysOfWeek[..Workdays],
+            OnAllDays => DaysOfWeek,
+            _ => [request.ReadChoice("dag", DayOfWeek.Monday)],
         };
 
-    private static DateOnly MondayOf(DateOnly day) => day.AddDays(-Days.IndexOf(day.DayOfWeek));
+    private static DateOnly MondayOf(DateOnly day) => day.AddDays(-DaysOfWeek.IndexOf(day.DayOfWeek));
 
-    private static bool AreTwoWeeksApart(DateOnly one, DateOnly other) =>
-        (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / Days.Length % 2 == 0;
+    private static bool AreEvenWeeksApart(DateOnly one, DateOnly other) =>
+        (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / DaysOfWeek.Length % 2 == 0;
 
     /// <summary>Lets the times apply from now on. Those of every second week stay in the same weeks.</summary>
-    private static WeeklyTimes WithoutPeriod(WeeklyTimes week, DateOnly today)
+    private static WeeklyTimes WithoutValidityPeriod(WeeklyTimes week, DateOnly today)
     {
         if (week.From is not { } first || first <= today)
         {
@@ -289,12 +289,12 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             return week with { Until = null, From = null };
         }
 
-        var monday = MondayOf(today).AddDays(AreTwoWeeksApart(first, today) ? 0 : -Days.Length);
+        var monday = MondayOf(today).AddDays(AreEvenWeeksApart(first, today) ? 0 : -DaysOfWeek.Length);
         return week with { Until = null, From = monday };
     }
 
     /// <summary>Adds a time. Every second week counts from the week of the first day, which moves only if that changes no other time.</summary>
-    private WeeklyTimes WithMore(
+    private WeeklyTimes WithAddedTime(
         WeeklyTimes week,
         TimeOfDay time,
         ImmutableArray<DayOfWeek> days,
@@ -309,14 +309,14 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
                 ? weekOfMonth
                 : (WeekOfMonth?)null;
         var isOther = often is "denne" or "neste";
-        var monday = FixedSecondWeek(today) ?? MondayOf(today).AddDays(often == "neste" ? Days.Length : 0);
+        var monday = FixedFortnightlyMonday(today) ?? MondayOf(today).AddDays(often == "neste" ? DaysOfWeek.Length : 0);
         return week with
         {
             Times = [.. week.Times, new(days, time.Starts, time.Ends, isOther ? 2 : 1, month, time.Overnight)],
             From =
-                !isOther || (week.From is { } first && AreTwoWeeksApart(first, monday))
+                !isOther || (week.From is { } first && AreEvenWeeksApart(first, monday))
                     ? week.From
-                    : MondayOf(today).AddDays(AreTwoWeeksApart(today, monday) ? 0 : -Days.Length),
+                    : MondayOf(today).AddDays(AreEvenWeeksApart(today, monday) ? 0 : -DaysOfWeek.Length),
         };
     }
 }

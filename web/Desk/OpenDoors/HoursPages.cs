@@ -21,141 +21,141 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     public ImmutableArray<DeskPage> Pages =>
         [
             new("hoursPage", "GET", DeskLinks.Routes.Hours, Role.Reader, Show),
-            new("saveHours", "POST", DeskLinks.Routes.Hours, Role.Editor, CentreForm.Saves(editor, renderer)),
-            new("saveOtherDays", "POST", DeskLinks.Routes.Hours.OtherDays, Role.Editor, SaveException)
+            new("saveHours", "POST", DeskLinks.Routes.Hours, Role.Editor, CentreForm.SaveHandler(editor, renderer)),
+            new("saveOtherDays", "POST", DeskLinks.Routes.Hours.ExceptionDaysForm, Role.Editor, SaveException)
             {
-                Publishes = PublicForm.OfReason,
+                FindPublicTexts = TextsToPublish.FromExceptionReason,
                 ButtonName = "svar",
-                Buttons = [HoursButtons.Closed, HoursButtons.AsUsual, HoursButtons.OtherTimes],
+                AllowedButtonValues = [HoursButtons.Closed, HoursButtons.AsUsual, HoursButtons.OtherTimes],
             },
-            new("confirmHours", "POST", DeskLinks.Routes.Hours.Confirm, Role.Editor, Check),
-            new("chooseContact", "POST", DeskLinks.Routes.Hours.Contact, Role.Editor, ChooseContact),
+            new("confirmHours", "POST", DeskLinks.Routes.Hours.ConfirmStillCorrect, Role.Editor, ConfirmStillCorrect),
+            new("chooseContact", "POST", DeskLinks.Routes.Hours.ResolveContactConflict, Role.Editor, ResolveContactConflict),
         ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
         Show(request, refusal: null, cancellation);
 
     private async Task<DeskResponse> Show(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
-        await ProfilePages.Load(request, cancellation) is not { } model
-            ? DeskResponse.To(request.At.Home)
-            : await renderer.Desk<ProfilePage>(
-                refusal is null ? request.At : request.At.With(refusal),
+        await ProfilePages.LoadCentreModel(request, cancellation) is not { } model
+            ? DeskResponse.Redirect(request.Context.HomePath)
+            : await renderer.RenderDeskPage<ProfilePage>(
+                refusal is null ? request.Context : request.Context.WithError(refusal),
                 model with
                 {
-                    Hours = model.Hours with { Asked = refusal },
+                    OpeningHoursModel = model.OpeningHoursModel with { RefusalToConfirm = refusal },
                 }
             );
 
     /// <summary>Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not matter.</summary>
     private async Task<DeskResponse> SaveException(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Has(OtherDaysForm.Remove) || request.Has(OtherDaysForm.Widen))
+        if (request.HasField(OtherDaysForm.Remove) || request.HasField(OtherDaysForm.Widen))
         {
-            return await editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, ChangeException)(
+            return await editor.SaveHandler<ProfilePage, CentreModel>(ProfilePages.LoadCentreModel, ChangeException)(
                 request,
                 cancellation
             );
         }
 
-        var (exception, error) = OtherDaysForm.Read(request);
+        var (exception, error) = OtherDaysForm.ReadNewException(request);
         if (exception is null)
         {
-            return await Show(request.With(error), cancellation);
+            return await Show(request.WithError(error), cancellation);
         }
 
         PlannedChange planned = new(
             request.Organisation,
             Added: exception,
-            Overlap: request.Choice(OtherDaysForm.Others, Overlap.Ask)
+            Overlap: request.ReadChoice(OtherDaysForm.Others, Overlap.Ask)
         );
-        if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation) is { } question)
         {
             return question;
         }
 
         var saved = await grains
             .Hours(request.Organisation)
-            .AddException(request.Command(), exception, planned.Overlap, cancellation);
+            .AddException(request.CreateCommand(), exception, planned.Overlap, cancellation);
         return saved.Succeeded
-            ? await AfterSaving(request, exception, cancellation)
+            ? await RedirectAfterException(request, exception, cancellation)
             : await Show(request, saved.Refusal, cancellation);
     }
 
     /// <summary>Leads to the page that names what the days affect, if they affect anything.</summary>
-    private async Task<DeskResponse> AfterSaving(
+    private async Task<DeskResponse> RedirectAfterException(
         DeskRequest request,
         WeeklyException saved,
         CancellationToken cancellation
     )
     {
-        var affected = await ShownClosing.Read(grains, request, saved.Date, saved.Last, cancellation);
-        var matters = saved.IsClosing ? !affected.IsEmpty : affected.Dates.Any(ShownClosing.IsAffected);
-        return DeskResponse.To(
-            matters ? ShownClosing.AddressOf(request.At, saved.Date, saved.Last) : request.At.Links.Hours,
+        var affected = await ShownClosing.LoadAffectedItems(grains, request, saved.Date, saved.Last, cancellation);
+        var matters = saved.IsClosing ? !affected.HasNothingPlanned : affected.AffectedOfferingDates.Any(ShownClosing.IsAffected);
+        return DeskResponse.Redirect(
+            matters ? ShownClosing.PagePathFor(request.Context, saved.Date, saved.Last) : request.Context.Links.Hours,
             saved.IsClosing ? OpenDoorsMessages.Closed : SharedMessages.Saved
         );
     }
 
     private async Task<Outcome<DeskResponse>> ChangeException(
-        Edit edit,
+        SubmittedEdit edit,
         CentreModel model,
         CancellationToken cancellation
     )
     {
-        var changed = model.Hours.Hours with
+        var changed = model.OpeningHoursModel.Hours with
         {
-            Week = OtherDaysForm.Changed(edit.Request, model.Hours.Hours.Week),
+            Week = OtherDaysForm.ApplyButtonToWeek(edit.MergedRequest, model.OpeningHoursModel.Hours.Week),
             Telephone = null,
             Address = null,
         };
         PlannedChange planned = new(model.Centre.Id, Times: changed.Week);
-        if (await ChangeQuestion.Ask(renderer, edit.Request, planned, cancellation) is { } question)
+        if (await ChangeQuestion.AskIfNeeded(renderer, edit.MergedRequest, planned, cancellation) is { } question)
         {
             return question;
         }
 
         var saved = await grains.Hours(model.Centre.Id).Put(edit.Command, changed, cancellation);
-        return saved.Select(_ => DeskResponse.To(edit.Request.At.Links.Hours, SharedMessages.Saved));
+        return saved.Select(_ => DeskResponse.Redirect(edit.MergedRequest.Context.Links.Hours, SharedMessages.Saved));
     }
 
     /// <summary>Takes the answer to which of two telephone numbers or addresses is right.</summary>
-    private async Task<DeskResponse> ChooseContact(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ResolveContactConflict(DeskRequest request, CancellationToken cancellation)
     {
-        ContactChange right = new(request.LineOrNull("riktig-telefon", 40), request.LineOrNull("riktig-adresse", 300));
-        if (request.Has(PersonalDataQuestion.Correct))
+        ContactChange right = new(request.ReadLineOrNull("riktig-telefon", 40), request.ReadLineOrNull("riktig-adresse", 300));
+        if (request.HasField(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To(request.At.Links.Hours);
+            return DeskResponse.Redirect(request.Context.Links.Hours);
         }
 
-        if (right.Address is { } address && await AskAboutAddress(request, address, cancellation) is { } question)
+        if (right.Address is { } address && await AskAboutAddressChange(request, address, cancellation) is { } question)
         {
             return question;
         }
 
-        var done = await grains.Hours(request.Organisation).SettleContact(request.Command(), right, cancellation);
+        var done = await grains.Hours(request.Organisation).SettleContact(request.CreateCommand(), right, cancellation);
         return done.Succeeded
-            ? DeskResponse.To(
-                request.Text("side") == ProfilePaths.Segment ? request.At.Links.CentreProfile : request.At.Links.Hours,
+            ? DeskResponse.Redirect(
+                request.ReadText("side") == ProfilePaths.Segment ? request.Context.Links.CentreProfile : request.Context.Links.Hours,
                 SharedMessages.Saved
             )
             : await Show(request, done.Refusal, cancellation);
     }
 
     /// <summary>The page that shows whom another address touches; null if it touches nobody, or was confirmed there.</summary>
-    private async Task<DeskResponse?> AskAboutAddress(
+    private async Task<DeskResponse?> AskAboutAddressChange(
         DeskRequest request,
         string address,
         CancellationToken cancellation
     )
     {
-        if (request.At.Site.Centres.FirstOrDefault(it => it.Id == request.Organisation) is not { } centre)
+        if (request.Context.Site.Centres.FirstOrDefault(it => it.Id == request.Organisation) is not { } centre)
         {
             return null;
         }
 
         var contact = CentreContact.None with { Address = address };
         PlannedChange planned = new(centre.Id, Profile: centre.Profile with { Contact = contact });
-        if (request.Has(ChangeQuestion.Answer))
+        if (request.HasField(ChangeQuestion.Answer))
         {
             await grains.HouseWatch.MarkCorrection(
                 request.By,
@@ -165,15 +165,15 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             );
         }
 
-        return await ChangeQuestion.Ask(renderer, request, planned, cancellation);
+        return await ChangeQuestion.AskIfNeeded(renderer, request, planned, cancellation);
     }
 
     /// <summary>Confirms with one tap that all of it is still right.</summary>
-    private async Task<DeskResponse> Check(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmStillCorrect(DeskRequest request, CancellationToken cancellation)
     {
-        var done = await grains.Hours(request.Organisation).Check(request.Command(), cancellation);
+        var done = await grains.Hours(request.Organisation).Check(request.CreateCommand(), cancellation);
         return done.Succeeded
-            ? DeskResponse.To(request.At.Links.Hours, SharedMessages.Saved)
+            ? DeskResponse.Redirect(request.Context.Links.Hours, SharedMessages.Saved)
             : await Show(request, done.Refusal, cancellation);
     }
 }

@@ -10,20 +10,20 @@ internal static class HoursPaths
 
     extension(DeskLinks links)
     {
-        public string HelpWords => $"{links.Home}/hjelpeord";
+        public string HelpWords => $"{links.HomePath}/hjelpeord";
 
-        public HoursLinks Hours => new($"{links.Home}/{Segment}");
+        public HoursLinks Hours => new($"{links.HomePath}/{Segment}");
     }
 }
 
 /// <summary>The page of the opening hours, and the addresses below it.</summary>
 internal sealed record HoursLinks(string Path) : DeskAddress(Path)
 {
-    public string OtherDays => $"{Path}/unntak";
+    public string ExceptionDaysForm => $"{Path}/unntak";
 
-    public string Confirm => $"{Path}/{DeskLinks.Confirm}";
+    public string ConfirmStillCorrect => $"{Path}/{DeskLinks.Confirm}";
 
-    public string Contact => $"{Path}/kontakt";
+    public string ResolveContactConflict => $"{Path}/kontakt";
 
-    public string Closing(string? from, string? until) => $"{Path}/stengt/{from}/{until}";
+    public string ClosedPeriod(string? from, string? until) => $"{Path}/stengt/{from}/{until}";
 }

@@ -132,10 +132,10 @@ internal static class OpenDoorsWords
         public string OtherWeeksWithoutThis => words[
             "Annenhver uke, fra neste", "Annakvar veke, frå neste", "Every other week, from next week"];
 
-        public string OtherWeeksFrom(string monday) => words[
+        public string EveryOtherWeekFrom(string monday) => words[
             $"Annenhver uke, fra {monday}", $"Annakvar veke, frå {monday}", $"Every other week, from {monday}"];
 
-        public string TwoAreStored(string? shown) => words[
+        public string TwoValuesAreStored(string? shown) => words[
             $"Vi har to ulike. Nettsiden viser {shown} til dere har valgt.",
             $"Vi har to ulike. Nettsida viser {shown} til de har valt.",
             $"We have two different ones. The site shows {shown} until you choose."];
@@ -151,14 +151,14 @@ internal static class OpenDoorsWords
                 $"The hours apply only{days}. Otherwise it says ‘Ring before you come’."];
         }
 
-        public string Of(StepFreeEntrance answer) => answer switch
+        public string LabelOf(StepFreeEntrance answer) => answer switch
         {
             StepFreeEntrance.Yes => words["Ja, trinnfri", "Ja, trinnfri", "Yes, step-free"],
             StepFreeEntrance.No => words["Nei, den har trinn", "Nei, han har trinn", "No, it has steps"],
             _ => words["Ikke oppgitt", "Ikkje oppgitt", "Not stated"],
         };
 
-        public string Of(Visits visits) => visits switch
+        public string LabelOf(Visits visits) => visits switch
         {
             Visits.WalkIn => words["Ja, bare kom", "Ja, berre kom", "Yes, just come"],
             Visits.RingFirst => words["Ring før du kommer", "Ring før du kjem", "Ring before you come"],
@@ -166,7 +166,7 @@ internal static class OpenDoorsWords
         };
 
         /// <summary>The question about a season.</summary>
-        public string Of(Season season) => season switch
+        public string LabelOf(Season season) => season switch
         {
             Season.Christmas => words["Har dere åpent i jula?", "Har de ope i jula?", "Are you open over Christmas?"],
             Season.Easter => words["Har dere åpent i påsken?", "Har de ope i påska?", "Are you open over Easter?"],
@@ -174,14 +174,14 @@ internal static class OpenDoorsWords
         };
 
         /// <summary>What a closed season says on the site.</summary>
-        public string ClosedIn(Season season) => season switch
+        public string ClosedSeasonReason(Season season) => season switch
         {
             Season.Christmas => words["Stengt i jula", "Stengt i jula", "Closed for Christmas"],
             Season.Easter => words["Stengt i påsken", "Stengt i påska", "Closed for Easter"],
             _ => words["Sommerstengt", "Sommarstengt", "Closed for the summer"],
         };
 
-        public string Of(WeekOfMonth week) => week switch
+        public string LabelOf(WeekOfMonth week) => week switch
         {
             WeekOfMonth.First => words["Første i måneden", "Første i månaden", "First of the month"],
             WeekOfMonth.Second => words["Andre i måneden", "Andre i månaden", "Second of the month"],

@@ -23,22 +23,22 @@ internal static class OtherDaysForm
     ];
 
     /// <summary>The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has times.</summary>
-    public static (WeeklyException? Exception, string? Error) Read(DeskRequest request)
+    public static (WeeklyException? Exception, string? Error) ReadNewException(DeskRequest request)
     {
-        var words = request.At.Words;
-        var answer = request.Text("svar");
-        var until = HoursForm.Day(request.Line("dag-til"));
+        var words = request.Context.Words;
+        var answer = request.ReadText("svar");
+        var until = HoursForm.ParseDate(request.ReadLine("dag-til"));
         if (
-            HoursForm.Day(request.Line("dag-fra")) is not { } date
-            || (until is null && request.Line("dag-til").Length > 0)
+            HoursForm.ParseDate(request.ReadLine("dag-fra")) is not { } date
+            || (until is null && request.ReadLine("dag-til").Length > 0)
         )
         {
             return (null, words.NoSuchDay);
         }
 
         var typed = timeFields
-            .Where(field => !HoursForm.IsEmpty(request, field.Starts, field.Ends))
-            .Select(field => HoursForm.TimesIn(request, field.Starts, field.Ends))
+            .Where(field => !HoursForm.IsTimeRangeEmpty(request, field.Starts, field.Ends))
+            .Select(field => HoursForm.ReadTimeRange(request, field.Starts, field.Ends))
             .ToArray();
         ImmutableArray<TimeOfDay> times = [.. typed.OfType<TimeOfDay>()];
         if (answer == HoursButtons.Closed && typed.Length > 0)
@@ -51,35 +51,35 @@ internal static class OtherDaysForm
             return (null, words.NoSuchTime);
         }
 
-        bool? onClosedDays = request.Has(ClosedDays) ? request.Text(ClosedDays) == HoursButtons.AllDays : null;
+        bool? onClosedDays = request.HasField(ClosedDays) ? request.ReadText(ClosedDays) == HoursButtons.AllDays : null;
         WeeklyException exception = new(
             date,
             until == date ? null : until,
             times,
             AsUsual: answer == HoursButtons.AsUsual,
-            Reason: answer == HoursButtons.AsUsual ? null : request.LineOrNull("grunn"),
+            Reason: answer == HoursButtons.AsUsual ? null : request.ReadLineOrNull("grunn"),
             OnClosedDays: onClosedDays
         );
         return (exception, null);
     }
 
     /// <summary>The times after a button in the list. An exception that a colleague has removed meanwhile stays away.</summary>
-    public static WeeklyTimes Changed(DeskRequest request, WeeklyTimes week)
+    public static WeeklyTimes ApplyButtonToWeek(DeskRequest request, WeeklyTimes week)
     {
         var chosen = week.Exceptions.FirstOrDefault(one =>
-            NameOf(one) == request.Text(request.Has(Remove) ? Remove : Widen)
+            KeyOf(one) == request.ReadText(request.HasField(Remove) ? Remove : Widen)
         );
         if (chosen is not { } exception)
         {
             return week;
         }
 
-        return request.Has(Remove)
+        return request.HasField(Remove)
             ? week.Without(exception.Date, exception.Until)
             : week.With(exception with { OnClosedDays = true });
     }
 
-    /// <summary>Names an exception by its days.</summary>
-    public static string NameOf(WeeklyException exception) =>
+    /// <summary>Identifies an exception by its days.</summary>
+    public static string KeyOf(WeeklyException exception) =>
         FormattableString.Invariant($"{exception.Date:yyyy-MM-dd}/{exception.Last:yyyy-MM-dd}");
 }

@@ -14,23 +14,23 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
     public ImmutableArray<DeskPage> Pages =>
     [
         new("confirmClock", "POST", OperationPaths.Clock, Role.Operator, ConfirmClock),
-        new("declareBackups", "POST", OperationPaths.Backups, Role.Operator, DeclareBackups) { ButtonName = "hvor", Buttons = BackupButtons.All },
+        new("declareBackups", "POST", OperationPaths.Backups, Role.Operator, DeclareBackupLocation) { ButtonName = "hvor", AllowedButtonValues = BackupButtons.All },
     ];
 
     private async Task<DeskResponse> ConfirmClock(DeskRequest request, CancellationToken cancellation)
     {
-        var isTime = DateTimeOffset.TryParse(request.Text("tid"), CultureInfo.InvariantCulture, out var seen);
+        var isTime = DateTimeOffset.TryParse(request.ReadText("tid"), CultureInfo.InvariantCulture, out var seen);
         var isConfirmed = isTime && (await grains.Maintenance.ConfirmClock(request.By, seen, cancellation)).Value;
-        return DeskResponse.To(DeskLinks.Operation, isConfirmed ? SharedMessages.Saved : RestoreMessages.ClockChanged);
+        return DeskResponse.Redirect(DeskLinks.Operation, isConfirmed ? SharedMessages.Saved : RestoreMessages.ClockChanged);
     }
 
-    private async Task<DeskResponse> DeclareBackups(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> DeclareBackupLocation(DeskRequest request, CancellationToken cancellation)
     {
         var refusal = await grains.Maintenance.DeclareBackups(
             request.By,
-            request.Text("hvor") == BackupButtons.Elsewhere,
+            request.ReadText("hvor") == BackupButtons.Elsewhere,
             cancellation
         );
-        return DeskResponse.To(DeskLinks.Operation, refusal is null ? SharedMessages.Saved : null);
+        return DeskResponse.Redirect(DeskLinks.Operation, refusal is null ? SharedMessages.Saved : null);
     }
 }

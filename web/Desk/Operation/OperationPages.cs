@@ -16,14 +16,14 @@ namespace NetworkBackend.Web.Desk.Operation;
 
 /// <summary>The model of the operators' page.</summary>
 /// <param name="Centres">The centres that are not closed.</param>
-/// <param name="Keys">The valid API keys of machine clients.</param>
+/// <param name="ApiKeys">The valid API keys of machine clients.</param>
 /// <param name="Sessions">The operator's own sessions.</param>
-/// <param name="Servers">The state of the installation.</param>
+/// <param name="Installation">The state of the installation.</param>
 public sealed record OperationModel(
     ImmutableArray<CentreSetup> Centres,
-    ImmutableArray<KeyView> Keys,
+    ImmutableArray<KeyView> ApiKeys,
     ImmutableArray<KeyView> Sessions,
-    StatusModel Servers
+    StatusModel Installation
 )
 {
     /// <summary>True if the operator has a passkey on any device.</summary>
@@ -33,10 +33,10 @@ public sealed record OperationModel(
     public bool HasCoordinator { get; init; }
 
     /// <summary>The id of the centre that is being added, until the operator has seen it.</summary>
-    public string? NewCentre { get; init; }
+    public string? NewCentreId { get; init; }
 
     /// <summary>The same for a member organisation.</summary>
-    public string? NewOrganisation { get; init; }
+    public string? NewOrganisationId { get; init; }
 }
 
 /// <summary>The state of the installation, as the operators' page shows it.</summary>
@@ -60,11 +60,11 @@ internal sealed class OperationPages(
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("operationPage", "GET", DeskLinks.Operation, Role.Operator, Show) { InOutage = ShowStatus },
+            new("operationPage", "GET", DeskLinks.Operation, Role.Operator, ShowOperatorsPage) { OutageHandler = ShowStatus },
             new("addCentre", "POST", OperationPaths.Centres, Role.Operator, AddCentre),
             new("addOrganisation", "POST", OperationPaths.Organisations, Role.Operator, AddOrganisation),
             new("revokeKey", "POST", OperationPaths.Key(new("{id}")), Role.Operator, RevokeKey),
-            new("askToMakeOperatorPasskey", "POST", OperationPaths.PasskeyChallenge, Role.Operator, AskForPasskey)
+            new("askToMakeOperatorPasskey", "POST", OperationPaths.PasskeyChallenge, Role.Operator, BeginPasskeyRegistration)
             {
                 NeedsRecentSignIn = true,
             },
@@ -74,64 +74,64 @@ internal sealed class OperationPages(
             },
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowOperatorsPage(DeskRequest request, CancellationToken cancellation)
     {
         // Earlier releases had the form for closing at this address.
         if (OrganisationId.TryFrom(request.Query["legg-ned"], out var closing))
         {
-            return DeskResponse.To(SetupPaths.Centre(closing));
+            return DeskResponse.Redirect(SetupPaths.Centre(closing));
         }
 
-        var site = request.At.Site;
-        var keys = await CentreSetup.AllKeys(grains, request.By, cancellation);
+        var site = request.Context.Site;
+        var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
         var centres = await Task.WhenAll(
             site.Centres.Select(centre => CentreSetup.Read(grains, request.By, centre, keys, cancellation))
         );
         var coordinators = site.NationalNetwork is { } national
-            ? await NetworkSetupPages.MembersOf(grains, national.Id, NetworkSetupPages.Coordinator, cancellation)
+            ? await NetworkSetupPages.LoadCurrentMembers(grains, national.Id, NetworkSetupPages.Coordinator, cancellation)
             : [];
         OperationModel installation = new(
             [.. centres],
-            OfPrograms(keys, site.Now),
+            ValidProgramKeys(keys, site.Now),
             await grains.KeyQueries.Sessions(request.By, cancellation),
-            await Status(request.By, cancellation)
+            await LoadStatus(request.By, cancellation)
         )
         {
             HasCoordinator = coordinators.Any(coordinator =>
                 site.Centres.Any(centre => centre.Id == coordinator.Member)
             ),
-            NewCentre = request.Has("navn") ? IdFor(request, "navn") : null,
-            NewOrganisation = request.Has("organisasjon") ? IdFor(request, "organisasjon") : null,
+            NewCentreId = request.HasField("navn") ? ProposeId(request, "navn") : null,
+            NewOrganisationId = request.HasField("organisasjon") ? ProposeId(request, "organisasjon") : null,
         };
-        return await renderer.Desk<OperationPage>(request.At, installation);
+        return await renderer.RenderDeskPage<OperationPage>(request.Context, installation);
     }
 
     private async Task<DeskResponse> ShowStatus(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<OutagePage>(request.At, await Status(request.By, cancellation));
+        await renderer.RenderDeskPage<OutagePage>(request.Context, await LoadStatus(request.By, cancellation));
 
-    private async Task<StatusModel> Status(Caller by, CancellationToken cancellation) =>
-        new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.Recent);
+    private async Task<StatusModel> LoadStatus(Caller by, CancellationToken cancellation) =>
+        new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.RecentFaults);
 
     /// <summary>The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the operator sees it first.</summary>
-    public static string IdFor(DeskRequest request, string name) =>
-        request.LineOrNull("adresse", 64) ?? SiteLinks.Slug(request.Line(name, 200));
+    public static string ProposeId(DeskRequest request, string name) =>
+        request.ReadLineOrNull("adresse", 64) ?? SiteLinks.Slugify(request.ReadLine(name, 200));
 
     /// <summary>Adds a centre after the operator has seen its id.</summary>
     private async Task<DeskResponse> AddCentre(DeskRequest request, CancellationToken cancellation)
     {
-        var name = request.Line("navn", 200);
-        if (!OrganisationId.TryFrom(IdFor(request, "navn"), out var id))
+        var name = request.ReadLine("navn", 200);
+        if (!OrganisationId.TryFrom(ProposeId(request, "navn"), out var id))
         {
-            return await Show(request.With(request.At.Words.NameNeedsLetters), cancellation);
+            return await ShowOperatorsPage(request.WithError(request.Context.Words.NameNeedsLetters), cancellation);
         }
 
-        if (!request.Has("adresse"))
+        if (!request.HasField("adresse"))
         {
-            return await Show(request.With(request.At.Words.CheckTheAddress), cancellation);
+            return await ShowOperatorsPage(request.WithError(request.Context.Words.CheckTheAddress), cancellation);
         }
 
         CentreProfile profile = new(
-            Kind: request.Has("regionalt") ? CentreKind.Regional : CentreKind.Local,
+            Kind: request.HasField("regionalt") ? CentreKind.Regional : CentreKind.Local,
             Name: name,
             Summary: null,
             Place: null,
@@ -141,75 +141,75 @@ internal sealed class OperationPages(
             Values: [],
             Board: null
         );
-        var made = await grains.Centre(id).Put(request.Command(expected: 0), profile, cancellation);
+        var made = await grains.Centre(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
         return made.Succeeded
-            ? DeskResponse.To(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
-            : await Show(request.With(made.Refusal), cancellation);
+            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
+            : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
     }
 
     /// <summary>Adds a member organisation, which can participate in responses.</summary>
     private async Task<DeskResponse> AddOrganisation(DeskRequest request, CancellationToken cancellation)
     {
-        var name = request.Line("organisasjon", 200);
-        if (!OrganisationId.TryFrom(IdFor(request, "organisasjon"), out var id))
+        var name = request.ReadLine("organisasjon", 200);
+        if (!OrganisationId.TryFrom(ProposeId(request, "organisasjon"), out var id))
         {
-            return await Show(request.With(request.At.Words.NameNeedsLetters), cancellation);
+            return await ShowOperatorsPage(request.WithError(request.Context.Words.NameNeedsLetters), cancellation);
         }
 
-        if (!request.Has("adresse"))
+        if (!request.HasField("adresse"))
         {
-            return await Show(request.With(request.At.Words.CheckTheAddress), cancellation);
+            return await ShowOperatorsPage(request.WithError(request.Context.Words.CheckTheAddress), cancellation);
         }
 
-        if (request.At.Site.Names.Values.Contains(name, StringComparer.OrdinalIgnoreCase))
+        if (request.Context.Site.OrganisationNames.Values.Contains(name, StringComparer.OrdinalIgnoreCase))
         {
-            return await Show(request.With(request.At.Words.RefusalOf("precondition.exists")), cancellation);
+            return await ShowOperatorsPage(request.WithError(request.Context.Words.RefusalMessageFor("precondition.exists")), cancellation);
         }
 
-        var chosen = request.Text("slag");
-        var kind = request.At.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
+        var chosen = request.ReadText("slag");
+        var kind = request.Context.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
         var made = await grains
             .Member(id)
-            .Put(request.Command(expected: 0), new(kind, name, request.LineOrNull("nummer", 20), null), cancellation);
+            .Put(request.CreateCommand(expected: 0), new MemberProfile(kind, name, request.ReadLineOrNull("nummer", 20), null), cancellation);
         return made.Succeeded
-            ? DeskResponse.To(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
-            : await Show(request.With(made.Refusal), cancellation);
+            ? DeskResponse.Redirect(DeskLinks.Of(id).Colleagues, SharedMessages.Saved)
+            : await ShowOperatorsPage(request.WithError(made.Refusal), cancellation);
     }
 
-    private async Task<DeskResponse> AskForPasskey(DeskRequest request, CancellationToken cancellation) =>
-        DeskResponse.Of(await passkeys.AskToMake(request, request.At.Words.MayDo(Role.Operator), cancellation));
+    private async Task<DeskResponse> BeginPasskeyRegistration(DeskRequest request, CancellationToken cancellation) =>
+        DeskResponse.FromPasskeyChallenge(await passkeys.BeginRegistration(request, request.Context.Words.RoleLabel(Role.Operator), cancellation));
 
     private async Task<DeskResponse> AddPasskey(DeskRequest request, CancellationToken cancellation) =>
-        await passkeys.Keep(request, cancellation) is null
-            ? await Show(request.With(request.At.Words.NoPasskey), cancellation)
-            : DeskResponse.To(DeskLinks.Operation, AccountMessages.PasskeySaved);
+        await passkeys.CompleteRegistration(request, cancellation) is null
+            ? await ShowOperatorsPage(request.WithError(request.Context.Words.NoPasskey), cancellation)
+            : DeskResponse.Redirect(DeskLinks.Operation, AccountMessages.PasskeySaved);
 
     /// <summary>Revokes an API key, a session or a passkey.</summary>
     private async Task<DeskResponse> RevokeKey(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<KeyId>() is not { } id)
+        if (request.RouteId<KeyId>() is not { } id)
         {
-            return DeskResponse.To(DeskLinks.Operation);
+            return DeskResponse.Redirect(DeskLinks.Operation);
         }
 
-        var revoked = await grains.ApiKey(id).Revoke(request.Command(), cancellation);
+        var revoked = await grains.ApiKey(id).Revoke(request.CreateCommand(), cancellation);
         if (!revoked.Succeeded)
         {
-            return await Show(request.With(revoked.Refusal), cancellation);
+            return await ShowOperatorsPage(request.WithError(revoked.Refusal), cancellation);
         }
 
         if (id == request.By.Key)
         {
-            return DeskResponse.To(DeskLinks.SignIn, SignInMessages.SignedOut) with
+            return DeskResponse.Redirect(DeskLinks.SignIn, SignInMessages.SignedOut) with
             {
-                Ended = [.. request.Sessions.Where(session => session.Organisation is null)],
+                EndedSessions = [.. request.BrowserSessions.Where(session => session.Organisation is null)],
             };
         }
 
-        return DeskResponse.To(DeskLinks.Operation, SharedMessages.Saved);
+        return DeskResponse.Redirect(DeskLinks.Operation, SharedMessages.Saved);
     }
 
-    private static ImmutableArray<KeyView> OfPrograms(ImmutableArray<KeyView> keys, DateTimeOffset now) =>
+    private static ImmutableArray<KeyView> ValidProgramKeys(ImmutableArray<KeyView> keys, DateTimeOffset now) =>
         [
             .. keys.Where(key =>
                     key is { Request.Purpose: null, Revoked: null }

@@ -25,14 +25,14 @@ internal sealed class ProxyFaults(TimeProvider clock) : ISingleton
 
     private readonly ConcurrentDictionary<ProxyFault, DateTimeOffset> _noted = [];
 
-    public ImmutableArray<ProxyFault> Recent => [.. _noted.Keys.Where(IsRecent).Order()];
+    public ImmutableArray<ProxyFault> RecentFaults => [.. _noted.Keys.Where(IsRecent).Order()];
 
     /// <summary>Completes a silo's list of troubles with what only this gateway knows.</summary>
-    public ImmutableArray<TroubleKind> AddTo(ImmutableArray<TroubleKind> troubles) =>
-        Recent.IsEmpty ? troubles : troubles.Add(TroubleKind.ProxyMisconfigured);
+    public ImmutableArray<TroubleKind> AddToTroubles(ImmutableArray<TroubleKind> troubles) =>
+        RecentFaults.IsEmpty ? troubles : troubles.Add(TroubleKind.ProxyMisconfigured);
 
     /// <summary>Returns true if the fault is new.</summary>
-    public bool Note(ProxyFault fault)
+    public bool RecordFault(ProxyFault fault)
     {
         var isNew = !IsRecent(fault);
         _noted[fault] = clock.GetUtcNow();

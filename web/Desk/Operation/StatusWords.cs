@@ -66,7 +66,7 @@ internal static class StatusWords
             "Orleans-dashbordet verkar når alle siloane er starta med --dashboard.",
             "The Orleans dashboard works when all silos are started with --dashboard."];
 
-        public string SilosThatRespond(int active, int all) => words[
+        public string RespondingSiloCount(int active, int all) => words[
             $"{active} av {all} siloer svarer. De som svarer, tar over arbeidet.",
             $"{active} av {all} siloar svarar. Dei som svarar, tek over arbeidet.",
             $"Silos responding: {active} of {all}. Those that respond take over the work."];
@@ -86,7 +86,7 @@ internal static class StatusWords
                 $"{messages} meldingar ventar, den eldste sidan {oldest}.",
                 $"{messages} messages are waiting, the oldest since {oldest}."];
 
-        public string ErasuresInFiles(long waiting) => waiting switch
+        public string PendingErasures(long waiting) => waiting switch
         {
             0 => words["Ingen slettinger venter.", "Ingen slettingar ventar.", "No erasures are waiting."],
             1 => words[
@@ -121,7 +121,7 @@ internal static class StatusWords
             _ => words.NotKnownNow,
         };
 
-        public string DatabaseOf(DatabaseEngine engine, DatabaseFacts? facts)
+        public string DescribeDatabase(DatabaseEngine engine, DatabaseFacts? facts)
         {
             var name = engine == DatabaseEngine.Sqlite ? "SQLite" : "PostgreSQL";
             if (facts is null)
@@ -129,8 +129,8 @@ internal static class StatusWords
                 return words[$"{name} svarer ikke.", $"{name} svarar ikkje.", $"{name} is not responding."];
             }
 
-            var size = RoundedUp(facts.Bytes / 1e6);
-            var time = RoundedUp(facts.RoundTrip.TotalMilliseconds);
+            var size = FormatRoundedUp(facts.Bytes / 1e6);
+            var time = FormatRoundedUp(facts.RoundTrip.TotalMilliseconds);
             return words[
                 $"{name} {facts.Version}, {size} MB, svarer på {time} ms.",
                 $"{name} {facts.Version}, {size} MB, svarar på {time} ms.",
@@ -138,5 +138,5 @@ internal static class StatusWords
         }
     }
 
-    private static string RoundedUp(double number) => Math.Ceiling(number).ToString(CultureInfo.InvariantCulture);
+    private static string FormatRoundedUp(double number) => Math.Ceiling(number).ToString(CultureInfo.InvariantCulture);
 }

@@ -32,10 +32,10 @@ public static partial class EditedTexts
     private const int MostEditors = 8;
 
     /// <summary>True for the names that editors have. No other field is converted.</summary>
-    public static bool IsEditor(string name) => name == "tekst" || name.StartsWith("tekst-", StringComparison.Ordinal);
+    public static bool IsEditorField(string name) => name == "tekst" || name.StartsWith("tekst-", StringComparison.Ordinal);
 
     /// <summary>Returns the form with the edited texts; null if it has too much to convert.</summary>
-    public static IFormCollection? Applied(IFormCollection form)
+    public static IFormCollection? ApplyEditsToForm(IFormCollection form)
     {
         if (form.Keys.All(it => !it.EndsWith(Parts, StringComparison.Ordinal)))
         {
@@ -44,12 +44,12 @@ public static partial class EditedTexts
 
         var fields = form.Where(it => !it.Key.EndsWith(Parts, StringComparison.Ordinal))
             .ToDictionary(it => it.Key, it => it.Value, StringComparer.Ordinal);
-        string[] editors = [.. fields.Keys.Where(it => IsEditor(it) && form.ContainsKey(it + Parts))];
+        string[] editors = [.. fields.Keys.Where(it => IsEditorField(it) && form.ContainsKey(it + Parts))];
         foreach (var name in editors)
         {
             if (
                 editors.Length > MostEditors
-                || Edited(form[name].ToString(), form[name + Parts].ToString()) is not { } text
+                || ApplyEditedParts(form[name].ToString(), form[name + Parts].ToString()) is not { } text
             )
             {
                 return null;
@@ -62,17 +62,17 @@ public static partial class EditedTexts
     }
 
     /// <summary>A text as it looks, in which the desk's script knows each part by its number.</summary>
-    public static string Html(string? text) =>
-        string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(Numbered));
+    public static string RenderEditableHtml(string? text) =>
+        string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(AddPartNumber));
 
-    private static string? Edited(string written, string json)
+    private static string? ApplyEditedParts(string written, string json)
     {
         if (written.Length > LongestConverted || json.Length > LongestParts)
         {
             return null;
         }
 
-        var text = PartsIn(json) switch
+        var text = ParseEditedParts(json) switch
         {
             null => written,
             { Length: > MostParts } => null,
@@ -81,19 +81,19 @@ public static partial class EditedTexts
         return text?.Length > LongestConverted ? null : text;
     }
 
-    private static string Numbered(string html, int number)
+    private static string AddPartNumber(string html, int number)
     {
-        html = LineFeeds().Replace(html, "");
+        html = InvisibleLineFeeds().Replace(html, "");
         var mark = string.Create(CultureInfo.InvariantCulture, $" data-part=\"{number}\"");
         return
-            FirstTag().Match(html) is { Success: true, Groups: var groups, Length: var end }
+            OpeningTagPattern().Match(html) is { Success: true, Groups: var groups, Length: var end }
             && html.IndexOf($"</{groups["name"]}>", StringComparison.Ordinal)
                 == html.Length - groups["name"].Length - "</>".Length
             ? html.Insert(end, mark)
             : $"<div{mark}>{html}</div>";
     }
 
-    private static EditedPart[]? PartsIn(string json)
+    private static EditedPart[]? ParseEditedParts(string json)
     {
         try
         {
@@ -119,8 +119,8 @@ public static partial class EditedTexts
     [GeneratedRegex(
         @"(?<=<br ?/?>)\n|\n+(?=</?(?:ul|ol|li|p|h[1-6]|blockquote|pre|hr|div|table|thead|tbody|tr|th|td)\b)"
     )]
-    private static partial Regex LineFeeds();
+    private static partial Regex InvisibleLineFeeds();
 
     [GeneratedRegex("^<(?<name>[a-z]+[1-6]?)")]
-    private static partial Regex FirstTag();
+    private static partial Regex OpeningTagPattern();
 }

@@ -14,31 +14,31 @@ internal sealed class PastingPages : IDeskSection
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
-        [new("pasteText", "POST", DeskLinks.Routes.Paste, Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
+        [new("pasteText", "POST", DeskLinks.Routes.ConvertPastedText, Role.Editor, (it, _) => Task.FromResult(AnswerPasteRequest(it)))];
 
-    private static DeskResponse Answer(DeskRequest request) =>
-        request.Line("som") switch
+    private static DeskResponse AnswerPasteRequest(DeskRequest request) =>
+        request.ReadLine("som") switch
         {
-            "bilder" => PlainText(NamePictures(request)),
-            "merknader" => PlainText(NameReviewMarks(request)),
-            _ => Convert(request),
+            "bilder" => PlainTextResponse(DescribeOmittedPictures(request)),
+            "merknader" => PlainTextResponse(DescribeReviewMarks(request)),
+            _ => ConvertText(request),
         };
 
-    private static DeskResponse PlainText(string text) =>
-        new() { Page = text, MediaType = "text/plain; charset=utf-8" };
+    private static DeskResponse PlainTextResponse(string text) =>
+        new() { PageContent = text, MediaType = "text/plain; charset=utf-8" };
 
     /// <summary>Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.</summary>
-    private static string NameReviewMarks(DeskRequest request) =>
-        ClipboardText.HasReviewMarks(request.Text("html", Longest)) ? request.At.Words.ReviewMarksLeftOut : "";
+    private static string DescribeReviewMarks(DeskRequest request) =>
+        ClipboardText.HasReviewMarks(request.ReadText("html", Longest)) ? request.Context.Words.ReviewMarksLeftOut : "";
 
     /// <summary>Says which pictures the conversion of the field <c>html</c> leaves out; nothing if it has none.</summary>
-    private static string NamePictures(DeskRequest request)
+    private static string DescribeOmittedPictures(DeskRequest request)
     {
-        var words = request.At.Words;
-        var names = HtmlPictures.DisplayNamesIn(request.Text("html", Longest));
+        var words = request.Context.Words;
+        var names = HtmlPictures.DisplayNamesIn(request.ReadText("html", Longest));
         var list = string.Join(
             ", ",
-            names.Select((name, index) => name.Length > 0 ? words.Quote(name) : $"{words.Picture} {index + 1}")
+            names.Select((name, index) => name.Length > 0 ? words.InQuotationMarks(name) : $"{words.Picture} {index + 1}")
         );
         return names.Count == 0 ? "" : $"{words.PicturesLeftOut}: {list}.";
     }
@@ -47,25 +47,25 @@ internal sealed class PastingPages : IDeskSection
     /// Converts the field <c>html</c> or <c>tekst</c> to Markdown, or with <c>som=html</c> to HTML for editing. With any other status, the browser keeps the
     /// text without its format.
     /// </summary>
-    private static DeskResponse Convert(DeskRequest request) =>
-        MarkdownIn(request) is { } markdown
-            ? PlainText(request.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown)
+    private static DeskResponse ConvertText(DeskRequest request) =>
+        ReadAsMarkdown(request) is { } markdown
+            ? PlainTextResponse(request.ReadLine("som") == "html" ? EditedTexts.RenderEditableHtml(markdown) : markdown)
             : new()
             {
-                Page = "",
+                PageContent = "",
                 MediaType = "text/plain",
-                Status = StatusCodes.Status422UnprocessableEntity,
+                StatusCode = StatusCodes.Status422UnprocessableEntity,
             };
 
     /// <summary>Without <c>limt</c>, the text is the editor's own, and has to look as it does when it is stored.</summary>
-    private static string? MarkdownIn(DeskRequest request)
+    private static string? ReadAsMarkdown(DeskRequest request)
     {
-        if (!request.Form.ContainsKey("tekst"))
+        if (!request.SubmittedFields.ContainsKey("tekst"))
         {
-            return ClipboardText.ToMarkdown(request.Text("html", Longest));
+            return ClipboardText.ToMarkdown(request.ReadText("html", Longest));
         }
 
-        var text = request.Text("tekst", Longest);
-        return request.Has("limt") ? PlainClipboardText.ToMarkdown(text) : text;
+        var text = request.ReadText("tekst", Longest);
+        return request.HasField("limt") ? PlainClipboardText.ToMarkdown(text) : text;
     }
 }

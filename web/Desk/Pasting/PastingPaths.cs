@@ -7,6 +7,6 @@ internal static class PastingPaths
 {
     extension(DeskLinks links)
     {
-        public string Paste => $"{links.Home}/innliming";
+        public string ConvertPastedText => $"{links.HomePath}/innliming";
     }
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.PersonalData;
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http;
 using NetworkBackend.Web.Desk.Layout;
@@ -10,37 +11,37 @@ namespace NetworkBackend.Web.Desk.PersonalData;
 internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer renderer) : ISingleton
 {
     /// <summary>Returns the page with the question; null if there is nothing to ask about.</summary>
-    public async Task<DeskResponse?> Ask(DeskRequest request, PublicForm form, CancellationToken cancellation)
+    public async Task<DeskResponse?> AskAboutFindings(DeskRequest request, TextsToPublish form, CancellationToken cancellation)
     {
-        ImmutableArray<string> confirmed = [.. PersonalDataQuestion.ConfirmedIn(request.Form)];
+        ImmutableArray<string> confirmed = [.. PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)];
         var findings = await grains.PublicationCheck.Find(
-            new(request.Organisation, [.. form.Texts.Select(it => it.Text)], form.Before, confirmed),
+            new PublicationTexts(request.Organisation, [.. form.Texts.Select(it => it.Text)], form.ExistingTexts, confirmed),
             cancellation
         );
-        var files = form.NotableFiles.RemoveAll(it =>
-            request.Form[FileUploads.Shown].Concat(confirmed).Contains(it.Properties.Id.Value)
+        var files = form.FilesNeedingReview.RemoveAll(it =>
+            request.SubmittedFields[FileUploads.Shown].Concat(confirmed).Contains(it.Properties.Id.Value)
         );
         var passages =
             from text in form.Texts.Index()
             let marks = findings.Where(it => it.Text == text.Index).Select(it => (it.Kind, it.From, it.To))
-            from passage in MarkedPassage.In(text.Item.Text, marks)
+            from passage in MarkedPassage.ExtractPassages(text.Item.Text, marks)
             select passage with
             {
-                Title = text.Item.Title,
-                Link = text.Item.Link,
+                StoredTextTitle = text.Item.StoredTextTitle,
+                CorrectionPageUrl = text.Item.CorrectionPageUrl,
             };
         ImmutableArray<string> asked =
         [
             .. findings.Select(it => it.Id).Distinct(),
             .. files.Select(it => it.Properties.Id.Value),
         ];
-        PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], asked) { Files = files };
+        PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], asked) { FilesNeedingReview = files };
         if (asked.IsEmpty)
         {
             return null;
         }
 
-        var page = await renderer.Desk<PersonalDataPage>(request.At, question);
-        return page with { Status = StatusCodes.Status422UnprocessableEntity };
+        var page = await renderer.RenderDeskPage<PersonalDataPage>(request.Context, question);
+        return page with { StatusCode = StatusCodes.Status422UnprocessableEntity };
     }
 }

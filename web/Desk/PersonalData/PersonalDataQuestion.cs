@@ -7,14 +7,14 @@ using NetworkBackend.PersonalData;
 namespace NetworkBackend.Web.Desk.PersonalData;
 
 /// <summary>The question whether the marked passages may become public.</summary>
-/// <param name="To">The path that the form is sent to.</param>
-/// <param name="Fields">All fields of the form that was sent, so that nothing has to be typed again.</param>
-/// <param name="Findings">The ids of the findings. A text with others is asked about again.</param>
+/// <param name="FormAction">The path that the form is sent to.</param>
+/// <param name="SubmittedFields">All fields of the form that was sent, so that nothing has to be typed again.</param>
+/// <param name="FindingIds">The ids of the findings. A text with others is asked about again.</param>
 public sealed record PersonalDataQuestion(
-    string To,
-    ImmutableArray<KeyValuePair<string, StringValues>> Fields,
+    string FormAction,
+    ImmutableArray<KeyValuePair<string, StringValues>> SubmittedFields,
     ImmutableArray<MarkedPassage> Passages,
-    ImmutableArray<string> Findings
+    ImmutableArray<string> FindingIds
 )
 {
     /// <summary>The button that publishes. Its value has the ids of the findings, separated by spaces, and forms that are shown again keep it.</summary>
@@ -24,45 +24,45 @@ public sealed record PersonalDataQuestion(
     public const string Correct = "rett-teksten";
 
     /// <summary>Returns the ids of the findings that somebody has confirmed in a form.</summary>
-    public static IEnumerable<string> ConfirmedIn(IFormCollection form) =>
+    public static IEnumerable<string> ReadConfirmedIds(IFormCollection form) =>
         form[Confirmed].SelectMany(ids => (ids ?? "").Split(' '));
 
     /// <summary>True if something else than a publication follows, such as signing.</summary>
-    public bool IsStep { get; init; }
+    public bool IsIntermediateStep { get; init; }
 
     /// <summary>False if the caller can only correct the passages.</summary>
     public bool CanBeConfirmed { get; init; } = true;
 
-    /// <summary>Files whose properties nobody has seen yet. Their ids are among <see cref="Findings"/>.</summary>
-    public ImmutableArray<NotableFile> Files { get; init; } = [];
+    /// <summary>Files whose properties nobody has seen yet. Their ids are among those of the findings.</summary>
+    public ImmutableArray<FileNeedingReview> FilesNeedingReview { get; init; } = [];
 }
 
-/// <summary>A file about which staff should know more than they see in it.</summary>
+/// <summary>A file whose hidden properties, or incomplete check, staff should know about.</summary>
 /// <param name="Name">The file name.</param>
 /// <param name="Properties">Its authors and title, and how much of it was checked.</param>
-public sealed record NotableFile(string Name, FileProperties Properties);
+public sealed record FileNeedingReview(string Name, FileProperties Properties);
 
 /// <summary>A part of a text with marked findings.</summary>
 /// <param name="Text">The lines that contain them.</param>
-/// <param name="Marks">The positions of the findings in it, in order.</param>
-/// <param name="Kinds">The kinds of the findings.</param>
+/// <param name="FindingRanges">The positions of the findings in it, in order.</param>
+/// <param name="FindingKinds">The kinds of the findings.</param>
 public sealed record MarkedPassage(
     string Text,
-    ImmutableArray<(int From, int To)> Marks,
-    ImmutableArray<FindingKind> Kinds
+    ImmutableArray<(int From, int To)> FindingRanges,
+    ImmutableArray<FindingKind> FindingKinds
 )
 {
     /// <summary>How much of a long line is shown around a finding, in characters.</summary>
     private const int Around = 200;
 
     /// <summary>The title of the text, if it is not in the form.</summary>
-    public string? Title { get; init; }
+    public string? StoredTextTitle { get; init; }
 
     /// <summary>The page where it can be corrected, if it is not in the form.</summary>
-    public string? Link { get; init; }
+    public string? CorrectionPageUrl { get; init; }
 
     /// <summary>Returns the lines of a text that contain findings. Findings in the same line are together.</summary>
-    public static IEnumerable<MarkedPassage> In(string text, IEnumerable<(FindingKind Kind, int From, int To)> findings)
+    public static IEnumerable<MarkedPassage> ExtractPassages(string text, IEnumerable<(FindingKind Kind, int From, int To)> findings)
     {
         List<(int From, int To, List<(FindingKind Kind, int From, int To)> Found)> parts = [];
         var ordered = findings

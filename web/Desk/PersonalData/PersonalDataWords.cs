@@ -41,7 +41,7 @@ internal static class PersonalDataWords
             "Svaret kan ikkje sendast før de har sett på det som er merkt over. Om de rettar teksten, må dei som har signert, signere på nytt.",
             "The response cannot be sent until you have looked at what is marked above. If you correct the text, those who have signed must sign again."];
 
-        public string Of(FindingKind kind) => kind switch
+        public string LabelOf(FindingKind kind) => kind switch
         {
             FindingKind.IdentityNumber => words["Et fødselsnummer?", "Eit fødselsnummer?", "A national identity number?"],
             FindingKind.BankAccount => words["Et kontonummer?", "Eit kontonummer?", "A bank account number?"],

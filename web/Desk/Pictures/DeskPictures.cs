@@ -14,14 +14,14 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("deskPicture", "GET", DeskLinks.Routes.Pictures + "/{id}-{bredde}.jpg", Role.Reader, Show),
-            new("addPicture", "POST", DeskLinks.Routes.Pictures, Role.Editor, Upload) { KeepsNothing = true },
+            new("deskPicture", "GET", DeskLinks.Routes.Pictures + "/{id}-{bredde}.jpg", Role.Reader, ServePicture),
+            new("addPicture", "POST", DeskLinks.Routes.Pictures, Role.Editor, Upload) { KeepsNoUnsavedText = true },
             new(
                 "erasePicturePage",
                 "GET",
                 DeskLinks.Routes.ErasePicture(new("{id}")),
                 Role.Editor,
-                renderer.Shows<ErasePicturePage, PictureView>(Own)
+                renderer.ShowHandler<ErasePicturePage, PictureView>(FindOwnPicture)
             ),
             new("erasePicture", "POST", DeskLinks.Routes.ErasePicture(new("{id}")), Role.Editor, Erase),
         ];
@@ -29,47 +29,47 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
     /// <summary>Answers the desk's script with the id of the picture, or with a message for staff.</summary>
     private async Task<DeskResponse> Upload(DeskRequest request, CancellationToken cancellation)
     {
-        var stored = await uploads.Store(request, cancellation);
-        var id = stored.TextOrNull(PictureUploads.Id);
+        var stored = await uploads.StoreUploads(request, cancellation);
+        var id = stored.ReadTextOrNull(PictureUploads.Id);
         return new()
         {
-            Page = id ?? stored.At.Error ?? request.At.Words.UnreadablePicture,
+            PageContent = id ?? stored.Context.ErrorMessage ?? request.Context.Words.UnreadablePicture,
             MediaType = "text/plain; charset=utf-8",
-            Status = id is null ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK,
+            StatusCode = id is null ? StatusCodes.Status422UnprocessableEntity : StatusCodes.Status200OK,
         };
     }
 
     private async Task<DeskResponse> Erase(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Own(request, cancellation) is not { } found)
+        if (await FindOwnPicture(request, cancellation) is not { } found)
         {
-            return request.ToSection();
+            return request.RedirectToSection();
         }
 
-        var erased = await grains.Picture(found.Picture.Id).Remove(request.Command(), cancellation);
+        var erased = await grains.Picture(found.Picture.Id).Remove(request.CreateCommand(), cancellation);
         return erased.Succeeded
-            ? DeskResponse.To(request.At.Links.Updates, SharedMessages.Deleted)
-            : await renderer.Desk<ErasePicturePage>(request.At.With(erased.Refusal), found);
+            ? DeskResponse.Redirect(request.Context.Links.Updates, SharedMessages.Deleted)
+            : await renderer.RenderDeskPage<ErasePicturePage>(request.Context.WithError(erased.Refusal), found);
     }
 
-    private async Task<PictureView?> Own(DeskRequest request, CancellationToken cancellation)
+    private async Task<PictureView?> FindOwnPicture(DeskRequest request, CancellationToken cancellation)
     {
-        var found = request.Id<PictureId>() is { } id
+        var found = request.RouteId<PictureId>() is { } id
             ? (await grains.Picture(id).See(request.By, cancellation)).Value
             : null;
         return found?.Owner == request.Organisation ? found : null;
     }
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<PictureId>() is { } id
-        && request.NumberInPath("bredde") is { } width
+    private async Task<DeskResponse> ServePicture(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<PictureId>() is { } id
+        && request.RouteNumber("bredde") is { } width
         && (await grains.Picture(id).See(request.By, cancellation)).Succeeded
         && await grains.PictureQueries.File(id, width, cancellation) is { } file
-            ? new() { File = file.Content, MediaType = "image/jpeg" }
+            ? new() { FileContent = file.Content, MediaType = "image/jpeg" }
             : new()
             {
-                Page = "",
+                PageContent = "",
                 MediaType = "text/plain",
-                Status = 404,
+                StatusCode = 404,
             };
 }

@@ -16,28 +16,28 @@ namespace NetworkBackend.Web.Desk.Pictures;
 public sealed class GalleryForm
 {
     /// <summary>Stands for the id in the row that the browser copies for each upload.</summary>
-    internal static PictureId Placeholder { get; } = new("pic-new");
+    internal static PictureId PlaceholderId { get; } = new("pic-new");
 
     /// <summary>The stored pictures that are not deleted.</summary>
-    internal ImmutableArray<UpdatePicture> Stored { get; private init; } = [];
+    internal ImmutableArray<UpdatePicture> StoredPictures { get; private init; } = [];
 
     internal ImmutableArray<Field> Fields { get; private init; } = [];
 
     /// <summary>The stored picture that the inputs of <see cref="PictureUploads"/> began with.</summary>
-    private PictureId? Lead { get; init; }
+    private PictureId? LeadPictureId { get; init; }
 
-    private ImmutableArray<PictureId> Order { get; init; } = [];
+    private ImmutableArray<PictureId> OrderedPictureIds { get; init; } = [];
 
-    private ImmutableArray<ShownPicture> Existing { get; init; } = [];
+    private ImmutableArray<ShownPicture> ExistingPictures { get; init; } = [];
 
-    internal static string CaptionName(PictureId? id) => $"bildetekst-{id}";
+    internal static string CaptionFieldName(PictureId? id) => $"bildetekst-{id}";
 
-    internal static Field Removal(DeskWords words, PictureId id) => Field.Checkbox(words.RemovePicture, $"uten-{id}");
+    internal static Field RemovalCheckbox(DeskWords words, PictureId id) => Field.Checkbox(words.RemovePicture, $"uten-{id}");
 
-    internal static Field Caption(DeskWords words, UpdatePicture picture) =>
-        Field.For(UpdatePictureFields.Caption, words.Caption, CaptionName(picture.Id), picture.Caption);
+    internal static Field CaptionField(DeskWords words, UpdatePicture picture) =>
+        Field.For(UpdatePictureFields.Caption, words.Caption, CaptionFieldName(picture.Id), picture.Caption);
 
-    internal static Field Credit(DeskWords words, UpdatePicture picture) =>
+    internal static Field CreditField(DeskWords words, UpdatePicture picture) =>
         Field.For(UpdatePictureFields.Credit, words.Credit, $"foto-{picture.Id}", picture.Credit);
 
     /// <param name="key">What the form's unsaved text is stored under.</param>
@@ -49,35 +49,35 @@ public sealed class GalleryForm
         CancellationToken cancellation
     )
     {
-        var unsaved = (await request.At.Forms.TextOf(key))?.Fields ?? [];
+        var unsaved = (await request.Context.UnsavedFormTexts.ReadUnsavedText(key))?.Fields ?? [];
         ImmutableArray<PictureId> storedIds = [.. stored.Select(it => it.Id)];
         var before = Typed(PictureOrder.Before) ?? storedIds;
-        var order = PictureOrder.Merge(before, Typed(PictureOrder.Name) ?? before, storedIds);
+        var order = PictureOrder.MergeConcurrentChanges(before, Typed(PictureOrder.Name) ?? before, storedIds);
         ImmutableArray<PictureId> all = [.. order.Union(storedIds).Union(Typed(PictureUploads.Id) ?? [])];
-        var existing = await request.At.Grains.PictureQueries.Find(all, cancellation);
+        var existing = await request.Context.Grains.PictureQueries.Find(all, cancellation);
         var lead = existing.FirstOrDefault(it => it.Id == before.FirstOrDefault() && storedIds.Contains(it.Id));
 
-        var words = request.At.Words;
-        List<Field> fields = [PictureUploads.IdField(words, lead?.Id), Description(lead, suffix: "")];
+        var words = request.Context.Words;
+        List<Field> fields = [PictureUploads.HiddenPictureIdField(words, lead?.Id), Description(lead, suffix: "")];
         foreach (var picture in existing)
         {
             var texts = stored.FirstOrDefault(it => it.Id == picture.Id) ?? new(picture.Id);
-            fields.AddRange([Description(picture, $"-{picture.Id}"), Caption(words, texts), Credit(words, texts)]);
+            fields.AddRange([Description(picture, $"-{picture.Id}"), CaptionField(words, texts), CreditField(words, texts)]);
         }
 
         return new()
         {
-            Stored = [.. stored.IntersectBy(existing.Select(it => it.Id), it => it.Id)],
-            Fields = [.. fields.Select(it => it with { Fold = Form.Unplaced })],
-            Lead = lead?.Id,
-            Order = order,
-            Existing = existing,
+            StoredPictures = [.. stored.IntersectBy(existing.Select(it => it.Id), it => it.Id)],
+            Fields = [.. fields.Select(it => it with { FoldTitle = Form.Unplaced })],
+            LeadPictureId = lead?.Id,
+            OrderedPictureIds = order,
+            ExistingPictures = existing,
         };
 
         ImmutableArray<PictureId>? Typed(string name)
         {
-            var ids = request.Has(name)
-                ? request.Text(name)
+            var ids = request.HasField(name)
+                ? request.ReadText(name)
                 : unsaved.FirstOrDefault(it => it.Name == name)?.Values.FirstOrDefault();
             return ids is null ? null : PictureOrder.Parse(ids);
         }
@@ -86,59 +86,59 @@ public sealed class GalleryForm
         {
             var saved = stored.FirstOrDefault(it => it.Id == picture?.Id);
             var alt = saved is null ? null : picture?.Caption.Alt;
-            return PictureUploads.Description(words, alt, isDecoration: alt is "" && saved?.Caption is null, suffix);
+            return PictureUploads.AltTextFields(words, alt, isDecoration: alt is "" && saved?.Caption is null, suffix);
         }
     }
 
     /// <summary>The pictures in their order, given the one that the inputs of <see cref="PictureUploads"/> have now.</summary>
-    internal ImmutableArray<ShownPicture> Rows(PictureId? lead) =>
-        [.. PictureOrder.Replace(Order, Lead, lead).Join(Existing, id => id, it => it.Id, (_, picture) => picture)];
+    internal ImmutableArray<ShownPicture> OrderedPictures(PictureId? lead) =>
+        [.. PictureOrder.ReplacePicture(OrderedPictureIds, LeadPictureId, lead).Join(ExistingPictures, id => id, it => it.Id, (_, picture) => picture)];
 
-    internal ImmutableArray<UpdatePicture> Pictures(Edit edit)
+    internal ImmutableArray<UpdatePicture> ReadPictures(SubmittedEdit edit)
     {
-        var words = edit.Request.At.Words;
+        var words = edit.MergedRequest.Context.Words;
         return
         [
-            .. from row in Rows(edit.Picture)
-            where !edit.Request.Has(Removal(words, row.Id).Name)
-            let picture = Stored.FirstOrDefault(it => it.Id == row.Id) ?? new(row.Id)
+            .. from row in OrderedPictures(edit.Picture)
+            where !edit.MergedRequest.HasField(RemovalCheckbox(words, row.Id).Name)
+            let picture = StoredPictures.FirstOrDefault(it => it.Id == row.Id) ?? new(row.Id)
             select picture with
             {
-                Caption = Read(Caption(words, picture)),
-                Credit = Read(Credit(words, picture)),
+                Caption = Read(CaptionField(words, picture)),
+                Credit = Read(CreditField(words, picture)),
             },
         ];
 
-        string Read(Field field) => field.IsChangedIn(edit.Request) ? field.Read(edit.Request) : field.Shown;
+        string Read(Field field) => field.IsChangedIn(edit.MergedRequest) ? field.ReadSubmittedText(edit.MergedRequest) : field.DisplayValue;
     }
 
-    internal ImmutableArray<AltText> AltTexts(Edit edit) =>
-        [.. Pictures(edit).Select(it => new AltText(it.Id, AltOf(edit, it.Id)))];
+    internal ImmutableArray<AltText> ReadAltTexts(SubmittedEdit edit) =>
+        [.. ReadPictures(edit).Select(it => new AltText(it.Id, ReadAltText(edit, it.Id)))];
 
     /// <summary>Names the first picture that says nothing to people who cannot see it, unless that is meant.</summary>
-    internal Refusal? Undescribed(Edit edit)
+    internal Refusal? CheckAltTexts(SubmittedEdit edit)
     {
-        var words = edit.Request.At.Words;
-        var undescribed = Pictures(edit)
+        var words = edit.MergedRequest.Context.Words;
+        var undescribed = ReadPictures(edit)
             .FirstOrDefault(picture =>
                 picture.Id != edit.Picture
                 && picture.Caption is ""
-                && AltOf(edit, picture.Id) is ""
-                && !edit.Request.Has($"pynt-{picture.Id}")
+                && ReadAltText(edit, picture.Id) is ""
+                && !edit.MergedRequest.HasField($"pynt-{picture.Id}")
             );
-        var number = Rows(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
-        return undescribed is null ? null : DeskWords.Unreadable($"{words.Picture} {number}: {words.DescribePicture}");
+        var number = OrderedPictures(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
+        return undescribed is null ? null : DeskWords.InvalidInputRefusal($"{words.Picture} {number}: {words.DescribePicture}");
     }
 
     /// <summary>Erases uploads that were removed before they were ever saved. No page would lead to them.</summary>
-    internal async Task EraseDiscarded(Edit edit, CancellationToken cancellation)
+    internal async Task EraseDiscardedUploads(SubmittedEdit edit, CancellationToken cancellation)
     {
-        foreach (var id in Order.Except(Stored.Concat(Pictures(edit)).Select(it => it.Id)))
+        foreach (var id in OrderedPictureIds.Except(StoredPictures.Concat(ReadPictures(edit)).Select(it => it.Id)))
         {
-            await edit.Request.At.Grains.Picture(id).RemoveUnused(edit.Request.Command($":{id}"), cancellation);
+            await edit.MergedRequest.Context.Grains.Picture(id).RemoveUnused(edit.MergedRequest.CreateCommand($":{id}"), cancellation);
         }
     }
 
-    private static string AltOf(Edit edit, PictureId id) =>
-        id == edit.Picture ? edit.PictureAlt : edit.Request.Line($"alt-{id}", int.MaxValue);
+    private static string ReadAltText(SubmittedEdit edit, PictureId id) =>
+        id == edit.Picture ? edit.PictureAltText : edit.MergedRequest.ReadLine($"alt-{id}", int.MaxValue);
 }

@@ -13,14 +13,14 @@ internal static class LogoForm
         Removed = "uten-logo";
 
     /// <summary>Adds the field that <see cref="LogoFields"/> shows. A removed logo has an empty id.</summary>
-    public static Form<T> Logo<T>(this Form<T> form, DeskWords words, PictureId? stored, Func<T, PictureId, T> with)
+    public static Form<T> AddLogoField<T>(this Form<T> form, DeskWords words, PictureId? stored, Func<T, PictureId, T> with)
         where T : class =>
         form.Add(
             Field.Hidden(Id, stored?.Value) with
             {
                 Label = words.Logo,
-                Fold = Form.Unplaced,
+                FoldTitle = Form.Unplaced,
             },
-            (profile, request) => with(profile, PictureId.TryFrom(request.Text(Id), out var id) ? id : new(""))
+            (profile, request) => with(profile, PictureId.TryFrom(request.ReadText(Id), out var id) ? id : new(""))
         );
 }

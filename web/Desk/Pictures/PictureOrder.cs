@@ -29,7 +29,7 @@ internal static class PictureOrder
         ];
 
     /// <summary>The typed order, with what colleagues have added and removed since the form was opened.</summary>
-    public static ImmutableArray<PictureId> Merge(
+    public static ImmutableArray<PictureId> MergeConcurrentChanges(
         ImmutableArray<PictureId> before,
         ImmutableArray<PictureId> typed,
         ImmutableArray<PictureId> stored
@@ -46,21 +46,21 @@ internal static class PictureOrder
     }
 
     /// <summary>The order after one of the buttons.</summary>
-    public static ImmutableArray<PictureId> Moved(ImmutableArray<PictureId> order, string button)
+    public static ImmutableArray<PictureId> ApplyMoveButton(ImmutableArray<PictureId> order, string button)
     {
         if (button.Split(' ') is not [var distance, var id] || !short.TryParse(distance, out var steps))
         {
             return order;
         }
 
-        var from = order.IndexOf(new(id));
+        var from = order.IndexOf(new PictureId(id));
         return from < 0
             ? order
             : order.RemoveAt(from).Insert(Math.Clamp(from + steps, 0, order.Length - 1), order[from]);
     }
 
     /// <summary>Puts a picture into the place of another, or first if there was none. Null removes the other.</summary>
-    public static ImmutableArray<PictureId> Replace(
+    public static ImmutableArray<PictureId> ReplacePicture(
         ImmutableArray<PictureId> order,
         PictureId? old,
         PictureId? replacement

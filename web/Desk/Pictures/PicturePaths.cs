@@ -9,7 +9,7 @@ internal static class PicturePaths
 {
     extension(DeskLinks links)
     {
-        public string Pictures => $"{links.Home}/bilder";
+        public string Pictures => $"{links.HomePath}/bilder";
 
         public string ErasePicture(PictureId id) => $"{links.Updates}/bilder/{id}";
     }

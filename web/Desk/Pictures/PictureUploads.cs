@@ -25,14 +25,14 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     public const string Removed = "uten-bilde";
 
     /// <summary>Returns a picture with its caption; null if there is none.</summary>
-    public static async Task<ShownPicture?> Find(
+    public static async Task<ShownPicture?> FindPicture(
         DeskContext at,
         PictureId? id,
         CancellationToken cancellation = default
     ) => id is { } picture ? (await at.Grains.PictureQueries.Find([picture], cancellation)).FirstOrDefault() : null;
 
     /// <summary>Returns those pictures of an update that are not deleted, in their order.</summary>
-    public static async Task<ImmutableArray<Figure>> Figures(
+    public static async Task<ImmutableArray<Figure>> LoadFigures(
         DeskContext at,
         UpdateContent content,
         CancellationToken cancellation = default
@@ -51,58 +51,58 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     }
 
     /// <summary>The fields that <see cref="PictureFields"/> shows.</summary>
-    public static async Task<Field[]> Fields(DeskContext at, PictureId? stored, CancellationToken cancellation)
+    public static async Task<Field[]> LoadFields(DeskContext at, PictureId? stored, CancellationToken cancellation)
     {
-        var picture = await Find(at, stored, cancellation);
+        var picture = await FindPicture(at, stored, cancellation);
         var alt = picture?.Caption.Alt;
-        return [IdField(at.Words, picture?.Id), Description(at.Words, alt, isDecoration: alt is "", suffix: "")];
+        return [HiddenPictureIdField(at.Words, picture?.Id), AltTextFields(at.Words, alt, isDecoration: alt is "", suffix: "")];
     }
 
-    public static Field IdField(DeskWords words, PictureId? picture) =>
+    public static Field HiddenPictureIdField(DeskWords words, PictureId? picture) =>
         Field.Hidden(Id, picture?.Value) with
         {
             Label = words.Picture,
-            Fold = Form.Unplaced,
+            FoldTitle = Form.Unplaced,
         };
 
     /// <summary>The alternative text, and the box that says that none is needed. The suffix ends both names.</summary>
-    public static Field Description(DeskWords words, string? alt, bool isDecoration, string suffix)
+    public static Field AltTextFields(DeskWords words, string? alt, bool isDecoration, string suffix)
     {
-        var text = Field.Line(words.WhatItShows, $"alt{suffix}", alt) with
+        var text = Field.SingleLine(words.WhatItShows, $"alt{suffix}", alt) with
         {
             MaxLength = PictureCaptionLimits.Alt,
             IsPublic = true,
         };
         var box = Field.Checkbox(words.OnlyDecorates, $"pynt{suffix}", isDecoration, "ja");
-        return Field.Group(words.WhatItShows, text, box) with { Fold = Form.Unplaced };
+        return Field.Group(words.WhatItShows, text, box) with { FoldTitle = Form.Unplaced };
     }
 
     /// <summary>Stores the pictures that a form was sent with. Returns the request with their ids, and names those that failed.</summary>
-    public async Task<DeskRequest> Store(DeskRequest request, CancellationToken cancellation)
+    public async Task<DeskRequest> StoreUploads(DeskRequest request, CancellationToken cancellation)
     {
-        request = request.Has(Removed) ? request.WithFields((Id, ""), (Removed, default)) : request;
-        request = request.Has(LogoForm.Removed)
+        request = request.HasField(Removed) ? request.WithFields((Id, ""), (Removed, default)) : request;
+        request = request.HasField(LogoForm.Removed)
             ? request.WithFields((LogoForm.Id, ""), (LogoForm.Removed, default))
             : request;
-        var order = PictureOrder.Moved(
-            PictureOrder.Parse(request.Text(PictureOrder.Name)),
-            request.Text(PictureOrder.Move)
+        var order = PictureOrder.ApplyMoveButton(
+            PictureOrder.Parse(request.ReadText(PictureOrder.Name)),
+            request.ReadText(PictureOrder.Move)
         );
-        var files = request.Form.Files.Where(it =>
-            it is { Name: First or More or LogoForm.File, Length: > 0 } && request.At.MayEdit
+        var files = request.SubmittedFields.Files.Where(it =>
+            it is { Name: First or More or LogoForm.File, Length: > 0 } && request.Context.MayEdit
         );
         List<string> unreadable = [];
         foreach (var (index, file) in files.Index())
         {
-            var isFirst = file == request.Form.Files[First];
-            var alt = isFirst ? request.Line("alt", PictureCaptionLimits.Alt) : "";
-            switch (await Store(request, file, $":picture-{index}", alt, cancellation))
+            var isFirst = file == request.SubmittedFields.Files[First];
+            var alt = isFirst ? request.ReadLine("alt", PictureCaptionLimits.Alt) : "";
+            switch (await StoreUploads(request, file, $":picture-{index}", alt, cancellation))
             {
                 case null:
-                    unreadable.Add(request.At.Words.Quote(file.FileName));
+                    unreadable.Add(request.Context.Words.InQuotationMarks(file.FileName));
                     break;
                 case { Refusal: { } refusal }:
-                    request = request.With(refusal);
+                    request = request.WithError(refusal);
                     break;
                 case { Value: { } stored } when isFirst || file.Name == LogoForm.File:
                     request = request.WithFields((isFirst ? Id : LogoForm.Id, stored.Picture.Id.Value));
@@ -116,21 +116,21 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         request = order.IsEmpty ? request : request.WithFields((PictureOrder.Name, string.Join(' ', order)));
         return unreadable.Count == 0
             ? request
-            : request.With($"{string.Join(", ", unreadable)}: {request.At.Words.UnreadablePicture}");
+            : request.WithError($"{string.Join(", ", unreadable)}: {request.Context.Words.UnreadablePicture}");
     }
 
     /// <summary>An empty description means decoration, so the form has to say that it is meant, or have a caption.</summary>
-    public static Refusal? Undescribed(Edit edit)
+    public static Refusal? CheckAltText(SubmittedEdit edit)
     {
         var isMeant =
-            edit.Request.Has("pynt") || edit.Request.TextOrNull(GalleryForm.CaptionName(edit.Picture)) is not null;
-        return edit is { Picture: not null, PictureAlt: "" } && !isMeant
-            ? DeskWords.Unreadable(edit.Request.At.Words.DescribePicture)
+            edit.MergedRequest.HasField("pynt") || edit.MergedRequest.ReadTextOrNull(GalleryForm.CaptionFieldName(edit.Picture)) is not null;
+        return edit is { Picture: not null, PictureAltText: "" } && !isMeant
+            ? DeskWords.InvalidInputRefusal(edit.MergedRequest.Context.Words.DescribePicture)
             : null;
     }
 
     /// <summary>Null if the file is no picture.</summary>
-    private async Task<Outcome<PictureView>?> Store(
+    private async Task<Outcome<PictureView>?> StoreUploads(
         DeskRequest request,
         IFormFile file,
         string step,
@@ -142,9 +142,9 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         await using var stream = file.OpenReadStream();
         await stream.ReadExactlyAsync(content, cancellation);
         var sizes = await encode(content, cancellation);
-        var picture = grains.Picture(request.Made<PictureId>("pic", step));
+        var picture = grains.Picture(request.DeriveId<PictureId>("pic", step));
         return sizes.IsEmpty
             ? null
-            : await picture.Store(request.Command(step), request.Organisation, new(alt), sizes, cancellation);
+            : await picture.Store(request.CreateCommand(step), request.Organisation, new PictureCaption(alt), sizes, cancellation);
     }
 }

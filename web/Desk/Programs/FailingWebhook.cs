@@ -6,15 +6,15 @@ using NetworkBackend.Webhooks;
 namespace NetworkBackend.Web.Desk.Programs;
 
 /// <summary>A webhook whose last attempt failed, or that the server has disabled.</summary>
-/// <param name="Last">Its last attempt; null if the recent log has none.</param>
-public sealed record FailingWebhook(WebhookView Webhook, DeliveryView? Last)
+/// <param name="LastDelivery">Its last attempt; null if the recent log has none.</param>
+public sealed record FailingWebhook(WebhookView Webhook, DeliveryView? LastDelivery)
 {
     private const int RecentDeliveries = 100;
 
     /// <summary>The rest of the address can be a secret.</summary>
     public string Host => new Uri(Webhook.Address).Authority;
 
-    internal static async Task<ImmutableArray<FailingWebhook>> AllOf(
+    internal static async Task<ImmutableArray<FailingWebhook>> LoadAll(
         DeskRequest request,
         IGrainFactory grains,
         CancellationToken cancellation
@@ -42,7 +42,7 @@ public sealed record FailingWebhook(WebhookView Webhook, DeliveryView? Last)
                     : webhook.Reason is not null;
             if (fails)
             {
-                failing.Add(new(webhook, last));
+                failing.Add(new FailingWebhook(webhook, last));
             }
         }
 

@@ -8,7 +8,7 @@ internal static class ProgramPaths
 {
     extension(DeskLinks links)
     {
-        public string Programs => $"{links.Home}/programmer";
+        public string Programs => $"{links.HomePath}/programmer";
 
         public string Program(KeyId id) => $"{links.Programs}/{id}";
     }

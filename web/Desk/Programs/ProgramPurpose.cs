@@ -7,16 +7,16 @@ using NetworkBackend.Web.Desk.Words;
 namespace NetworkBackend.Web.Desk.Programs;
 
 /// <summary>What a leader wants a program to do, and the narrowest scopes for that.</summary>
-/// <param name="Value">Its value in the form.</param>
-/// <param name="Name">Its text.</param>
-/// <param name="Rights">What the program can then do, in plain words.</param>
-/// <param name="Guide">The page of the integrators' manual to begin with.</param>
+/// <param name="FormValue">Its value in the form.</param>
+/// <param name="Label">Its text.</param>
+/// <param name="PermissionsText">What the program can then do, in plain words.</param>
+/// <param name="GuidePage">The page of the integrators' manual to begin with.</param>
 /// <param name="Scopes">The scopes of its key, which has the role of an editor.</param>
 internal sealed record ProgramPurpose(
-    string Value,
-    Func<DeskWords, string> Name,
-    Func<DeskWords, string> Rights,
-    string Guide,
+    string FormValue,
+    Func<DeskWords, string> Label,
+    Func<DeskWords, string> PermissionsText,
+    string GuidePage,
     params ImmutableArray<string> Scopes
 )
 {
@@ -94,13 +94,13 @@ internal sealed record ProgramPurpose(
         ),
     ];
 
-    public static ImmutableArray<ProgramPurpose> For(DeskContext at) => at.IsCentre ? All : All.Remove(offerings);
+    public static ImmutableArray<ProgramPurpose> AvailableFor(DeskContext at) => at.IsCentre ? All : All.Remove(offerings);
 
     public static ImmutableArray<string> ScopesOf(IEnumerable<ProgramPurpose> purposes) =>
         [.. purposes.SelectMany(it => it.Scopes).Distinct()];
 
     /// <summary>The purposes that add up to exactly the permissions of a key; none for other keys, which were issued through the API.</summary>
-    public static ImmutableArray<ProgramPurpose> Of(KeyRequest key)
+    public static ImmutableArray<ProgramPurpose> MatchingKey(KeyRequest key)
     {
         var scopes = key.Scopes.ToHashSet();
         var granted = All.Where(it => scopes.IsSupersetOf(it.Scopes)).ToArray();

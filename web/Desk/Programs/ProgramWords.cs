@@ -139,15 +139,15 @@ internal static class ProgramWords
             "Sei frå til utviklaren:",
             "Tell the developer:"];
 
-        public string WebhookFails(string host) => words[
+        public string WebhookFailureWarning(string host) => words[
             $"{host} får ikke beskjed om endringer.",
             $"{host} får ikkje melding om endringar.",
             $"{host} is not being told of changes."];
 
-        public string PermissionsOf(KeyRequest key) => ProgramPurpose.Of(key) switch
+        public string DescribePermissions(KeyRequest key) => ProgramPurpose.MatchingKey(key) switch
         {
-            { IsEmpty: false } purposes => string.Join(". ", purposes.Select(it => it.Name(words))),
-            _ when key.Scopes.IsEmpty => words.MayDo(key.Role),
+            { IsEmpty: false } purposes => string.Join(". ", purposes.Select(it => it.Label(words))),
+            _ when key.Scopes.IsEmpty => words.RoleLabel(key.Role),
             _ => $"{words["Rettigheter", "Rettar", "Permissions"]}: {string.Join(", ", key.Scopes)}",
         };
     }

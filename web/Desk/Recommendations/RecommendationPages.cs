@@ -17,13 +17,13 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Recommendations;
 
 /// <summary>The model of a report's recommendations.</summary>
-/// <param name="Report">The update that has the report.</param>
-/// <param name="Items">The recommendations.</param>
-/// <param name="Unattended">The services where nobody can answer.</param>
+/// <param name="ReportUpdate">The update that has the report.</param>
+/// <param name="Recommendations">The recommendations.</param>
+/// <param name="UnattendedServices">The services where nobody can answer.</param>
 public sealed record RecommendationsModel(
-    UpdateView Report,
-    ImmutableArray<RecommendationView> Items,
-    ImmutableArray<OrganisationId> Unattended
+    UpdateView ReportUpdate,
+    ImmutableArray<RecommendationView> Recommendations,
+    ImmutableArray<OrganisationId> UnattendedServices
 );
 
 /// <summary>Centres write recommendations, services answer them, and both record what became of them.</summary>
@@ -39,25 +39,25 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     public ImmutableArray<DeskPage> Pages =>
     [
         new("recommendationsPage", "GET", UpdateLinks.Route.Recommendations, Role.Reader, Show),
-        new("writeRecommendation", "POST", UpdateLinks.Route.Recommendations, Role.Editor, With<UpdateId>(Write))
-            { Publishes = PublicText },
-        new("followRecommendation", "POST", UpdateLinks.Route.Recommendation("{number}"), Role.Editor, Follow)
-            { Publishes = PublicText },
+        new("writeRecommendation", "POST", UpdateLinks.Route.Recommendations, Role.Editor, Resolving<UpdateId>(SaveRecommendation))
+            { FindPublicTexts = LoadTextsToPublish },
+        new("followRecommendation", "POST", UpdateLinks.Route.Recommendation("{number}"), Role.Editor, RecordFollowUp)
+            { FindPublicTexts = LoadTextsToPublish },
     ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Id<UpdateId>() is not { } id
+            request.RouteId<UpdateId>() is not { } id
             || (await grains.Update(id).Get(request.By, cancellation)).Value is not { } report
         )
         {
-            return DeskResponse.To(request.At.Home);
+            return DeskResponse.Redirect(request.Context.HomePath);
         }
 
         var items = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
-        return await renderer.Desk<RecommendationsPage>(
-            request.At,
+        return await renderer.RenderDeskPage<RecommendationsPage>(
+            request.Context,
             new RecommendationsModel(
                 report,
                 items,
@@ -70,91 +70,91 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
     }
 
     /// <summary>Adds, corrects or removes one recommendation. The others stay as they are.</summary>
-    private async Task<DeskResponse> Write(DeskRequest request, UpdateId id, CancellationToken cancellation)
+    private async Task<DeskResponse> SaveRecommendation(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var number = request.Number("nummer");
-        var outcome = request.Has("fjern")
-            ? await grains.Recommendations(id).Remove(request.Command(), number ?? 0, cancellation)
-            : await grains.Recommendations(id).Put(request.Command(), Written(request, number), cancellation);
-        return await After(request, id, outcome, cancellation);
+        var number = request.ReadNumber("nummer");
+        var outcome = request.HasField("fjern")
+            ? await grains.Recommendations(id).Remove(request.CreateCommand(), number ?? 0, cancellation)
+            : await grains.Recommendations(id).Put(request.CreateCommand(), ReadRecommendation(request, number), cancellation);
+        return await RespondToOutcome(request, id, outcome, cancellation);
     }
 
     /// <summary>Records an answer, or what was seen.</summary>
-    private async Task<DeskResponse> Follow(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> RecordFollowUp(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<UpdateId>() is not { } id || request.NumberInPath("number") is not { } number)
+        if (request.RouteId<UpdateId>() is not { } id || request.RouteNumber("number") is not { } number)
         {
-            return DeskResponse.To(request.At.Home);
+            return DeskResponse.Redirect(request.Context.HomePath);
         }
 
-        var isAnswer = request.Has(Field("ord", number));
-        if (isAnswer && !Enum.TryParse<ServiceAnswer>(request.Text(Field("svar", number)), out _))
+        var isAnswer = request.HasField(FieldName("ord", number));
+        if (isAnswer && !Enum.TryParse<ServiceAnswer>(request.ReadText(FieldName("svar", number)), out _))
         {
-            return await Show(request.With(request.At.Words.WhatIsYourAnswer), cancellation);
+            return await Show(request.WithError(request.Context.Words.WhatIsYourAnswer), cancellation);
         }
 
         RecommendationAnswer answer = new(
-            request.Choice(Field("svar", number), ServiceAnswer.WillNot),
-            request.Text(Field("ord", number), RecommendationAnswerLimits.Text),
-            HoursForm.Day(request.Line(Field("igjen", number)))
+            request.ReadChoice(FieldName("svar", number), ServiceAnswer.WillNot),
+            request.ReadText(FieldName("ord", number), RecommendationAnswerLimits.Text),
+            HoursForm.ParseDate(request.ReadLine(FieldName("igjen", number)))
         );
         var grain = grains.Recommendations(id);
-        var command = request.Command();
+        var command = request.CreateCommand();
         if (isAnswer)
         {
-            var answered = await grain.Answer(command, number, answer, request.ErasesEarlier, cancellation);
-            return await After(request, id, answered, cancellation);
+            var answered = await grain.Answer(command, number, answer, request.ErasesEarlierVersions, cancellation);
+            return await RespondToOutcome(request, id, answered, cancellation);
         }
 
-        var observation = request.Text(Field("sett", number), CommandTextLimits.Observation);
-        var nextDay = HoursForm.Day(request.Line(Field("neste", number)));
-        var outcome = await grain.See(command, number, observation, nextDay, request.ErasesEarlier, cancellation);
-        return await After(request, id, outcome, cancellation);
+        var observation = request.ReadText(FieldName("sett", number), CommandTextLimits.Observation);
+        var nextDay = HoursForm.ParseDate(request.ReadLine(FieldName("neste", number)));
+        var outcome = await grain.See(command, number, observation, nextDay, request.ErasesEarlierVersions, cancellation);
+        return await RespondToOutcome(request, id, outcome, cancellation);
     }
 
-    private async Task<DeskResponse> After(
+    private async Task<DeskResponse> RespondToOutcome(
         DeskRequest request,
         UpdateId id,
         Outcome<RecommendationsView> outcome,
         CancellationToken cancellation
     ) =>
         outcome.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(id).Recommendations, SharedMessages.Saved)
-            : await Show(request.With(outcome.Refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Update(id).Recommendations, SharedMessages.Saved)
+            : await Show(request.WithError(outcome.Refusal), cancellation);
 
     /// <summary>A name that a member has means that member.</summary>
-    private static WrittenRecommendation Written(DeskRequest request, int? number)
+    private static WrittenRecommendation ReadRecommendation(DeskRequest request, int? number)
     {
-        var name = request.LineOrNull(Field("tjeneste", number));
+        var name = request.ReadLineOrNull(FieldName("tjeneste", number));
         var member = request
-            .At.Site.Names.Where(one => string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase))
+            .Context.Site.OrganisationNames.Where(one => string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase))
             .Select(one => (OrganisationId?)one.Key)
             .FirstOrDefault();
         return new(
             number,
-            request.Text(Field("tekst", number), WrittenRecommendationLimits.Text),
+            request.ReadText(FieldName("tekst", number), WrittenRecommendationLimits.Text),
             member,
             member is null ? name : null,
-            request.ErasesEarlier
+            request.ErasesEarlierVersions
         );
     }
 
     /// <summary>The name of a field. Each recommendation has its own, so that a form that is shown again fills no other.</summary>
-    public static string Field(string name, int? number) =>
+    public static string FieldName(string name, int? number) =>
         $"{name}-{number?.ToString(CultureInfo.InvariantCulture) ?? New}";
 
     /// <summary>Also while the report is a draft: its recommendations become public with it, and nobody is asked then.</summary>
-    private async Task<PublicForm?> PublicText(DeskRequest request, CancellationToken cancellation)
+    private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Has("fjern") || request.Id<UpdateId>() is not { } id)
+        if (request.HasField("fjern") || request.RouteId<UpdateId>() is not { } id)
         {
             return null;
         }
 
         var known = (await grains.Recommendations(id).Get(request.By, cancellation)).Value?.Items ?? [];
-        return PublicForm.Of(
+        return TextsToPublish.Of(
             [.. known.SelectMany(item => item.History).Select(entry => entry.Text).OfType<string>()],
-            texts.SelectMany(field => PublicForm.FieldsOf(request, field))
+            texts.SelectMany(field => TextsToPublish.FieldValuesWithPrefix(request, field))
         );
     }
 }

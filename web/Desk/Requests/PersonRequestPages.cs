@@ -10,9 +10,9 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Requests;
 
 /// <summary>The model of the page with everything about somebody.</summary>
-/// <param name="Subject">The ids to erase.</param>
+/// <param name="SubjectToErase">The ids to erase.</param>
 /// <param name="Data">What is stored.</param>
-public sealed record StoredDataModel(string Name, DataSubject Subject, StoredData Data);
+public sealed record StoredDataModel(string PersonName, DataSubject SubjectToErase, StoredData Data);
 
 /// <summary>Finds people who ask what is stored about them, shows all of it, and erases it: for a centre's leaders, and for operators.</summary>
 internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -23,98 +23,98 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     public static DeskMenuEntry Menu { get; } =
         new(10, links => links.PersonRequests, at => at.Words.InTheMenu)
         {
-            Help = words => words.HelpWithRequests,
-            IsMore = true,
-            IsFor = at => at.MayLead,
+            HelpTopics = words => words.HelpWithRequests,
+            IsInMoreMenu = true,
+            IsVisibleTo = at => at.MayManageStaff,
         };
 
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [.. At("", DeskLinks.Routes, Role.Leader), .. At("Everywhere", DeskLinks.OfOperator, Role.Operator)];
+    public ImmutableArray<DeskPage> Pages => [.. PagesForScope("", DeskLinks.Routes, Role.Leader), .. PagesForScope("Everywhere", DeskLinks.ForOperator, Role.Operator)];
 
     /// <summary>Words and ids are sent in forms only: addresses end up in histories and logs.</summary>
-    private DeskPage[] At(string where, DeskLinks links, Role least) =>
+    private DeskPage[] PagesForScope(string where, DeskLinks links, Role least) =>
         [
-            new($"requestsPage{where}", "GET", links.PersonRequests, least, (it, _) => Ask(it))
+            new($"requestsPage{where}", "GET", links.PersonRequests, least, (it, _) => ShowSearchForm(it))
             {
                 NeedsRecentSignIn = true,
             },
-            new($"leaveResult{where}", "GET", links.PersonRequests.Result("{resultat}"), least, (it, _) =>
-                Task.FromResult(DeskResponse.To(it.At.Links.PersonRequests))
+            new($"leaveResult{where}", "GET", links.PersonRequests.ResultPage("{resultat}"), least, (it, _) =>
+                Task.FromResult(DeskResponse.Redirect(it.Context.Links.PersonRequests))
             ),
-            new($"findPerson{where}", "POST", links.PersonRequests, least, Find)
+            new($"findPerson{where}", "POST", links.PersonRequests, least, FindPeople)
             {
                 NeedsRecentSignIn = true,
                 HasPersonalData = true,
             },
-            new($"showPerson{where}", "POST", links.PersonRequests.StoredData, least, Show)
+            new($"showPerson{where}", "POST", links.PersonRequests.StoredData, least, ShowStoredData)
             {
                 NeedsRecentSignIn = true,
             },
-            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, least, Erase) { NeedsRecentSignIn = true },
+            new($"erasePerson{where}", "POST", links.PersonRequests.Erase, least, ErasePersonData) { NeedsRecentSignIn = true },
         ];
 
-    private Task<DeskResponse> Ask(DeskRequest request) => Search(request, null);
+    private Task<DeskResponse> ShowSearchForm(DeskRequest request) => RenderSearchPage(request, null);
 
-    private async Task<DeskResponse> Find(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> FindPeople(DeskRequest request, CancellationToken cancellation)
     {
-        var found = await Asked(request).Find(Unnamed(request), request.Line("sok"), cancellation);
-        return found.Succeeded ? await Search(request, found.Value) : await Search(request.With(found.Refusal), null);
+        var found = await RequestsGrainFor(request).Find(CommandWithRandomId(request), request.ReadLine("sok"), cancellation);
+        return found.Succeeded ? await RenderSearchPage(request, found.Value) : await RenderSearchPage(request.WithError(found.Refusal), null);
     }
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowStoredData(DeskRequest request, CancellationToken cancellation)
     {
-        var subject = SubjectIn(request);
-        var data = await Asked(request).Show(Unnamed(request), subject, cancellation);
+        var subject = ReadSubject(request);
+        var data = await RequestsGrainFor(request).Show(CommandWithRandomId(request), subject, cancellation);
         if (!data.Succeeded)
         {
-            return await Search(request.With(data.Refusal), null);
+            return await RenderSearchPage(request.WithError(data.Refusal), null);
         }
 
         var name = data.Value.Person?.Details?.Name
             ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name;
         return name is null
-            ? DeskResponse.To(request.At.Links.PersonRequests)
-            : await renderer.Desk<StoredDataPage>(request.At, new StoredDataModel(name, subject, data.Value));
+            ? DeskResponse.Redirect(request.Context.Links.PersonRequests)
+            : await renderer.RenderDeskPage<StoredDataPage>(request.Context, new StoredDataModel(name, subject, data.Value));
     }
 
-    private async Task<DeskResponse> Erase(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ErasePersonData(DeskRequest request, CancellationToken cancellation)
     {
-        var left = await Asked(request).Erase(request.Command(), SubjectIn(request), cancellation);
+        var left = await RequestsGrainFor(request).Erase(request.CreateCommand(), ReadSubject(request), cancellation);
         if (left.Refusal?.Code == "request.last_leader")
         {
-            return await Search(request.With(request.At.Words.RefusalOf("staff.last_leader")), null);
+            return await RenderSearchPage(request.WithError(request.Context.Words.RefusalMessageFor("staff.last_leader")), null);
         }
 
         if (!left.Succeeded)
         {
-            return await Search(request.With(left.Refusal), null);
+            return await RenderSearchPage(request.WithError(left.Refusal), null);
         }
 
         return left.Value is { Person: null, Registrations.IsEmpty: true }
-            ? DeskResponse.To(request.At.Links.PersonRequests, SharedMessages.Deleted)
-            : await Search(request.With(request.At.Words.SomethingIsLeft), null);
+            ? DeskResponse.Redirect(request.Context.Links.PersonRequests, SharedMessages.Deleted)
+            : await RenderSearchPage(request.WithError(request.Context.Words.SomethingIsLeft), null);
     }
 
     /// <summary>The values of the form's hidden fields for somebody.</summary>
-    public static IEnumerable<string> FieldsOf(DataSubject subject) =>
+    public static IEnumerable<string> HiddenFieldValues(DataSubject subject) =>
         [
             .. subject.Person is { } person ? new[] { person.Value } : [],
             .. subject.Registrations.Select(it => $"{it.Activity}/{it.Id}"),
         ];
 
-    private IRequestsGrain Asked(DeskRequest request) => grains.Requests(request.At.Organisation);
+    private IRequestsGrain RequestsGrainFor(DeskRequest request) => grains.Requests(request.Context.Organisation);
 
-    private Task<DeskResponse> Search(DeskRequest request, FoundPeople? found) =>
-        renderer.Desk<FindPersonPage>(request.At, new FindPersonModel(found));
+    private Task<DeskResponse> RenderSearchPage(DeskRequest request, FoundPeople? found) =>
+        renderer.RenderDeskPage<FindPersonPage>(request.Context, new FindPersonModel(found));
 
     /// <summary>A command with a random id. Those of other forms are digests, from which the words could be guessed.</summary>
-    private static Command Unnamed(DeskRequest request) => new(request.By, DeskRequest.NewId("ask"), "desk");
+    private static Command CommandWithRandomId(DeskRequest request) => new(request.By, DeskRequest.NewRandomId("ask"), "desk");
 
-    private static DataSubject SubjectIn(DeskRequest request)
+    private static DataSubject ReadSubject(DeskRequest request)
     {
         PersonId? person = null;
         var registrations = ImmutableArray.CreateBuilder<RegistrationPlace>();
-        foreach (var field in request.Form[Ids].Take(MostIds))
+        foreach (var field in request.SubmittedFields[Ids].Take(MostIds))
         {
             if (PersonId.TryFrom(field, out var id))
             {
@@ -126,7 +126,7 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
                 && RegistrationId.TryFrom(registration, out var registrationId)
             )
             {
-                registrations.Add(new(where, registrationId));
+                registrations.Add(new RegistrationPlace(where, registrationId));
             }
         }
 

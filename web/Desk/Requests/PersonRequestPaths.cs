@@ -7,7 +7,7 @@ internal static class PersonRequestPaths
 {
     extension(DeskLinks links)
     {
-        public PersonRequestLinks PersonRequests => new($"{links.Home}/innsyn");
+        public PersonRequestLinks PersonRequests => new($"{links.HomePath}/innsyn");
     }
 }
 
@@ -18,5 +18,5 @@ internal sealed record PersonRequestLinks(string Path) : DeskAddress(Path)
 
     public string Erase => $"{Path}/slett";
 
-    public string Result(string name) => $"{Path}/{name}";
+    public string ResultPage(string name) => $"{Path}/{name}";
 }

@@ -96,11 +96,11 @@ internal static class RequestWords
             "Some of it is not erased, because the centre cannot do that alone. Ask the site’s operator to erase the rest."];
         public string NewSearch => words["Nytt søk", "Nytt søk", "New search"];
 
-        public string Activities(int count) => string.Create(
+        public string SignUpCount(int count) => string.Create(
             CultureInfo.InvariantCulture,
             $"{count} {(count == 1 ? words["påmelding", "påmelding", "sign-up"] : words["påmeldinger", "påmeldingar", "sign-ups"])}");
 
-        public string RegistrationOf(RegistrationState state) => state switch
+        public string RegistrationStateLabel(RegistrationState state) => state switch
         {
             RegistrationState.Registered => words["Har plass", "Har plass", "Has a seat"],
             RegistrationState.Waitlisted => words["Står på venteliste", "Står på venteliste", "On the waiting list"],

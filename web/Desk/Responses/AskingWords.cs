@@ -59,11 +59,11 @@ internal static class AskingWords
             "Siste dag for å signere er over. Velger de som leder arbeidet en senere dag, kan dere fortsette.",
             "Siste dag for å signere er over. Vel dei som leier arbeidet ein seinare dag, kan de halde fram.",
             "The last day to sign has passed. If the lead centre chooses a later day, you can go on."];
-        public string YesesNeeded(int count) => words[
+        public string SignaturesToFinish(int count) => words[
             $"Dere kan gjøre teksten ferdig når minst {count} har sagt ja til den slik den er nå.",
             $"De kan gjere teksten ferdig når minst {count} har sagt ja til han slik han er no.",
             $"You can finish the text once its current version has a yes from at least {count}."];
-        public string TheseStandBehind(string parties) => words[
+        public string TheseHaveSigned(string parties) => words[
             $"Disse står bak teksten nå: {parties}.",
             $"Desse står bak teksten no: {parties}.",
             $"These stand behind the text now: {parties}."];

@@ -10,11 +10,11 @@ internal static class ChangedParagraphs
 {
     private const string Gap = "[…]\n";
 
-    public static ImmutableArray<DifferenceRun> Of(ImmutableArray<DifferenceRun> runs)
+    public static ImmutableArray<DifferenceRun> Extract(ImmutableArray<DifferenceRun> runs)
     {
         List<DifferenceRun> shown = [];
         var hasGap = false;
-        foreach (var paragraph in Paragraphs(runs))
+        foreach (var paragraph in SplitIntoParagraphs(runs))
         {
             if (paragraph.All(it => it.Kind == RunKind.Kept))
             {
@@ -24,7 +24,7 @@ internal static class ChangedParagraphs
 
             if (hasGap)
             {
-                shown.Add(new(RunKind.Kept, Gap));
+                shown.Add(new DifferenceRun(RunKind.Kept, Gap));
             }
 
             shown.AddRange(paragraph);
@@ -37,7 +37,7 @@ internal static class ChangedParagraphs
     /// <summary>
     /// Only a line feed that both texts have ends a paragraph, so a split or joined one is shown whole.
     /// </summary>
-    private static IEnumerable<List<DifferenceRun>> Paragraphs(ImmutableArray<DifferenceRun> runs)
+    private static IEnumerable<List<DifferenceRun>> SplitIntoParagraphs(ImmutableArray<DifferenceRun> runs)
     {
         List<DifferenceRun> paragraph = [];
         foreach (var run in runs)

@@ -11,7 +11,7 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The fields that describe a consultation, an oral hearing or an op-ed.</summary>
 internal static class ConsultationForm
 {
-    public static Form<ConsultationProfile> Of(
+    public static Form<ConsultationProfile> Build(
         DeskContext at,
         ConsultationView? stored,
         JointTextKind kind,
@@ -26,34 +26,34 @@ internal static class ConsultationForm
         var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
         var form = new Form<ConsultationProfile>(profile)
         {
-            Version = stored?.Revision ?? 0,
-            Stream = ("consultation", $"{stored?.Id}"),
+            StoredVersion = stored?.Revision ?? 0,
+            EventStreamKey = ("consultation", $"{stored?.Id}"),
         };
         var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with
         {
             IsRequired = profile.HeldAt is not null,
         };
-        var due = DeadlineFields.Main.Inputs(words.For(kind).AskDeadline, deadline, isRequired: !isOral, words);
+        var due = DeadlineFields.MainDeadline.BuildInputs(words.ForKind(kind).AskDeadline, deadline, isRequired: !isOral, words);
         if (stored?.Response == ResponseState.Submitted)
         {
             // The rest is in the submitted file.
-            return WithNetwork(isOral ? form.Add(time).AddEach(due) : form);
+            return WithNetwork(isOral ? form.Add(time).AddFields(due) : form);
         }
 
-        var notes = DeadlineFields.Notes.Inputs(
+        var notes = DeadlineFields.WrittenNotesDeadline.BuildInputs(
             at.Site.Words.DeadlineForNotes,
             profile.NotesDue,
             isRequired: profile.NotesDue is not null,
             words
         );
-        form.Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
-            .Text(ConsultationProfileFields.Issuer, words.For(kind).WhoAsks, "fra")
+        form.AddText(ConsultationProfileFields.Title, words.ForKind(kind).WhatIsItAbout, "tittel")
+            .AddText(ConsultationProfileFields.Issuer, words.ForKind(kind).WhoAsks, "fra")
             .Add(isOral ? time : null)
-            .AddEach(due)
-            .AddEach(isOral ? notes : []);
+            .AddFields(due)
+            .AddFields(isOral ? notes : []);
         if (kind != JointTextKind.OpEd)
         {
-            form.Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
+            form.AddText(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
                 .Add(
                     Field.For(
                         ConsultationDocumentFields.Url,
@@ -61,26 +61,26 @@ internal static class ConsultationForm
                         "adresse",
                         profile.Documents.FirstOrDefault()?.Url
                     ),
-                    (it, typed) => it with { Documents = [.. DocumentsIn(typed), .. it.Documents.Skip(1)] }
+                    (it, typed) => it with { Documents = [.. ReadDocuments(typed), .. it.Documents.Skip(1)] }
                 )
-                .Text(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
+                .AddText(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
         }
 
         return WithNetwork(form)
-            .Folded(at.Site.Words.Topics)
-            .Add(LabelFields.Topics(at, profile), (it, typed) => it with { Topics = LabelFields.TopicsIn(typed) });
+            .BeginFold(at.Site.Words.Topics)
+            .Add(LabelFields.TopicsField(at, profile), (it, typed) => it with { Topics = LabelFields.ReadTopics(typed) });
 
         Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
             others
-                .Folded(Form.Unplaced)
-                .Add(LabelFields.Network(at, networks, profile), (consultationProfile, typed) =>
+                .BeginFold(Form.Unplaced)
+                .Add(LabelFields.NetworkField(at, networks, profile), (consultationProfile, typed) =>
                     consultationProfile with
                     {
-                        Network = LabelFields.NetworkIn(typed),
+                        Network = LabelFields.ReadNetwork(typed),
                     }
                 );
     }
 
-    private static ImmutableArray<ConsultationDocument> DocumentsIn(DeskRequest request) =>
-        request.Address("adresse") is { } address ? [new(request.At.Words.TheConsultation, address)] : [];
+    private static ImmutableArray<ConsultationDocument> ReadDocuments(DeskRequest request) =>
+        request.ReadUrl("adresse") is { } address ? [new(request.Context.Words.TheConsultation, address)] : [];
 }

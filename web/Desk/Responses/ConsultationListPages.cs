@@ -15,11 +15,11 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The model of the list of consultations.</summary>
-/// <param name="Own">Those that the organisation added or responds to.</param>
-/// <param name="Others">Other open consultations.</param>
+/// <param name="OwnConsultations">Those that the organisation added or responds to.</param>
+/// <param name="OtherOpenConsultations">Other open consultations.</param>
 public sealed record ConsultationListModel(
-    ImmutableArray<ConsultationView> Own,
-    ImmutableArray<ConsultationView> Others
+    ImmutableArray<ConsultationView> OwnConsultations,
+    ImmutableArray<ConsultationView> OtherOpenConsultations
 )
 {
     /// <summary>Who leads the responses to the other consultations, as far as the caller may know.</summary>
@@ -27,23 +27,23 @@ public sealed record ConsultationListModel(
         ImmutableDictionary<ConsultationId, ResponseLead?>.Empty;
 
     /// <summary>The query that passes on the network from whose page somebody came.</summary>
-    public string NetworkQuery { get; init; } = "";
+    public string NetworkQueryString { get; init; } = "";
 
     /// <summary>The words that the listed texts contain; null for the whole list.</summary>
-    public string? Sought { get; init; }
+    public string? SearchText { get; init; }
 
     /// <summary>The parts of each listed text that contain all those words.</summary>
-    public IReadOnlyDictionary<ConsultationId, ImmutableArray<TextPart>> FoundIn { get; init; } =
+    public IReadOnlyDictionary<ConsultationId, ImmutableArray<TextPart>> MatchingParts { get; init; } =
         ImmutableDictionary<ConsultationId, ImmutableArray<TextPart>>.Empty;
 }
 
 /// <summary>The model of a consultation's edit form.</summary>
 /// <param name="Consultation">The stored consultation; null for a new one.</param>
-/// <param name="Same">Registered consultations that may be the same one.</param>
+/// <param name="PossibleDuplicates">Registered consultations that may be the same one.</param>
 public sealed record ConsultationFormModel(
     ConsultationView? Consultation,
     Form<ConsultationProfile> Form,
-    ImmutableArray<ConsultationView> Same
+    ImmutableArray<ConsultationView> PossibleDuplicates
 ) : IFormModel<ConsultationProfile>
 {
     public JointTextKind Kind { get; init; }
@@ -51,7 +51,7 @@ public sealed record ConsultationFormModel(
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
     /// <summary>True if another title, issuer or reference would set answers aside.</summary>
-    public bool IsAnswered { get; init; }
+    public bool HasAnswers { get; init; }
 
     /// <summary>True if the title, issuer and reference are in a file that waits to be sent.</summary>
     public bool IsFileFixed { get; init; }
@@ -66,39 +66,39 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     public static DeskMenuEntry Menu { get; } =
         new(5, links => links.Responses, at => at.Words.JointTexts)
         {
-            Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
-            IsFor = _ => true,
+            HelpTopics = words => [.. words.HelpWithResponses, .. JointTextHelp.HelpTopics(words)],
+            IsVisibleTo = _ => true,
         };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("hearingsPage", "GET", DeskLinks.Routes.Responses, Role.Reader, List),
-        new("searchJointTexts", "POST", DeskLinks.Routes.Responses, Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
-        new("newHearingPage", "GET", DeskLinks.Routes.NewConsultation, Role.Editor, Show),
-        new("addHearing", "POST", DeskLinks.Routes.NewConsultation, Role.Editor, Save) { Buttons = [ResponseButtons.AddAnyway] },
-        new("newOpEdPage", "GET", DeskLinks.Routes.NewOpEd, Role.Editor, Show),
-        new("addOpEd", "POST", DeskLinks.Routes.NewOpEd, Role.Editor, Save),
-        new("newOralHearingPage", "GET", DeskLinks.Routes.NewOralHearing, Role.Editor, Show),
-        new("addOralHearing", "POST", DeskLinks.Routes.NewOralHearing, Role.Editor, Save) { Buttons = [ResponseButtons.AddAnyway] },
-        new("correctingPage", "GET", ResponseLinks.Route.Edit, Role.Editor, Show),
-        new("correctHearing", "POST", ResponseLinks.Route.Edit, Role.Editor, Save),
+        new("searchJointTexts", "POST", DeskLinks.Routes.Responses, Role.Reader, List) { KeepsNoUnsavedText = true, HasPersonalData = true },
+        new("newHearingPage", "GET", DeskLinks.Routes.NewConsultation, Role.Editor, ShowForm),
+        new("addHearing", "POST", DeskLinks.Routes.NewConsultation, Role.Editor, SaveForm) { AllowedButtonValues = [ResponseButtons.AddAnyway] },
+        new("newOpEdPage", "GET", DeskLinks.Routes.NewOpEd, Role.Editor, ShowForm),
+        new("addOpEd", "POST", DeskLinks.Routes.NewOpEd, Role.Editor, SaveForm),
+        new("newOralHearingPage", "GET", DeskLinks.Routes.NewOralHearing, Role.Editor, ShowForm),
+        new("addOralHearing", "POST", DeskLinks.Routes.NewOralHearing, Role.Editor, SaveForm) { AllowedButtonValues = [ResponseButtons.AddAnyway] },
+        new("correctingPage", "GET", ResponseLinks.Route.Edit, Role.Editor, ShowForm),
+        new("correctHearing", "POST", ResponseLinks.Route.Edit, Role.Editor, SaveForm),
     ];
 
-    private DeskHandler Show => renderer.Shows<ConsultationFormPage, ConsultationFormModel>(Load);
+    private DeskHandler ShowForm => renderer.ShowHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel);
 
-    private DeskHandler Save => editor.Saves<ConsultationFormPage, ConsultationFormModel>(Load, Write);
+    private DeskHandler SaveForm => editor.SaveHandler<ConsultationFormPage, ConsultationFormModel>(LoadFormModel, SaveConsultation);
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var own = await All(request, null, request.Organisation, cancellation);
-        if (SearchForm.WordsIn(request) is { Length: > 0 } words)
+        var own = await LoadConsultations(request, null, request.Organisation, cancellation);
+        if (SearchForm.ReadSearchWords(request) is { Length: > 0 } words)
         {
-            return await Search(request, own, words, cancellation);
+            return await SearchOwnConsultations(request, own, words, cancellation);
         }
 
-        var open = await All(request, ConsultationState.Open, null, cancellation);
-        var found = await All(request, ConsultationState.Discovered, null, cancellation);
+        var open = await LoadConsultations(request, ConsultationState.Open, null, cancellation);
+        var found = await LoadConsultations(request, ConsultationState.Discovered, null, cancellation);
 
         // Lists have no forecast of the sign-off; only the consultation's grain does.
         var active = await Task.WhenAll(
@@ -121,18 +121,18 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
                     .OrderBy(consultation => consultation.Deadline),
             ]
         );
-        var leads = await Leads(request.By, all.Others, cancellation);
-        return await renderer.Desk<ConsultationsPage>(
-            request.At,
+        var leads = await LoadLeads(request.By, all.OtherOpenConsultations, cancellation);
+        return await renderer.RenderDeskPage<ConsultationsPage>(
+            request.Context,
             all with
             {
-                NetworkQuery = NetworkChoice.QueryOf(request),
+                NetworkQueryString = NetworkChoice.NetworkQueryString(request),
                 Leads = leads,
             }
         );
     }
 
-    private async Task<ImmutableDictionary<ConsultationId, ResponseLead?>> Leads(
+    private async Task<ImmutableDictionary<ConsultationId, ResponseLead?>> LoadLeads(
         Caller by,
         ImmutableArray<ConsultationView> consultations,
         CancellationToken cancellation
@@ -148,7 +148,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
     }
 
     /// <summary>No index has the texts, so their grains are asked. A centre takes part in some tens a year.</summary>
-    private async Task<DeskResponse> Search(
+    private async Task<DeskResponse> SearchOwnConsultations(
         DeskRequest request,
         ImmutableArray<ConsultationView> own,
         string words,
@@ -170,13 +170,13 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             parts[text.Id] = await grains.Consultation(text.Id).Parts(request.By, words, cancellation);
         }
 
-        ConsultationListModel list = new([.. found], Others: []) { Sought = words, FoundIn = parts };
-        return await renderer.Desk<ConsultationsPage>(request.At, list);
+        ConsultationListModel list = new([.. found], OtherOpenConsultations: []) { SearchText = words, MatchingParts = parts };
+        return await renderer.RenderDeskPage<ConsultationsPage>(request.Context, list);
     }
 
-    private async Task<ConsultationFormModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<ConsultationFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        var consultation = request.Id<ConsultationId>() is { } id
+        var consultation = request.RouteId<ConsultationId>() is { } id
             ? (await grains.Consultation(id).Get(request.By, cancellation)).Value
             : null;
         var kind = consultation?.Profile.Kind
@@ -186,61 +186,61 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
                         .Path.TrimEnd('/')
                         .EndsWith(DeskLinks.Relative.NewJointText(candidate), StringComparison.OrdinalIgnoreCase)
                 );
-        var networks = await LabelFields.Choice(request, consultation?.Profile, cancellation);
-        var form = ConsultationForm.Of(request.At, consultation, kind, networks);
-        ConsultationFormModel model = new(consultation, form, Same: []) { Kind = kind, Networks = networks };
+        var networks = await LabelFields.LoadNetworkChoice(request, consultation?.Profile, cancellation);
+        var form = ConsultationForm.Build(request.Context, consultation, kind, networks);
+        ConsultationFormModel model = new(consultation, form, PossibleDuplicates: []) { Kind = kind, Networks = networks };
         if (consultation is null)
         {
-            return request.Values.ContainsKey("id") ? null : model;
+            return request.RouteValues.ContainsKey("id") ? null : model;
         }
 
         var text = (await grains.Consultation(consultation.Id).Response(request.By, cancellation)).Value;
         return model with
         {
-            IsAnswered = text is not null && text.Verdicts.Any(it => it.HasAnswered),
+            HasAnswers = text is not null && text.Verdicts.Any(it => it.HasAnswered),
             IsFileFixed = text?.FixedFile is not null,
         };
     }
 
     /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>
-    private async Task<Outcome<DeskResponse>> Write(
-        Edit edit,
+    private async Task<Outcome<DeskResponse>> SaveConsultation(
+        SubmittedEdit edit,
         ConsultationFormModel model,
         CancellationToken cancellation
     )
     {
-        var request = edit.Request;
-        var profile = model.Form.Bind(edit.Request);
-        if (DeadlineFields.Main.HasUnusableHour(request) || DeadlineFields.Notes.HasUnusableHour(request))
+        var request = edit.MergedRequest;
+        var profile = model.Form.ApplySubmittedChanges(edit.MergedRequest);
+        if (DeadlineFields.MainDeadline.HasUnusableHour(request) || DeadlineFields.WrittenNotesDeadline.HasUnusableHour(request))
         {
-            return DeskWords.Unreadable(request.At.Words.GiveDayAndHour);
+            return DeskWords.InvalidInputRefusal(request.Context.Words.GiveDayAndHour);
         }
 
         var isOral = model.Kind == JointTextKind.OralHearing;
-        var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
-        var notesDue = DeadlineFields.Notes.Read(request, profile.NotesDue);
+        var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.ReadTime("tid") : null;
+        var notesDue = DeadlineFields.WrittenNotesDeadline.ReadDeadline(request, profile.NotesDue);
         Moment? settled = model.Consultation is { Response: ResponseState.Submitted } sent
             ? new(sent.Deadline, null)
             : null;
-        var givenDeadline = DeadlineFields.Main.Read(request, model.Consultation?.Deadline)
-            ?? (isOral ? request.Time("tid") : settled);
+        var givenDeadline = DeadlineFields.MainDeadline.ReadDeadline(request, model.Consultation?.Deadline)
+            ?? (isOral ? request.ReadTime("tid") : settled);
         if (givenDeadline is not { } deadline)
         {
-            return DeskWords.Unreadable(isOral ? request.At.Words.GiveTimeOrDeadline : request.At.Words.GiveDate);
+            return DeskWords.InvalidInputRefusal(isOral ? request.Context.Words.GiveTimeOrDeadline : request.Context.Words.GiveDate);
         }
 
         if (
             model.Consultation is null
-            && request.Button != ResponseButtons.AddAnyway
-            && await grains.ConsultationQueries.Same(request.Address("adresse"), profile.Reference, cancellation)
+            && request.PressedButton != ResponseButtons.AddAnyway
+            && await grains.ConsultationQueries.Same(request.ReadUrl("adresse"), profile.Reference, cancellation)
                 is { IsEmpty: false } same
         )
         {
-            var question = await renderer.Desk<ConsultationFormPage>(request.At, model with { Same = same });
-            return question with { Status = StatusCodes.Status422UnprocessableEntity };
+            var question = await renderer.RenderDeskPage<ConsultationFormPage>(request.Context, model with { PossibleDuplicates = same });
+            return question with { StatusCode = StatusCodes.Status422UnprocessableEntity };
         }
 
-        var grain = grains.Consultation(model.Consultation?.Id ?? request.Made<ConsultationId>("con"));
+        var grain = grains.Consultation(model.Consultation?.Id ?? request.DeriveId<ConsultationId>("con"));
         var reference = profile.Reference == model.Consultation?.Profile.Reference ? null : profile.Reference ?? "";
         ConsultationChange change = new(
             profile.Title,
@@ -264,13 +264,13 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
             NotesDue = notesDue,
         };
         var saved = model.Consultation is not null
-            ? await grain.Change(request.Command(), edit.Expected, change, cancellation)
-            : await grain.Discover(request.Command(), added, cancellation);
-        return saved.Select(it => DeskResponse.To(request.At.Links.Response(it.Id), SharedMessages.Saved));
+            ? await grain.Change(request.CreateCommand(), edit.ExpectedVersion, change, cancellation)
+            : await grain.Discover(request.CreateCommand(), added, cancellation);
+        return saved.Select(it => DeskResponse.Redirect(request.Context.Links.Response(it.Id), SharedMessages.Saved));
     }
 
     /// <summary>A centre's own list has every kind.</summary>
-    private Task<ImmutableArray<ConsultationView>> All(
+    private Task<ImmutableArray<ConsultationView>> LoadConsultations(
         DeskRequest request,
         ConsultationState? state,
         OrganisationId? centre,
@@ -280,7 +280,7 @@ internal sealed class ConsultationListPages(IGrainFactory grains, PageRenderer r
         var selection = centre is { } own
             ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds }
             : Selection.All;
-        return AllPages.Read<ConsultationView>(
+        return AllPages.ReadAll<ConsultationView>(
             (last, limit) =>
                 grains.ConsultationQueries.Select(
                     request.By,

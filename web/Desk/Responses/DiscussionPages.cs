@@ -16,29 +16,29 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("comment", "POST", ResponseLinks.Route.Comment("{del}"), Role.Editor, With<ConsultationId>(Comment))
+            new("comment", "POST", ResponseLinks.Route.Comment("{del}"), Role.Editor, Resolving<ConsultationId>(CommentOrResolveThread))
             {
-                Buttons = [DiscussionButtons.Resolve],
+                AllowedButtonValues = [DiscussionButtons.Resolve],
             },
             new(
                 "decideAmendment",
                 "POST",
                 ResponseLinks.Route.Amendment("{endring}"),
                 Role.Editor,
-                With<ConsultationId>(Decide)
+                Resolving<ConsultationId>(DecideAmendment)
             )
             {
-                Buttons = [DiscussionButtons.Accept, DiscussionButtons.Reject, DiscussionButtons.Renew],
+                AllowedButtonValues = [DiscussionButtons.Accept, DiscussionButtons.Reject, DiscussionButtons.Renew],
             },
         ];
 
-    private async Task<DeskResponse> Comment(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> CommentOrResolveThread(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var text = grains.Consultation(id);
-        var command = request.Command();
-        var section = request.NumberInPath("del") ?? 0;
-        var words = request.TextOrNull("kommentar", CommandTextLimits.Comment);
-        var outcome = (request.Button, request.Number("trad")) switch
+        var command = request.CreateCommand();
+        var section = request.RouteNumber("del") ?? 0;
+        var words = request.ReadTextOrNull("kommentar", CommandTextLimits.Comment);
+        var outcome = (request.PressedButton, request.ReadNumber("trad")) switch
         {
             (DiscussionButtons.Resolve, { } thread) when words is null => await text.ResolveThread(
                 command,
@@ -57,68 +57,68 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         };
         if (outcome?.Refusal is { } refusal)
         {
-            return await page.Show(request.With(refusal), cancellation);
+            return await page.Show(request.WithError(refusal), cancellation);
         }
 
-        return DeskResponse.To(request.At.Links.Response(id).Discussion) with
+        return DeskResponse.Redirect(request.Context.Links.Response(id).Discussion) with
         {
-            HasSaved = true,
+            HasSavedText = true,
         };
     }
 
-    private async Task<DeskResponse> Decide(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> DecideAmendment(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var text = grains.Consultation(id);
-        var amendment = request.NumberInPath("endring") ?? 0;
-        if (request.Button == DiscussionButtons.Accept)
+        var amendment = request.RouteNumber("endring") ?? 0;
+        if (request.PressedButton == DiscussionButtons.Accept)
         {
-            return await Accept(request, id, amendment, cancellation);
+            return await AcceptAmendment(request, id, amendment, cancellation);
         }
 
-        var reason = request.Line("grunn", CommandTextLimits.ResponseReason);
-        var read = request.Number("lest") ?? 0;
-        var decided = request.Button switch
+        var reason = request.ReadLine("grunn", CommandTextLimits.ResponseReason);
+        var read = request.ReadNumber("lest") ?? 0;
+        var decided = request.PressedButton switch
         {
-            DiscussionButtons.Renew => await text.RenewAmendment(request.Command(), amendment, read, cancellation),
-            DiscussionButtons.Reject => await text.RejectAmendment(request.Command(), amendment, reason, cancellation),
-            _ => request.At.Words.UnknownButton,
+            DiscussionButtons.Renew => await text.RenewAmendment(request.CreateCommand(), amendment, read, cancellation),
+            DiscussionButtons.Reject => await text.RejectAmendment(request.CreateCommand(), amendment, reason, cancellation),
+            _ => request.Context.Words.UnknownButton,
         };
-        var done = request.Button == DiscussionButtons.Renew ? ResponseMessages.Suggested : SharedMessages.Saved;
-        return await page.After(request, id, decided.Refusal, done, cancellation);
+        var done = request.PressedButton == DiscussionButtons.Renew ? ResponseMessages.Suggested : SharedMessages.Saved;
+        return await page.RespondAfterCommand(request, id, decided.Refusal, done, cancellation);
     }
 
-    private async Task<DeskResponse> Accept(
+    private async Task<DeskResponse> AcceptAmendment(
         DeskRequest request,
         ConsultationId id,
         int amendment,
         CancellationToken cancellation
     )
     {
-        if (request.Has(PersonalDataQuestion.Correct))
+        if (request.HasField(PersonalDataQuestion.Correct))
         {
-            return DeskResponse.To(request.At.Links.Response(id).Discussion);
+            return DeskResponse.Redirect(request.Context.Links.Response(id).Discussion);
         }
 
         var text = grains.Consultation(id);
         var accepted = await text.AcceptReviewedAmendment(
-            request.Command(),
+            request.CreateCommand(),
             amendment,
-            request.Number("lest"),
-            FindingQuestions.ConfirmedIn(request),
+            request.ReadNumber("lest"),
+            FindingQuestions.ReadConfirmedIds(request),
             cancellation
         );
         if (
             accepted.Refusal?.Code == "response.findings_open"
-            && await AskAboutResult(request, text, amendment, cancellation) is { } question
+            && await AskAboutAmendedText(request, text, amendment, cancellation) is { } question
         )
         {
             return question;
         }
 
-        return await page.After(request, id, accepted.Refusal, SharedMessages.Saved, cancellation);
+        return await page.RespondAfterCommand(request, id, accepted.Refusal, SharedMessages.Saved, cancellation);
     }
 
-    private async Task<DeskResponse?> AskAboutResult(
+    private async Task<DeskResponse?> AskAboutAmendedText(
         DeskRequest request,
         IConsultationGrain text,
         int amendment,
@@ -135,6 +135,6 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
         var merged = string.Concat(shown.IfAccepted.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text));
         SectionText result = new(section.Title, merged, Contributors: null);
         var found = await text.FindingsInSection(request.By, section.Number, result, cancellation);
-        return await questions.Ask(request, found);
+        return await questions.AskAboutUnconfirmed(request, found);
     }
 }

@@ -16,12 +16,12 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     public ImmutableArray<DeskPage> Pages =>
     [
         new(
-            "eraseInJointText", "POST", ResponseLinks.Route.Erase, Role.Editor, With<ConsultationId>(Erase))
-            { Buttons = [DeskButtons.Erase] },
+            "eraseInJointText", "POST", ResponseLinks.Route.ErasePart, Role.Editor, Resolving<ConsultationId>(EraseChosenPart))
+            { AllowedButtonValues = [DeskButtons.Erase] },
     ];
 
     /// <summary>The value of a part in the form.</summary>
-    public static string KeyOf(TextPart part) =>
+    public static string FormValueOf(TextPart part) =>
         part.Kind switch
         {
             TextPartKind.Section => $"del:{part.Number}",
@@ -29,34 +29,34 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             _ => $"{part.Kind}:{part.Number}{part.Party}",
         };
 
-    private async Task<DeskResponse> Erase(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> EraseChosenPart(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var text = grains.Consultation(id);
         var parts = await text.Parts(request.By, words: "", cancellation);
-        var chosen = parts.FirstOrDefault(it => KeyOf(it) == request.Text("hva"));
-        if (request.Button != DeskButtons.Erase || chosen?.Erasure is not { } erasure)
+        var chosen = parts.FirstOrDefault(it => FormValueOf(it) == request.ReadText("hva"));
+        if (request.PressedButton != DeskButtons.Erase || chosen?.Erasure is not { } erasure)
         {
-            return await page.Show(request.With(request.At.Words.ChooseWhatToErase), cancellation);
+            return await page.Show(request.WithError(request.Context.Words.ChooseWhatToErase), cancellation);
         }
 
-        var refusal = await Redact(
+        var refusal = await RedactWithEarlierVersions(
             request,
             text,
             erasure with
             {
-                Reason = request.At.Words.ErasedByCentre,
+                Reason = request.Context.Words.ErasedByCentre,
             },
             cancellation
         );
         var done =
             chosen.Kind == TextPartKind.Statement ? ResponseMessages.StatementErased : ResponseMessages.PartErased;
-        return await page.After(request, id, refusal, done, cancellation);
+        return await page.RespondAfterCommand(request, id, refusal, done, cancellation);
     }
 
     /// <summary>
     /// Earlier versions go first, so that the page still offers the section after a crash in between.
     /// </summary>
-    private static async Task<Refusal?> Redact(
+    private static async Task<Refusal?> RedactWithEarlierVersions(
         DeskRequest request,
         IConsultationGrain text,
         ResponseRedaction redaction,
@@ -66,7 +66,7 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
         if (redaction.Version > 1)
         {
             var earlier = await text.Redact(
-                request.Command("earlier"),
+                request.CreateCommand("earlier"),
                 redaction with
                 {
                     Version = null,
@@ -81,6 +81,6 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             }
         }
 
-        return (await text.Redact(request.Command(), redaction, cancellation)).Refusal;
+        return (await text.Redact(request.CreateCommand(), redaction, cancellation)).Refusal;
     }
 }

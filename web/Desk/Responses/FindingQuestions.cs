@@ -12,17 +12,17 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>Asks about personal data in a form before the parties of a joint text get to read it.</summary>
 internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
 {
-    public static ImmutableArray<FindingId> ConfirmedIn(DeskRequest request) =>
+    public static ImmutableArray<FindingId> ReadConfirmedIds(DeskRequest request) =>
         [
-            .. from id in PersonalDataQuestion.ConfirmedIn(request.Form)
+            .. from id in PersonalDataQuestion.ReadConfirmedIds(request.SubmittedFields)
             where FindingId.TryFrom(id, out _)
             select new FindingId(id),
         ];
 
     /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
-    public async Task<DeskResponse?> Ask(DeskRequest request, Outcome<ImmutableArray<FindingView>> found)
+    public async Task<DeskResponse?> AskAboutUnconfirmed(DeskRequest request, Outcome<ImmutableArray<FindingView>> found)
     {
-        var open = found.OrEmpty().ExceptBy(ConfirmedIn(request), it => it.Id).ToArray();
+        var open = found.OrEmpty().ExceptBy(ReadConfirmedIds(request), it => it.Id).ToArray();
         if (open is [])
         {
             return null;
@@ -30,12 +30,12 @@ internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
 
         var passages = open.Select(it => new MarkedPassage(it.Part!.Excerpt, [(0, it.Part.Excerpt.Length)], [it.Kind]));
         var ids = open.Select(it => it.Id.Value);
-        PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], [.. ids])
+        PersonalDataQuestion question = new(request.Path, [.. request.SubmittedFields], [.. passages], [.. ids])
         {
-            IsStep = true,
+            IsIntermediateStep = true,
             CanBeConfirmed = open.All(it => it.CanBeConfirmed),
         };
-        var page = await renderer.Desk<PersonalDataPage>(request.At, question);
-        return page with { Status = StatusCodes.Status422UnprocessableEntity };
+        var page = await renderer.RenderDeskPage<PersonalDataPage>(request.Context, question);
+        return page with { StatusCode = StatusCodes.Status422UnprocessableEntity };
     }
 }

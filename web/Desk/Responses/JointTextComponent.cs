@@ -8,11 +8,11 @@ public abstract class JointTextComponent : DeskPageOf<ManageResponseModel>
 {
     protected ResponseView Response => Model.Response!;
 
-    private protected ResponseLinks Here => At.Links.Response(Model.Consultation.Id);
+    private protected ResponseLinks PagePaths => At.Links.Response(Model.Consultation.Id);
 
     protected bool MayDiscuss => Response.Allows(ResponseAction.Discuss);
 
     protected bool IsOpEd => Response.Kind == JointTextKind.OpEd;
 
-    private protected KindWords KindWords => Words.For(Response.Kind);
+    private protected KindWords KindWords => Words.ForKind(Response.Kind);
 }

@@ -8,10 +8,10 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The help about changing parties, op-eds and oral hearings.</summary>
 internal static class JointTextHelp
 {
-    public static ImmutableArray<HelpTopic> Topics(DeskWords words)
+    public static ImmutableArray<HelpTopic> HelpTopics(DeskWords words)
     {
-        var opEd = words.For(JointTextKind.OpEd);
-        var oral = words.For(JointTextKind.OralHearing);
+        var opEd = words.ForKind(JointTextKind.OpEd);
+        var oral = words.ForKind(JointTextKind.OralHearing);
         return
         [
             new(words["Endre hvem som er med", "Endre kven som er med", "Change who takes part"],

@@ -17,26 +17,26 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
     public async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ConsultationId>() is not { } id)
+        if (request.RouteId<ConsultationId>() is not { } id)
         {
-            return request.ToSection();
+            return request.RedirectToSection();
         }
 
         var text = grains.Consultation(id);
         if ((await text.Get(request.By, cancellation)).Value is not { } consultation)
         {
-            return request.ToSection();
+            return request.RedirectToSection();
         }
 
         var response = (await text.Response(request.By, cancellation)).Value;
         var model = response is null
-            ? await BeforeStart(request, consultation, cancellation)
-            : await WithText(request, consultation, response, cancellation);
-        return await renderer.Desk<ManageResponsePage>(request.At, model);
+            ? await LoadModelWithoutText(request, consultation, cancellation)
+            : await LoadModelWithText(request, consultation, response, cancellation);
+        return await renderer.RenderDeskPage<ManageResponsePage>(request.Context, model);
     }
 
     /// <summary>Returns to the page with the message <paramref name="done"/>, or with the refused form.</summary>
-    public async Task<DeskResponse> After(
+    public async Task<DeskResponse> RespondAfterCommand(
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
@@ -44,22 +44,22 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.To(request.At.Links.Response(id), done)
-            : await Show(request.With(refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Response(id), done)
+            : await Show(request.WithError(refusal), cancellation);
 
-    private async Task<ManageResponseModel> BeforeStart(
+    private async Task<ManageResponseModel> LoadModelWithoutText(
         DeskRequest request,
         ConsultationView consultation,
         CancellationToken cancellation
     ) =>
         new(consultation, Response: null)
         {
-            Lead = (await grains.Consultation(consultation.Id).Lead(request.By, cancellation)).Value,
-            Networks = await LabelFields.Choice(request, consultation.Profile, cancellation),
-            Coordinators = consultation.Response is null ? await Coordinators(request, cancellation) : [],
+            LeadOfUnreadableText = (await grains.Consultation(consultation.Id).Lead(request.By, cancellation)).Value,
+            Networks = await LabelFields.LoadNetworkChoice(request, consultation.Profile, cancellation),
+            PossibleLeadCentres = consultation.Response is null ? await LoadCoordinators(request, cancellation) : [],
         };
 
-    private async Task<ManageResponseModel> WithText(
+    private async Task<ManageResponseModel> LoadModelWithText(
         DeskRequest request,
         ConsultationView consultation,
         ResponseView response,
@@ -72,25 +72,25 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
         // Sections come first. Forms name their versions, so a form under a newer difference is refused.
         var sections = await Task.WhenAll(
-            response.Sections.Select(it => Section(request, text, it.Number, cancellation))
+            response.Sections.Select(it => LoadSection(request, text, it.Number, cancellation))
         );
         var submission = (await text.Submission(request.By, cancellation)).Value;
         return new(consultation, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
-            Amendments = await Amendments(request, text, response, cancellation),
-            Changed = await ChangedSinceAnswer(request, text, cancellation),
-            Findings = (await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)).OrEmpty(),
+            Amendments = await LoadAmendments(request, text, response, cancellation),
+            ChangesSinceVerdict = await LoadChangesSinceVerdict(request, text, cancellation),
+            UnconfirmedFindings = (await text.Findings(request.By, confirmed: false, after: 0, AtOnce, cancellation)).OrEmpty(),
             Submission = submission is { IsFixedFile: false } ? submission : null,
-            Parts = response.Allows(ResponseAction.Redact) ? await text.Parts(request.By, words: "", cancellation) : [],
-            Unanswered = waiting?.Unanswered ?? [],
-            Removable = await text.RemovableParties(request.By, cancellation),
-            PartyChanges = waiting?.PartyChanges ?? [],
-            Contact = isSender ? await Contact(request, cancellation) : null,
+            TextParts = response.Allows(ResponseAction.Redact) ? await text.Parts(request.By, words: "", cancellation) : [],
+            UnansweredSections = waiting?.Unanswered ?? [],
+            RemovableParties = await text.RemovableParties(request.By, cancellation),
+            UnseenPartyChanges = waiting?.PartyChanges ?? [],
+            SuggestedContact = isSender ? await SuggestContact(request, cancellation) : null,
         };
     }
 
-    private static async Task<DiscussedSection?> Section(
+    private static async Task<DiscussedSection?> LoadSection(
         DeskRequest request,
         IConsultationGrain text,
         int number,
@@ -98,21 +98,21 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     )
     {
         var section = (await text.Section(request.By, number, cancellation)).Value;
-        var comments = await AllPages.Read<CommentView>(
+        var comments = await AllPages.ReadAll<CommentView>(
             async (last, limit) =>
                 (await text.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );
         return section is null ? null : new(section.Section, section.Text, comments);
     }
 
-    private async Task<ImmutableArray<AmendmentShown>> Amendments(
+    private async Task<ImmutableArray<AmendmentShown>> LoadAmendments(
         DeskRequest request,
         IConsultationGrain text,
         ResponseView response,
         CancellationToken cancellation
     )
     {
-        var all = await AllPages.Read<AmendmentView>(
+        var all = await AllPages.ReadAll<AmendmentView>(
             async (last, limit) =>
                 (await text.Amendments(request.By, state: null, last?.Id ?? 0, limit, cancellation)).OrEmpty()
         );
@@ -120,7 +120,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         List<AmendmentShown?> shown = [];
         foreach (var some in wanted.Chunk(AtOnce))
         {
-            shown.AddRange(await Task.WhenAll(some.Select(it => Amendment(request, text, it.Id, cancellation))));
+            shown.AddRange(await Task.WhenAll(some.Select(it => LoadAmendment(request, text, it.Id, cancellation))));
         }
 
         return [.. shown.OfType<AmendmentShown>()];
@@ -134,7 +134,7 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
             };
     }
 
-    private async Task<AmendmentShown?> Amendment(
+    private async Task<AmendmentShown?> LoadAmendment(
         DeskRequest request,
         IConsultationGrain text,
         int id,
@@ -148,12 +148,12 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
         return shown with
         {
-            Runs = await AsRead(shown.IfAccepted.IsEmpty ? shown.Runs : shown.IfAccepted, cancellation),
-            IfRenewed = await AsRead(shown.IfRenewed, cancellation),
+            Runs = await ToReadableDifference(shown.IfAccepted.IsEmpty ? shown.Runs : shown.IfAccepted, cancellation),
+            IfRenewed = await ToReadableDifference(shown.IfRenewed, cancellation),
         };
     }
 
-    private async Task<ImmutableArray<SectionDifference>> ChangedSinceAnswer(
+    private async Task<ImmutableArray<SectionDifference>> LoadChangesSinceVerdict(
         DeskRequest request,
         IConsultationGrain text,
         CancellationToken cancellation
@@ -162,34 +162,34 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
         var changed = (await text.DifferenceSinceVerdict(request.By, request.Organisation, cancellation)).OrEmpty();
         return
         [
-            .. await Task.WhenAll(changed.Select(async it => it with { Runs = await AsRead(it.Runs, cancellation) })),
+            .. await Task.WhenAll(changed.Select(async it => it with { Runs = await ToReadableDifference(it.Runs, cancellation) })),
         ];
     }
 
-    private async Task<ImmutableArray<DifferenceRun>> AsRead(
+    private async Task<ImmutableArray<DifferenceRun>> ToReadableDifference(
         ImmutableArray<DifferenceRun> runs,
         CancellationToken cancellation
-    ) => runs.IsEmpty ? [] : ChangedParagraphs.Of(await grains.VersionQueries.AsRead(runs, cancellation));
+    ) => runs.IsEmpty ? [] : ChangedParagraphs.Extract(await grains.VersionQueries.ToReadableChanges(runs, cancellation));
 
-    private async Task<ResponseContact> Contact(DeskRequest request, CancellationToken cancellation)
+    private async Task<ResponseContact> SuggestContact(DeskRequest request, CancellationToken cancellation)
     {
-        var centre = request.At.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)?.Profile.Contact;
+        var centre = request.Context.Site.Centres.FirstOrDefault(one => one.Id == request.Organisation)?.Profile.Contact;
         var found = await grains.PersonQueries.Staff(request.By, request.Organisation, null, AtOnce, cancellation);
         var staff = found.Value;
         var name = staff.IsDefault ? null : staff.FirstOrDefault(one => one.Person == request.By.Person)?.Details?.Name;
         return new(name, centre?.Telephone, centre?.Email);
     }
 
-    private async Task<ImmutableArray<OrganisationId>> Coordinators(DeskRequest request, CancellationToken cancellation)
+    private async Task<ImmutableArray<OrganisationId>> LoadCoordinators(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.At.Site.NationalNetwork is not { } national)
+        if (request.Context.Site.NationalNetwork is not { } national)
         {
             return [];
         }
 
         var memberships = await grains.NetworkQueries.Members(
             national.Id,
-            new(MembershipState.Active, "coordinator"),
+            new MembershipFilter(MembershipState.Active, "coordinator"),
             null,
             AtOnce,
             cancellation

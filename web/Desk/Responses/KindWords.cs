@@ -7,12 +7,12 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The desk's texts that differ between a response, an op-ed and an oral hearing.</summary>
 internal sealed class KindWords(DeskWords words, JointTextKind kind)
 {
-    public string NewConsultation => Pick(
+    public string NewConsultation => PickByKind(
         words.NewConsultation,
         words["Ny kronikk", "Ny kronikk", "New op-ed"],
         words["Ny muntlig høring", "Ny munnleg høyring", "New oral hearing"]);
 
-    public string NewConsultationLead => Pick(
+    public string NewConsultationLead => PickByKind(
         words.NewConsultationLead,
         words[
             "Skriv en kronikk sammen. Bare de som er med, ser den før den står på trykk.",
@@ -23,7 +23,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Skal de i ei munnleg høyring? Bli samde om kva de seier, og kven som har ordet.",
             "Are you going to an oral hearing? Agree on what to say, and on who speaks."]);
 
-    public string CorrectConsultation => Pick(
+    public string CorrectConsultation => PickByKind(
         words.CorrectConsultation,
         words[
             "Endre overskrift, avis eller tema",
@@ -31,17 +31,17 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Edit headline, newspaper or topics"],
         words.CorrectConsultation);
 
-    public string WhatIsItAbout => Pick(
+    public string WhatIsItAbout => PickByKind(
         words.WhatIsItAbout,
         words["Overskrift", "Overskrift", "Headline"],
         words.WhatIsItAbout);
 
-    public string WhoAsks => Pick(
+    public string WhoAsks => PickByKind(
         words.WhoAsks,
         words["Hvilken avis?", "Kva avis?", "Which newspaper?"],
         words["Hvem holder høringen?", "Kven held høyringa?", "Who holds the hearing?"]);
 
-    public string AnswerTogether => Pick(
+    public string AnswerTogether => PickByKind(
         words.AnswerTogether,
         words["Skriv sammen", "Skriv saman", "Write together"],
         words[
@@ -49,7 +49,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Førebu høyringa saman",
             "Prepare for the hearing together"]);
 
-    public string SendForSigners => Pick(
+    public string SendForSigners => PickByKind(
         words.SendForSigners,
         words[
             "Bruk teksten for dem som har signert",
@@ -60,12 +60,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Bruk notatet for dei som har signert",
             "Use the notes for those who have signed"]);
 
-    public string DoNotSend => Pick(
+    public string DoNotSend => PickByKind(
         words.DoNotSend,
         words["Ikke send kronikken", "Ikkje send kronikken", "Do not send the op-ed"],
         words["Ikke bruk notatet", "Ikkje bruk notatet", "Do not use the notes"]);
 
-    public string AsLetter => Pick(
+    public string AsLetter => PickByKind(
         words.AsLetter,
         words[
             "Vis som manus, for utskrift eller PDF",
@@ -76,7 +76,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Vis notatet, for utskrift eller PDF",
             "Show the notes, for print or PDF"]);
 
-    public string CentresSignNow => Pick(
+    public string CentresSignNow => PickByKind(
         words.CentresSignNow,
         words[
             "Når alle har svart, kan dere sende kronikken til avisen.",
@@ -87,7 +87,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Når alle har svart, kan de gjere notatet ferdig.",
             "When all have answered, you can finish the notes."]);
 
-    public string EnoughSigned => Pick(
+    public string EnoughSigned => PickByKind(
         words.EnoughSigned,
         words[
             "Dere kan vente på flere, eller avslutte signeringen nå. Kronikken nevner bare dem som har signert.",
@@ -95,7 +95,7 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "You can wait for more, or end the signing now. The op-ed names only those who have signed."],
         words.EnoughSigned);
 
-    public string SubmittingMeans => Pick(
+    public string SubmittingMeans => PickByKind(
         words.SubmittingMeans,
         words[
             "Send filen til avisen selv. Kom tilbake og si fra når kronikken står på trykk. Da blir den offentlig her også.",
@@ -103,11 +103,11 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Send the file to the newspaper yourselves. Come back and say so when the op-ed is printed. It then becomes public here too."],
         words.SubmittingMeans);
 
-    public string IsSent => IfOral(
+    public string IsSent => PickIfOral(
         words.IsSent,
         words["Vi har sendt notatet", "Vi har sendt notatet", "We have sent the notes"]);
 
-    public string WhomToAsk => Pick(
+    public string WhomToAsk => PickByKind(
         words.WhomToAsk,
         words.WhomToAsk,
         words[
@@ -115,22 +115,22 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Kven kan dei spørje? Det står i notatet, som blir offentleg",
             "Who can they contact? This goes in the notes, which become public"]);
 
-    public string Submit => Pick(
+    public string Submit => PickByKind(
         words.Submit,
         words["Kronikken står på trykk", "Kronikken står på trykk", "The op-ed is printed"],
         words["Lag det ferdige notatet", "Lag det ferdige notatet", "Finish the notes"]);
 
-    public string FileToSend => Pick(
+    public string FileToSend => PickByKind(
         words.FileToSend,
         words.AsWordFile,
         words.AsWordFile);
 
-    public string Receipt => Pick(
+    public string Receipt => PickByKind(
         words.Receipt,
         words["Lenke og resultat", "Lenke og resultat", "Link and outcome"],
         words["Etter høringen", "Etter høyringa", "After the hearing"]);
 
-    public string PublishedAt => Pick(
+    public string PublishedAt => PickByKind(
         words.PublishedAt,
         words[
             "Lenke til kronikken i avisen, hvis den finnes",
@@ -141,12 +141,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Lenke til opptak eller referat",
             "Link to a recording or minutes"]);
 
-    public string GiveUp => Pick(
+    public string GiveUp => PickByKind(
         words.GiveUp,
         words["Legg bort kronikken", "Legg bort kronikken", "Put the op-ed aside"],
         words["Ikke delta likevel", "Ikkje delta likevel", "Do not take part after all"]);
 
-    public string AskDeadline => Pick(
+    public string AskDeadline => PickByKind(
         words["Frist", "Frist", "Deadline"],
         words[
             "Når vil dere være ferdige?",
@@ -157,49 +157,49 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Frist for å be om å delta, om det er ein",
             "Deadline for asking to take part, if there is one"]);
 
-    public string WeDoNotAnswer => IfOral(
+    public string WeDoNotAnswer => PickIfOral(
         words.WeDoNotAnswer,
         words[
             "Vi deltar ikke",
             "Vi deltek ikkje",
             "We will not take part"]);
 
-    public string OthersStillCan => IfOral(
+    public string OthersStillCan => PickIfOral(
         words.OthersStillCan,
         words[
             "De andre sentrene kan fortsatt delta, og dere kan ombestemme dere.",
             "Dei andre sentera kan framleis delta, og de kan ombestemme dykk.",
             "The other centres can still take part, and you can change your minds."]);
 
-    public string WeDeclined => IfOral(
+    public string WeDeclined => PickIfOral(
         words.WeDeclined,
         words[
             "Dere har sagt at dere ikke deltar.",
             "De har sagt at de ikkje deltek.",
             "You have said that you will not take part."]);
 
-    public string WeAnswerAfterAll => IfOral(
+    public string WeAnswerAfterAll => PickIfOral(
         words.WeAnswerAfterAll,
         words[
             "Vi vil delta likevel",
             "Vi vil delta likevel",
             "We will take part after all"]);
 
-    public string NobodyHasBegun => IfOral(
+    public string NobodyHasBegun => PickIfOral(
         words.NobodyHasBegun,
         words[
             "Dere er ikke med på å forberede denne høringen.",
             "De er ikkje med på å førebu denne høyringa.",
             "You are not among those who prepare for this hearing."]);
 
-    public string AskToBegin => IfOral(words.AskToBegin, words.AskOneOfThese);
+    public string AskToBegin => PickIfOral(words.AskToBegin, words.AskOneOfThese);
 
     /// <summary>The titles of the sections that a text without questions begins with.</summary>
     public ImmutableArray<string> FirstSections => kind == JointTextKind.OralHearing
         ? [DraftTitle.Of(kind, words.Language), words["Dette ber vi om", "Dette ber vi om", "What we ask for"]]
         : [DraftTitle.Of(kind, words.Language)];
 
-    public string StateOf(ResponseView response) => (kind, response.State) switch
+    public string DescribeResponseState(ResponseView response) => (kind, response.State) switch
     {
         _ when response.FixedFile is not null => words.FileWaits,
         (_, ResponseState.Signing) when response.IsAsking => words.PartiesAreAsked,
@@ -230,12 +230,12 @@ internal sealed class KindWords(DeskWords words, JointTextKind kind)
             "Det blir ikke noe felles notat.",
             "Det blir ikkje noko felles notat.",
             "There will be no joint notes."],
-        _ => words.StateOf(response.State),
+        _ => words.DescribeResponseState(response.State),
     };
 
-    private string IfOral(string otherwise, string oralHearing) => Pick(otherwise, otherwise, oralHearing);
+    private string PickIfOral(string otherwise, string oralHearing) => PickByKind(otherwise, otherwise, oralHearing);
 
-    private string Pick(string response, string opEd, string oralHearing) => kind switch
+    private string PickByKind(string response, string opEd, string oralHearing) => kind switch
     {
         JointTextKind.OpEd => opEd,
         JointTextKind.OralHearing => oralHearing,

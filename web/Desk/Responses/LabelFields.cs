@@ -17,7 +17,7 @@ internal static class LabelFields
 
     private const string TopicsName = "tema";
 
-    public static Task<NetworkChoice> Choice(
+    public static Task<NetworkChoice> LoadNetworkChoice(
         DeskRequest request,
         ConsultationProfile? stored,
         CancellationToken cancellation
@@ -29,7 +29,7 @@ internal static class LabelFields
             cancellation
         );
 
-    public static Field Network(DeskContext at, NetworkChoice networks, ConsultationProfile profile) =>
+    public static Field NetworkField(DeskContext at, NetworkChoice networks, ConsultationProfile profile) =>
         Field.Radios(
             at.Words.NetworkOfText,
             NetworkChoice.Name,
@@ -37,7 +37,7 @@ internal static class LabelFields
             profile.Network?.Value ?? ""
         );
 
-    public static Field Topics(DeskContext at, ConsultationProfile profile) =>
+    public static Field TopicsField(DeskContext at, ConsultationProfile profile) =>
         Field.Checkboxes(
             "",
             TopicsName,
@@ -45,26 +45,26 @@ internal static class LabelFields
             profile.Topics
         );
 
-    public static NetworkId? NetworkIn(DeskRequest request) =>
-        NetworkId.TryFrom(request.Text(NetworkChoice.Name), out var id) ? id : null;
+    public static NetworkId? ReadNetwork(DeskRequest request) =>
+        NetworkId.TryFrom(request.ReadText(NetworkChoice.Name), out var id) ? id : null;
 
-    public static ImmutableArray<string> TopicsIn(DeskRequest request) =>
-        [.. request.Form[TopicsName].OfType<string>().Distinct()];
+    public static ImmutableArray<string> ReadTopics(DeskRequest request) =>
+        [.. request.SubmittedFields[TopicsName].OfType<string>().Distinct()];
 
     /// <summary>What the form that starts a text changes.</summary>
-    public static ConsultationChange? ChangeIn(
+    public static ConsultationChange? ReadLabelChange(
         DeskRequest request,
         NetworkChoice networks,
         ImmutableArray<OrganisationId> invited
     )
     {
-        var network = NetworkIn(request) ?? networks.ForJoint(request, invited);
+        var network = ReadNetwork(request) ?? networks.NetworkForJointItem(request, invited);
         var change = ConsultationChange.None with
         {
             Network = network,
             RemovesNetwork = network is null,
-            Topics = TopicsIn(request),
+            Topics = ReadTopics(request),
         };
-        return request.Has(AreInForm) ? change : null;
+        return request.HasField(AreInForm) ? change : null;
     }
 }

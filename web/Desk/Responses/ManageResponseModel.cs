@@ -16,36 +16,36 @@ public sealed record ManageResponseModel(ConsultationView Consultation, Response
     public ImmutableArray<AmendmentShown> Amendments { get; init; } = [];
 
     /// <summary>The paragraphs that have changed since the organisation answered.</summary>
-    public ImmutableArray<SectionDifference> Changed { get; init; } = [];
+    public ImmutableArray<SectionDifference> ChangesSinceVerdict { get; init; } = [];
 
     /// <summary>Unconfirmed findings of possible personal data.</summary>
-    public ImmutableArray<FindingView> Findings { get; init; } = [];
+    public ImmutableArray<FindingView> UnconfirmedFindings { get; init; } = [];
 
     /// <summary>For the lead: the parts, of which it can erase some.</summary>
-    public ImmutableArray<TextPart> Parts { get; init; } = [];
+    public ImmutableArray<TextPart> TextParts { get; init; } = [];
 
     public SubmissionView? Submission { get; init; }
 
     /// <summary>The numbers of sections where others wait for a reply from the organisation.</summary>
-    public ImmutableArray<int> Unanswered { get; init; } = [];
+    public ImmutableArray<int> UnansweredSections { get; init; } = [];
 
     /// <summary>The centres that can begin a text. Empty if there is one already.</summary>
-    public ImmutableArray<OrganisationId> Coordinators { get; init; } = [];
+    public ImmutableArray<OrganisationId> PossibleLeadCentres { get; init; } = [];
 
     /// <summary>Who leads a text that the caller cannot read; null if the caller may not know whether there is one.</summary>
-    public ResponseLead? Lead { get; init; }
+    public ResponseLead? LeadOfUnreadableText { get; init; }
 
     /// <summary>The networks that a text can begin with.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
     /// <summary>The parties that the caller can take off.</summary>
-    public ImmutableArray<OrganisationId> Removable { get; init; } = [];
+    public ImmutableArray<OrganisationId> RemovableParties { get; init; } = [];
 
     /// <summary>The changes of the parties that the organisation has not seen yet.</summary>
-    public ImmutableArray<PartyChange> PartyChanges { get; init; } = [];
+    public ImmutableArray<PartyChange> UnseenPartyChanges { get; init; } = [];
 
     /// <summary>The suggested contact person: the caller, at the centre's telephone and e-mail address.</summary>
-    public ResponseContact? Contact { get; init; }
+    public ResponseContact? SuggestedContact { get; init; }
 
     public IEnumerable<AmendmentView> OpenAmendments =>
         Amendments.Select(it => it.Amendment).Where(it => it.State == AmendmentState.Open);

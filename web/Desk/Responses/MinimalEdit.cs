@@ -1,10 +1,10 @@
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The smallest range in which two texts differ. Offsets count UTF-16 code units, as in amendments.</summary>
-/// <param name="From">The start offset in the old text.</param>
-/// <param name="To">The end offset in the old text, exclusive.</param>
-/// <param name="Text">The replacement text.</param>
-internal readonly record struct MinimalEdit(int From, int To, string Text)
+/// <param name="StartOffset">The start offset in the old text.</param>
+/// <param name="EndOffset">The end offset in the old text, exclusive.</param>
+/// <param name="Replacement">The replacement text.</param>
+internal readonly record struct MinimalEdit(int StartOffset, int EndOffset, string Replacement)
 {
     /// <summary>Compares two texts; null if they are equal.</summary>
     public static MinimalEdit? Between(string before, string after)

@@ -10,37 +10,37 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>Turns a button of <see cref="PartiesForm"/> into its command.</summary>
 internal static class PartyCommands
 {
-    public static async Task<Refusal?> Send(
+    public static async Task<Refusal?> RunButtonCommand(
         DeskRequest request,
         IConsultationGrain text,
         CancellationToken cancellation
     )
     {
-        var command = request.Command();
-        return request.Button switch
+        var command = request.CreateCommand();
+        return request.PressedButton switch
         {
-            PartyButtons.Add when Chosen(request, "ny-part") is [var party] => (
+            PartyButtons.Add when ReadChosenOrganisations(request, "ny-part") is [var party] => (
                 await text.AddParty(command, party, cancellation)
             ).Refusal,
-            PartyButtons.HandOver when Chosen(request, "ny-leder") is [var lead] => (
+            PartyButtons.HandOver when ReadChosenOrganisations(request, "ny-leder") is [var lead] => (
                 await text.HandOver(command, lead, cancellation)
             ).Refusal,
-            PartyButtons.TakeOff when Chosen(request, "feil-part") is [var party] && party != request.Organisation =>
+            PartyButtons.TakeOff when ReadChosenOrganisations(request, "feil-part") is [var party] && party != request.Organisation =>
                 await text.Leave(command, party, cancellation),
-            PartyButtons.Add or PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.Unreadable(
-                $"{request.At.Words.ChooseParty}."
+            PartyButtons.Add or PartyButtons.HandOver or PartyButtons.TakeOff => DeskWords.InvalidInputRefusal(
+                $"{request.Context.Words.ChooseParty}."
             ),
             PartyButtons.ChooseSpeakers => (
-                await text.ChooseSpeakers(command, Chosen(request, "ordet"), cancellation)
+                await text.ChooseSpeakers(command, ReadChosenOrganisations(request, "ordet"), cancellation)
             ).Refusal,
             PartyButtons.Acknowledge => (
-                await text.SeePartyChanges(command, request.Organisation, request.Number("antall") ?? 0, cancellation)
+                await text.SeePartyChanges(command, request.Organisation, request.ReadNumber("antall") ?? 0, cancellation)
             ).Refusal,
             PartyButtons.Leave => await text.Leave(command, request.Organisation, cancellation),
-            _ => request.At.Words.UnknownButton,
+            _ => request.Context.Words.UnknownButton,
         };
     }
 
-    private static ImmutableArray<OrganisationId> Chosen(DeskRequest request, string field) =>
-        [.. request.Form[field].Where(it => OrganisationId.TryFrom(it, out _)).Select(it => new OrganisationId(it!))];
+    private static ImmutableArray<OrganisationId> ReadChosenOrganisations(DeskRequest request, string field) =>
+        [.. request.SubmittedFields[field].Where(it => OrganisationId.TryFrom(it, out _)).Select(it => new OrganisationId(it!))];
 }

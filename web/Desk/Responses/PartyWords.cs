@@ -9,7 +9,7 @@ internal static class PartyWords
     extension(DeskWords words)
     {
         public string LeadsTheWork => words["leder arbeidet", "leier arbeidet", "leads the work"];
-        public string WhoLeads(string centre, bool hasGivenUp) => hasGivenUp
+        public string DescribeLead(string centre, bool hasGivenUp) => hasGivenUp
             ? words[
                 $"{centre} begynte på et felles svar, men arbeidet er gitt opp",
                 $"{centre} byrja på eit felles svar, men arbeidet er gitt opp",
@@ -61,7 +61,7 @@ internal static class PartyWords
             "Dere kan ta ut dem som ikke har svart eller skrevet noe. Da ser de ikke teksten lenger.",
             "De kan ta ut dei som ikkje har svart eller skrive noko. Då ser dei ikkje teksten lenger.",
             "You can take off those who have not answered or written anything. They then no longer see the text."];
-        public string TakingOffMissesQuorum(int count) => words[
+        public string RemovalMissesQuorum(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tar dere ut noen, blir dere for få til det.",
             $"De har avtalt minst {count} signaturar. Tek de ut nokon, blir de for få til det.",
             $"You have agreed on at least {count} signatures. If you take somebody off, too few are left for that."];
@@ -90,7 +90,7 @@ internal static class PartyWords
             "Notatet nemner berre dei som har signert.",
             "The notes name only those who have signed."];
         public string SaveSpeakers => words["Lagre hvem som har ordet", "Lagre kven som har ordet", "Save who speaks"];
-        public string SignaturesNeeded(int count) => words[
+        public string RequiredSignaturesNotice(int count) => words[
             $"Dere har avtalt minst {count} signaturer. Tallet er det samme om noen kommer til eller trekker seg.",
             $"De har avtalt minst {count} signaturar. Talet er det same om nokon kjem til eller trekkjer seg.",
             $"You have agreed on at least {count} signatures. The number stays the same when someone joins or leaves."];
@@ -99,7 +99,7 @@ internal static class PartyWords
             "Nokon er ikkje med lenger, så de kan ikkje få alle signaturane de vart samde om. Dei som leier arbeidet, kan ta med fleire.",
             "Someone no longer takes part, so you cannot get all the signatures that you agreed on. The lead centre can add others."];
 
-        public string PartyChanged(PartyChangeKind change, string name) => change switch
+        public string DescribePartyChange(PartyChangeKind change, string name) => change switch
         {
             PartyChangeKind.Added => words[$"{name} er med nå.", $"{name} er med no.", $"{name} has joined."],
             PartyChangeKind.Left => words[$"{name} har trukket seg.", $"{name} har trekt seg.", $"{name} has left."],

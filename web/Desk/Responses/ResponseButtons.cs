@@ -21,6 +21,6 @@ internal static class ResponseButtons
     public const string Close = "lukk";
     public const string EraseHeadline = "slett-overskrift";
 
-    public static ImmutableArray<string> Steps { get; } =
+    public static ImmutableArray<string> StepButtons { get; } =
     [Decline, AnswerAfterAll, EndSigning, Lock, BeginSigning, Reopen, DiscardFile, Abandon, Close, EraseHeadline];
 }

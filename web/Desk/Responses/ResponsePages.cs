@@ -23,66 +23,66 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
     public ImmutableArray<DeskPage> Pages =>
     [
         new("responsePage", "GET", ResponseLinks.Route, Role.Reader, Show),
-        new("responseLetter", "GET", ResponseLinks.Route.Letter, Role.Reader, Letter),
-        new("arrangeSections", "POST", ResponseLinks.Route.Sections, Role.Editor, Arrange)
-            { Buttons = [SectionButtons.MoveUp, SectionButtons.MoveDown, SectionButtons.Delete, SectionButtons.Restore] },
-        new("responseFile", "GET", ResponseLinks.Route.WordFile, Role.Reader, With<ConsultationId>(File)),
-        new("moveResponse", "POST", ResponseLinks.Route.Step, Role.Editor, With<ConsultationId>(Move))
-            { Buttons = ResponseButtons.Steps },
-        new("changeParties", "POST", ResponseLinks.Route.Parties, Role.Editor, With<ConsultationId>(ChangeParties))
-            { Buttons = PartyButtons.All },
-        new("changePlan", "POST", ResponseLinks.Route.Dates, Role.Editor, ChangePlan),
-        new("confirmFinding", "POST", ResponseLinks.Route.Finding(new("{finding}")), Role.Editor, ConfirmFinding),
-        new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, Submit),
-        new("keepReceipt", "POST", ResponseLinks.Route.Receipt, Role.Editor, KeepReceipt)
-            { Publishes = Public, Buttons = [ResponseButtons.MarkSent] },
+        new("responseLetter", "GET", ResponseLinks.Route.Letter, Role.Reader, ShowLetter),
+        new("arrangeSections", "POST", ResponseLinks.Route.ArrangeSections, Role.Editor, ArrangeSection)
+            { AllowedButtonValues = [SectionButtons.MoveUp, SectionButtons.MoveDown, SectionButtons.Delete, SectionButtons.Restore] },
+        new("responseFile", "GET", ResponseLinks.Route.WordFile, Role.Reader, Resolving<ConsultationId>(DownloadWordFile)),
+        new("moveResponse", "POST", ResponseLinks.Route.TakeStep, Role.Editor, Resolving<ConsultationId>(CheckAndTakeStep))
+            { AllowedButtonValues = ResponseButtons.StepButtons },
+        new("changeParties", "POST", ResponseLinks.Route.ChangeParties, Role.Editor, Resolving<ConsultationId>(ChangeParties))
+            { AllowedButtonValues = PartyButtons.All },
+        new("changePlan", "POST", ResponseLinks.Route.ChangePlanDates, Role.Editor, ChangePlanDates),
+        new("confirmFinding", "POST", ResponseLinks.Route.ConfirmFinding(new("{finding}")), Role.Editor, ConfirmFindingIsPublishable),
+        new("submitResponse", "POST", ResponseLinks.Route.Submit, Role.Editor, CreateSubmission),
+        new("keepReceipt", "POST", ResponseLinks.Route.SaveReceipt, Role.Editor, SaveReceipt)
+            { FindPublicTexts = LoadTextsToPublish, AllowedButtonValues = [ResponseButtons.MarkSent] },
     ];
 
     private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
         page.Show(request, cancellation);
 
     /// <summary>Moves a section by one place, deletes it or brings it back.</summary>
-    private async Task<DeskResponse> Arrange(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ArrangeSection(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Id<ConsultationId>() is not { } id
-            || request.Number("del") is not { } section
+            request.RouteId<ConsultationId>() is not { } id
+            || request.ReadNumber("del") is not { } section
             || (await grains.Consultation(id).Response(request.By, cancellation)).Value is not { } response
         )
         {
-            return DeskResponse.To(request.At.Links.Responses);
+            return DeskResponse.Redirect(request.Context.Links.Responses);
         }
 
         var grain = grains.Consultation(id);
         var numbers = response.Sections.Select(one => one.Number).ToList();
         var place = numbers.IndexOf(section);
-        var arranged = request.Button switch
+        var arranged = request.PressedButton switch
         {
-            SectionButtons.Delete => await grain.DeleteSection(request.Command(), section, cancellation),
+            SectionButtons.Delete => await grain.DeleteSection(request.CreateCommand(), section, cancellation),
             SectionButtons.MoveUp when place > 0 => await grain.MoveSection(
-                request.Command(),
+                request.CreateCommand(),
                 section,
                 numbers[place - 1],
                 cancellation
             ),
             SectionButtons.MoveDown when place >= 0 => await grain.MoveSection(
-                request.Command(),
+                request.CreateCommand(),
                 section,
                 place + 2 < numbers.Count ? numbers[place + 2] : null,
                 cancellation
             ),
-            SectionButtons.Restore => await grain.MoveSection(request.Command(), section, null, cancellation),
+            SectionButtons.Restore => await grain.MoveSection(request.CreateCommand(), section, null, cancellation),
             SectionButtons.MoveUp => response,
-            _ => request.At.Words.UnknownButton,
+            _ => request.Context.Words.UnknownButton,
         };
         if (!arranged.Succeeded)
         {
-            return await Show(request.With(arranged.Refusal), cancellation);
+            return await Show(request.WithError(arranged.Refusal), cancellation);
         }
 
         var message =
-            request.Button == SectionButtons.Delete ? ResponseMessages.SectionDeleted : ResponseMessages.SectionMoved;
-        return DeskResponse.To(request.At.Links.Response(id), message);
+            request.PressedButton == SectionButtons.Delete ? ResponseMessages.SectionDeleted : ResponseMessages.SectionMoved;
+        return DeskResponse.Redirect(request.Context.Links.Response(id), message);
     }
 
     private async Task<DeskResponse> ChangeParties(
@@ -91,15 +91,15 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         CancellationToken cancellation
     )
     {
-        var refusal = await PartyCommands.Send(request, grains.Consultation(id), cancellation);
-        return refusal is null && request.Button == PartyButtons.Leave
-            ? DeskResponse.To(request.At.Links.Responses, ResponseMessages.Left)
-            : await After(request, id, refusal, cancellation);
+        var refusal = await PartyCommands.RunButtonCommand(request, grains.Consultation(id), cancellation);
+        return refusal is null && request.PressedButton == PartyButtons.Leave
+            ? DeskResponse.Redirect(request.Context.Links.Responses, ResponseMessages.Left)
+            : await RespondAfterCommand(request, id, refusal, cancellation);
     }
 
     /// <summary>Changes the days of the plan. They are counted back from the deadline, so that they move with it.</summary>
-    private Task<DeskResponse> ChangePlan(DeskRequest request, CancellationToken cancellation) =>
-        Step(
+    private Task<DeskResponse> ChangePlanDates(DeskRequest request, CancellationToken cancellation) =>
+        RunStep(
             request,
             async grain =>
             {
@@ -109,7 +109,7 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     return found.Refusal;
                 }
 
-                var deadline = DateOnly.FromDateTime(NorwegianDates.Local(consultation.ReadyBy));
+                var deadline = DateOnly.FromDateTime(NorwegianDates.ToLocal(consultation.ReadyBy));
                 var rule = new PlanRule(
                     Days("lases", consultation.Rule.DraftFreezeDays),
                     Days("endringer", consultation.Rule.CommentStopDays),
@@ -125,12 +125,12 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                     Questions: null,
                     rule
                 );
-                var changed = await grain.Change(request.Command(), null, change, cancellation);
+                var changed = await grain.Change(request.CreateCommand(), null, change, cancellation);
                 return changed.Refusal;
 
                 int Days(string field, int current) =>
                     DateOnly.TryParseExact(
-                        request.Text(field),
+                        request.ReadText(field),
                         "yyyy-MM-dd",
                         CultureInfo.InvariantCulture,
                         DateTimeStyles.None,
@@ -143,72 +143,72 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
         );
 
     /// <summary>Takes the step that the button names. Freezing and signing may lead to a question about personal data first.</summary>
-    private async Task<DeskResponse> Move(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> CheckAndTakeStep(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
-        if (request.Button is not (ResponseButtons.Lock or ResponseButtons.BeginSigning))
+        if (request.PressedButton is not (ResponseButtons.Lock or ResponseButtons.BeginSigning))
         {
-            return await Take(request, cancellation);
+            return await TakeChosenStep(request, cancellation);
         }
 
-        if (request.Has(PersonalDataQuestion.Correct))
+        if (request.HasField(PersonalDataQuestion.Correct))
         {
             var reopened = await grains
                 .Consultation(id)
-                .Reopen(request.Command(), request.At.Words.ReasonForCorrecting, cancellation);
+                .Reopen(request.CreateCommand(), request.Context.Words.ReasonForCorrecting, cancellation);
             return reopened.Succeeded
-                ? DeskResponse.To(SectionIn(request, id, request.Number("del") ?? 1))
-                : await Show(request.With(reopened.Refusal), cancellation);
+                ? DeskResponse.Redirect(SectionPath(request, id, request.ReadNumber("del") ?? 1))
+                : await Show(request.WithError(reopened.Refusal), cancellation);
         }
 
         ReviewedStep step = new(
-            request.Button == ResponseButtons.Lock ? LockingStep.Freeze : LockingStep.BeginSigning,
-            FindingQuestions.ConfirmedIn(request)
+            request.PressedButton == ResponseButtons.Lock ? LockingStep.Freeze : LockingStep.BeginSigning,
+            FindingQuestions.ReadConfirmedIds(request)
         );
-        var refusal = (await grains.Consultation(id).Advance(request.Command(), step, cancellation)).Refusal;
+        var refusal = (await grains.Consultation(id).Advance(request.CreateCommand(), step, cancellation)).Refusal;
         var question =
             refusal?.Code == "response.findings_open" ? await AskAboutFindings(request, id, cancellation) : null;
-        return question ?? await After(request, id, refusal, cancellation);
+        return question ?? await RespondAfterCommand(request, id, refusal, cancellation);
     }
 
-    private Task<DeskResponse> Take(DeskRequest request, CancellationToken cancellation) =>
-        Step(
+    private Task<DeskResponse> TakeChosenStep(DeskRequest request, CancellationToken cancellation) =>
+        RunStep(
             request,
             async grain =>
-                request.Button switch
+                request.PressedButton switch
                 {
                     ResponseButtons.Decline => (
-                        await grain.Decline(request.Command(), request.Organisation, cancellation)
+                        await grain.Decline(request.CreateCommand(), request.Organisation, cancellation)
                     ).Refusal,
                     ResponseButtons.AnswerAfterAll => (
-                        await grain.Reconsider(request.Command(), request.Organisation, cancellation)
+                        await grain.Reconsider(request.CreateCommand(), request.Organisation, cancellation)
                     ).Refusal,
                     ResponseButtons.EraseHeadline => (
-                        await grain.Redact(request.Command(), HeadlineRedaction(request), cancellation)
+                        await grain.Redact(request.CreateCommand(), HeadlineRedaction(request), cancellation)
                     ).Refusal,
-                    ResponseButtons.Close => (await grain.Close(request.Command(), cancellation)).Refusal,
-                    ResponseButtons.EndSigning => (await grain.EndSigning(request.Command(), cancellation)).Refusal,
+                    ResponseButtons.Close => (await grain.Close(request.CreateCommand(), cancellation)).Refusal,
+                    ResponseButtons.EndSigning => (await grain.EndSigning(request.CreateCommand(), cancellation)).Refusal,
                     ResponseButtons.Reopen => (
                         await grain.Reopen(
-                            request.Command(),
-                            request.Line("grunn", CommandTextLimits.ResponseReason),
+                            request.CreateCommand(),
+                            request.ReadLine("grunn", CommandTextLimits.ResponseReason),
                             cancellation
                         )
                     ).Refusal,
-                    ResponseButtons.DiscardFile => (await grain.DiscardFile(request.Command(), cancellation)).Refusal,
+                    ResponseButtons.DiscardFile => (await grain.DiscardFile(request.CreateCommand(), cancellation)).Refusal,
                     ResponseButtons.Abandon => (
                         await grain.Abandon(
-                            request.Command(),
-                            request.Line("grunn", CommandTextLimits.ResponseReason),
+                            request.CreateCommand(),
+                            request.ReadLine("grunn", CommandTextLimits.ResponseReason),
                             cancellation
                         )
                     ).Refusal,
-                    _ => request.At.Words.UnknownButton,
+                    _ => request.Context.Words.UnknownButton,
                 },
             cancellation
         );
 
     private static ResponseRedaction HeadlineRedaction(DeskRequest request) =>
-        new(ResponsePart.Title, Number: null, Version: null, Centre: null, request.Line("grunn"));
+        new(ResponsePart.Title, Number: null, Version: null, Centre: null, request.ReadLine("grunn"));
 
     /// <summary>Asks about the unconfirmed findings in the sections; null if none are left.</summary>
     private async Task<DeskResponse?> AskAboutFindings(
@@ -236,14 +236,14 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             [finding.Kind]
         )
         {
-            Title = response.Sections.FirstOrDefault(one => one.Number == finding.Section)?.Title,
-            Link =
+            StoredTextTitle = response.Sections.FirstOrDefault(one => one.Number == finding.Section)?.Title,
+            CorrectionPageUrl =
                 finding.Section is { } section && response.WritableSections.Contains(section)
-                    ? SectionIn(request, id, section)
+                    ? SectionPath(request, id, section)
                     : null,
         });
         var fields = request
-            .Form.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
+            .SubmittedFields.Where(field => field.Key is not ("del" or PersonalDataQuestion.Confirmed))
             .Append(new("del", first.ToString(CultureInfo.InvariantCulture)));
         PersonalDataQuestion question = new(
             request.Path,
@@ -252,46 +252,46 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
             [.. findings.Select(finding => finding.Id.Value)]
         )
         {
-            IsStep = true,
+            IsIntermediateStep = true,
             CanBeConfirmed = findings.All(finding => finding.CanBeConfirmed),
         };
-        return (await renderer.Desk<PersonalDataPage>(request.At, question)) with
+        return (await renderer.RenderDeskPage<PersonalDataPage>(request.Context, question)) with
         {
-            Status = StatusCodes.Status422UnprocessableEntity,
+            StatusCode = StatusCodes.Status422UnprocessableEntity,
         };
     }
 
-    private static string SectionIn(DeskRequest request, ConsultationId id, int section) =>
-        request.At.Links.Response(id).Section(section);
+    private static string SectionPath(DeskRequest request, ConsultationId id, int section) =>
+        request.Context.Links.Response(id).Section(section);
 
     /// <summary>Confirms that a finding may be published.</summary>
-    private async Task<DeskResponse> ConfirmFinding(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmFindingIsPublishable(DeskRequest request, CancellationToken cancellation)
     {
-        var shown = await Step(
+        var shown = await RunStep(
             request,
             async grain =>
-                request.Id<FindingId>("finding") is { } finding
-                    ? (await grain.ConfirmFinding(request.Command(), finding, cancellation)).Refusal
+                request.RouteId<FindingId>("finding") is { } finding
+                    ? (await grain.ConfirmFinding(request.CreateCommand(), finding, cancellation)).Refusal
                     : null,
             cancellation
         );
-        return shown.RedirectTo is not null && request.Number("del") is { } section
-            ? DeskResponse.To(
-                request.At.Links.Response(new(request.Values["id"])).Section(section),
+        return shown.RedirectTo is not null && request.ReadNumber("del") is { } section
+            ? DeskResponse.Redirect(
+                request.Context.Links.Response(new ConsultationId(request.RouteValues["id"])).Section(section),
                 SharedMessages.Saved
             )
             : shown;
     }
 
     /// <summary>A letter or notes have yet to be sent. An op-ed is printed already.</summary>
-    private Task<DeskResponse> Submit(DeskRequest request, CancellationToken cancellation) =>
-        Step(
+    private Task<DeskResponse> CreateSubmission(DeskRequest request, CancellationToken cancellation) =>
+        RunStep(
             request,
             async grain =>
             {
-                if (request.HasImpossibleEmail("epost"))
+                if (request.HasInvalidEmail("epost"))
                 {
-                    return DeskWords.Unreadable(request.At.Words.WriteWholeAddress);
+                    return DeskWords.InvalidInputRefusal(request.Context.Words.WriteWholeAddress);
                 }
 
                 var found = await grain.Get(request.By, cancellation);
@@ -301,121 +301,121 @@ internal sealed class ResponsePages(IGrainFactory grains, PageRenderer renderer,
                 }
 
                 var isLetter = profile.Kind == JointTextKind.Response;
-                var channel = isLetter ? request.Line("kanal") : profile.Issuer;
+                var channel = isLetter ? request.ReadLine("kanal") : profile.Issuer;
                 ResponseContact contact = new(
-                    request.LineOrNull("kontakt"),
-                    request.LineOrNull("telefon"),
-                    request.Email("epost")
+                    request.ReadLineOrNull("kontakt"),
+                    request.ReadLineOrNull("telefon"),
+                    request.ReadEmail("epost")
                 );
                 NewSubmission submission = new(
                     ResponseFormat.Docx,
                     channel,
                     Receipt: null,
                     Reference: null,
-                    request.Address("adresse"),
+                    request.ReadUrl("adresse"),
                     At: null,
                     contact
                 )
                 {
                     OnlyFixesFile = profile.Kind != JointTextKind.OpEd,
-                    Previewed = request.LineOrNull("sett"),
+                    Previewed = request.ReadLineOrNull("sett"),
                 };
-                return (await grain.Submit(request.Command(), submission, cancellation)).Refusal;
+                return (await grain.Submit(request.CreateCommand(), submission, cancellation)).Refusal;
             },
             cancellation
         );
 
     /// <summary>Saves the authority's receipt and the outcome of each proposal.</summary>
-    private Task<DeskResponse> KeepReceipt(DeskRequest request, CancellationToken cancellation) =>
-        Step(
+    private Task<DeskResponse> SaveReceipt(DeskRequest request, CancellationToken cancellation) =>
+        RunStep(
             request,
             async grain =>
             {
                 var points =
-                    from field in request.Form.Keys
+                    from field in request.SubmittedFields.Keys
                     where field.StartsWith("punkt-", StringComparison.Ordinal)
                     let number = field["punkt-".Length..]
-                    let asked = request.Line(field, OutcomePointLimits.Asked)
+                    let asked = request.ReadLine(field, OutcomePointLimits.Asked)
                     where asked.Length > 0
                     select new OutcomePoint(
                         asked,
-                        request.Choice($"utfall-{number}", OutcomeOfPoint.None),
-                        request.TextOrNull($"merknad-{number}", OutcomePointLimits.Note)
+                        request.ReadChoice($"utfall-{number}", OutcomeOfPoint.None),
+                        request.ReadTextOrNull($"merknad-{number}", OutcomePointLimits.Note)
                     );
 
                 // The form that says that it was sent has no fields, and must clear none.
-                var address = request.Has("adresse") ? request.Address("adresse") ?? "" : null;
+                var address = request.HasField("adresse") ? request.ReadUrl("adresse") ?? "" : null;
                 SubmissionChange change = new(
                     Channel: null,
-                    request.LineOrNull("kvittering", SubmissionChangeLimits.Receipt),
+                    request.ReadLineOrNull("kvittering", SubmissionChangeLimits.Receipt),
                     Reference: null,
                     address
                 )
                 {
-                    Outcome = PublicForm.FieldsOf(request, "punkt-").Any() ? [.. points] : null,
-                    SentAt = request.Button == ResponseButtons.MarkSent ? request.At.Site.Now : null,
-                    SentFile = request.LineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
-                    ErasesEarlier = request.ErasesEarlier,
+                    Outcome = TextsToPublish.FieldValuesWithPrefix(request, "punkt-").Any() ? [.. points] : null,
+                    SentAt = request.PressedButton == ResponseButtons.MarkSent ? request.Context.Site.Now : null,
+                    SentFile = request.ReadLineOrNull("filhash") is { } hash ? new FileHash(hash) : null,
+                    ErasesEarlier = request.ErasesEarlierVersions,
                 };
-                return (await grain.ChangeSubmission(request.Command(), null, change, cancellation)).Refusal;
+                return (await grain.ChangeSubmission(request.CreateCommand(), null, change, cancellation)).Refusal;
             },
             cancellation
         );
 
     /// <summary>Returns the response as a Word document; after submission, the submitted file.</summary>
-    private async Task<DeskResponse> File(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> DownloadWordFile(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var submitted = await grains.Consultation(id).SubmittedFile(request.By, cancellation);
         var file = submitted.Succeeded
             ? submitted
             : await grains.Consultation(id).Export(request.By, ResponseFormat.Docx, cancellation);
         return file.Succeeded
-            ? DeskResponse.Word(file.Value.Content) with
+            ? DeskResponse.WordDocument(file.Value.Content) with
             {
-                FileName = $"{SiteLinks.Slug(file.Value.Title)}.docx",
+                FileName = $"{SiteLinks.Slugify(file.Value.Title)}.docx",
             }
-            : DeskResponse.To(request.At.Links.Responses);
+            : DeskResponse.Redirect(request.Context.Links.Responses);
     }
 
     /// <summary>Returns the response as a page that prints as a letter.</summary>
-    private async Task<DeskResponse> Letter(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<ConsultationId>() is { } id
+    private async Task<DeskResponse> ShowLetter(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ConsultationId>() is { } id
         && (await grains.Consultation(id).Export(request.By, ResponseFormat.Html, cancellation)).Value is { } file
-            ? DeskResponse.ToPrint([file.Content], request.At.Links.Response(id), request.At.Words)
-            : DeskResponse.To(request.At.Links.Responses);
+            ? DeskResponse.PrintablePage([file.Content], request.Context.Links.Response(id), request.Context.Words)
+            : DeskResponse.Redirect(request.Context.Links.Responses);
 
-    private async Task<DeskResponse> Step(
+    private async Task<DeskResponse> RunStep(
         DeskRequest request,
         Func<IConsultationGrain, Task<Refusal?>> take,
         CancellationToken cancellation
     ) =>
-        request.Id<ConsultationId>() is { } id
-            ? await After(request, id, await take(grains.Consultation(id)), cancellation)
-            : request.ToSection();
+        request.RouteId<ConsultationId>() is { } id
+            ? await RespondAfterCommand(request, id, await take(grains.Consultation(id)), cancellation)
+            : request.RedirectToSection();
 
-    private Task<DeskResponse> After(
+    private Task<DeskResponse> RespondAfterCommand(
         DeskRequest request,
         ConsultationId id,
         Refusal? refusal,
         CancellationToken cancellation
     ) =>
-        page.After(
+        page.RespondAfterCommand(
             request,
             id,
             refusal,
-            request.Button == ResponseButtons.EraseHeadline ? ResponseMessages.HeadlineErased : SharedMessages.Saved,
+            request.PressedButton == ResponseButtons.EraseHeadline ? ResponseMessages.HeadlineErased : SharedMessages.Saved,
             cancellation
         );
 
     /// <summary>What became of a response's proposals. The authority's receipt stays with the participants.</summary>
-    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
+    private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
-        var stored = request.Id<ConsultationId>() is { } id
+        var stored = request.RouteId<ConsultationId>() is { } id
             ? (await grains.Consultation(id).Submission(request.By, cancellation)).Value
             : null;
-        return PublicForm.Of(
+        return TextsToPublish.Of(
             [.. stored?.Outcome.Select(point => $"{point.Asked}\n{point.Note}") ?? []],
-            [.. PublicForm.FieldsOf(request, "punkt-"), .. PublicForm.FieldsOf(request, "merknad-")]
+            [.. TextsToPublish.FieldValuesWithPrefix(request, "punkt-"), .. TextsToPublish.FieldValuesWithPrefix(request, "merknad-")]
         );
     }
 }

@@ -8,7 +8,7 @@ internal static class ResponsePaths
 {
     extension(DeskLinks links)
     {
-        public string Responses => $"{links.Home}/svar";
+        public string Responses => $"{links.HomePath}/svar";
 
         public string NewConsultation => $"{links.Responses}/{DeskLinks.New}";
 
@@ -31,31 +31,31 @@ internal static class ResponsePaths
 /// <summary>The page of a consultation and its joint text, and the addresses below it.</summary>
 internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 {
-    public static ResponseLinks Route { get; } = DeskLinks.Routes.Response(new("{id}"));
+    public static ResponseLinks Route { get; } = DeskLinks.Routes.Response(new ConsultationId("{id}"));
 
     public string Edit => $"{Path}/rett";
 
     public string Start => $"{Path}/start";
 
-    public string Step => $"{Path}/trinn";
+    public string TakeStep => $"{Path}/trinn";
 
-    public string Parties => $"{Path}/parter";
+    public string ChangeParties => $"{Path}/parter";
 
-    public string Dates => $"{Path}/datoer";
+    public string ChangePlanDates => $"{Path}/datoer";
 
-    public string Sections => $"{Path}/deler";
+    public string ArrangeSections => $"{Path}/deler";
 
     public string Sign => $"{Path}/signer";
 
     public string Submit => $"{Path}/send";
 
-    public string Receipt => $"{Path}/kvittering";
+    public string SaveReceipt => $"{Path}/kvittering";
 
     public string Letter => $"{Path}/brev";
 
     public string WordFile => $"{Path}/svar.docx";
 
-    public string Erase => $"{Path}/slett";
+    public string ErasePart => $"{Path}/slett";
 
     public string Discussion => $"{Path}#kommentarer";
 
@@ -65,5 +65,5 @@ internal sealed record ResponseLinks(string Path) : DeskAddress(Path)
 
     public string Amendment(object number) => $"{Path}/endring/{number}";
 
-    public string Finding(FindingId id) => $"{Path}/funn/{id}";
+    public string ConfirmFinding(FindingId id) => $"{Path}/funn/{id}";
 }

@@ -8,7 +8,7 @@ internal static class ResponseWords
 {
     extension(DeskWords words)
     {
-        public KindWords For(JointTextKind kind) => new(words, kind);
+        public KindWords ForKind(JointTextKind kind) => new(words, kind);
         public string WhenIsHearing => words["Når er høringen?", "Når er høyringa?", "When is the hearing?"];
         public string HourOfDeadline => words[
             "Klokkeslett, hvis fristen har et",
@@ -89,7 +89,7 @@ internal static class ResponseWords
             "Nok har signert, men nokon har ikkje svart. De kan vente på dei, eller avslutte signeringa no. Då kan dei ikkje signere lenger.",
             "Enough have signed, but some have not answered. You can wait for them, or end the signing now. Then they can no longer sign."];
         public string EndSigning => words["Avslutt signeringen", "Avslutt signeringa", "End the signing"];
-        public string EmptyAreLeftOut(string titles) =>
+        public string EmptySectionsAreLeftOut(string titles) =>
             $"{words["Disse delene er tomme og kommer ikke med:", "Desse delane er tomme og kjem ikkje med:", "These sections are empty and will be left out:"]} {titles}";
         public string OthersWaitForAnswer(string titles) => words[
             $"Noen venter på svar i {titles}. Svar først: det går ikke når signeringen har begynt.",
@@ -125,7 +125,7 @@ internal static class ResponseWords
         public string MayBePublished => words["Dette kan stå", "Dette kan stå", "This can stay"];
         public string HasAnswered => words["har svart", "har svart", "has answered"];
         public string HasNotAnswered => words["har ikke svart", "har ikkje svart", "has not answered"];
-        public string AnswersMissing(int count) => words[
+        public string MissingAnswersLabel(int count) => words[
             $"Mangler svar ({count})", $"Manglar svar ({count})", $"Answers missing ({count})"];
         public string TextChangedSince => words[
             "teksten er endret siden", "teksten er endra sidan", "the text has changed since"];
@@ -173,7 +173,7 @@ internal static class ResponseWords
             "Hvem skriver denne delen?", "Kven skriv denne delen?", "Who writes this section?"];
         public string SuggestedChange => words["Forslag til endring", "Forslag til endring", "Suggested change"];
 
-        public string StateOf(ResponseState state) => state switch
+        public string DescribeResponseState(ResponseState state) => state switch
         {
             ResponseState.Drafting => words["Teksten skrives.", "Teksten blir skriven.", "The text is being written."],
             ResponseState.Frozen => words["Teksten er låst.", "Teksten er låst.", "The text is locked."],
@@ -191,7 +191,7 @@ internal static class ResponseWords
             _ => "",
         };
 
-        private string DaysLeft(int days) => days switch
+        private string DaysLeftLabel(int days) => days switch
         {
             0 => words["siste dag", "siste dag", "last day"],
             1 => words["1 dag igjen", "1 dag att", "1 day left"],
@@ -199,15 +199,15 @@ internal static class ResponseWords
         };
 
         /// <summary>Returns the progress of sign-off, e.g. "3 av 5 har signert, 2 dager igjen"; empty outside of it.</summary>
-        public string HowFar(ConsultationView consultation) =>
+        public string SignOffProgress(ConsultationView consultation) =>
             consultation is { Response: ResponseState.Signing or ResponseState.Ready, Forecast: { Signatures: { } signatures } forecast }
                 ? $"{signatures} {words["av", "av", "of"]} {forecast.Centres} {words["har signert", "har signert", "signed"]}"
-                    + (HasCountdown(consultation) ? $", {words.DaysLeft(forecast.DaysLeft)}." : ".")
+                    + (ShowsSignOffCountdown(consultation) ? $", {words.DaysLeftLabel(forecast.DaysLeft)}." : ".")
                 : "";
     }
 
     /// <summary>The days until the end of the sign-off would mislead if written notes are due before it.</summary>
-    private static bool HasCountdown(ConsultationView consultation) =>
+    private static bool ShowsSignOffCountdown(ConsultationView consultation) =>
         consultation is { Response: ResponseState.Signing, State: ConsultationState.Open }
         && consultation.Profile.Kind != JointTextKind.OpEd
         && (consultation.Profile.NotesDue is null || consultation.Profile.NotesDue >= consultation.Plan.SignOffStop);

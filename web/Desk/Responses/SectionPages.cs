@@ -15,12 +15,12 @@ namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The model of a section's page.</summary>
 /// <param name="Consultation">The consultation.</param>
-/// <param name="Number">The section's number.</param>
+/// <param name="SectionNumber">The section's number.</param>
 /// <param name="Section">The stored section; null for a new one.</param>
 public sealed record SectionModel(
     ConsultationView Consultation,
     ResponseView Response,
-    int Number,
+    int SectionNumber,
     SectionView? Section
 ) : IFormModel<SectionText>
 {
@@ -28,20 +28,20 @@ public sealed record SectionModel(
     public Form<SectionText> Form { get; private init; } = null!;
 
     /// <summary>Unconfirmed findings of possible personal data in the text.</summary>
-    public ImmutableArray<FindingView> Findings { get; init; } = [];
+    public ImmutableArray<FindingView> UnconfirmedFindings { get; init; } = [];
 
     /// <summary>Other organisations that are editing the section now.</summary>
-    public ImmutableArray<OrganisationId> WritingNow { get; init; } = [];
+    public ImmutableArray<OrganisationId> OtherCurrentEditors { get; init; } = [];
 
     /// <summary>The organisation's own text that another one replaced; null if there is none, or if somebody has seen it.</summary>
-    public ReplacedText? Replaced { get; init; }
+    public ReplacedText? OwnReplacedText { get; init; }
 
     /// <summary>True if the caller may write the section now.</summary>
     public bool MayWrite =>
-        Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(Number);
+        Section is null ? Response.Allows(ResponseAction.AddSection) : Response.WritableSections.Contains(SectionNumber);
 
     /// <summary>True if the caller may choose who writes the section.</summary>
-    public bool ChoosesWriters =>
+    public bool CanChooseWriters =>
         MayWrite && Response is { CallerLeads: true, Centres.Length: > 1, LeadFinishes: false };
 
     internal SectionModel WithForm(DeskContext at)
@@ -57,30 +57,30 @@ public sealed record SectionModel(
             new SectionText(
                 Section?.Section.Title ?? "",
                 Section?.Text,
-                Section is null && ChoosesWriters ? Response.Centres : null
+                Section is null && CanChooseWriters ? Response.Centres : null
             )
         )
         {
-            Version = Section?.Section.Version ?? 0,
-            VersionName = "fra-versjon",
-            History = new(SectionVersions.Name, Consultation.Id.Value, $"{Number}"),
+            StoredVersion = Section?.Section.Version ?? 0,
+            VersionFieldName = "fra-versjon",
+            VersionHistoryKey = new(SectionVersions.Name, Consultation.Id.Value, $"{SectionNumber}"),
         };
-        form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
-            .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, input =>
+        form.AddText(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
+            .AddText(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, input =>
                 input with
                 {
                     Type = InputType.Editor,
-                    Language = Response.Language,
+                    TextLanguage = Response.Language,
                 }
             )
-            .Folded(at.Words.WhoWrites)
-            .Add(ChoosesWriters ? writers : null, (text, typed) =>
+            .BeginFold(at.Words.WhoWrites)
+            .Add(CanChooseWriters ? writers : null, (text, typed) =>
                 text with
                 {
                     Contributors =
                     [
                         .. Response.Centres.Where(id =>
-                            id == Response.Lead || typed.Form["skriver"].Contains(id.Value)
+                            id == Response.Lead || typed.SubmittedFields["skriver"].Contains(id.Value)
                         ),
                     ],
                 }
@@ -105,71 +105,71 @@ internal sealed class SectionPages(
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("sectionPage", "GET", ResponseLinks.Route.Section("{del}"), Role.Reader, renderer.Shows<SectionPage, SectionModel>(Find)),
-        new("saveSection", "POST", ResponseLinks.Route.Section("{del}"), Role.Editor, Save)
-            { Buttons = [SectionButtons.Acknowledge, SectionButtons.Suggest, DeskButtons.Erase] },
+        new("sectionPage", "GET", ResponseLinks.Route.Section("{del}"), Role.Reader, renderer.ShowHandler<SectionPage, SectionModel>(LoadModel)),
+        new("saveSection", "POST", ResponseLinks.Route.Section("{del}"), Role.Editor, SubmitForm)
+            { AllowedButtonValues = [SectionButtons.Acknowledge, SectionButtons.Suggest, DeskButtons.Erase] },
     ];
 
-    private Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation) =>
+    private Task<DeskResponse> SubmitForm(DeskRequest request, CancellationToken cancellation) =>
         (
-            request.Button switch
+            request.PressedButton switch
             {
-                SectionButtons.Acknowledge => With<SectionModel>(Find, SeeReplaced),
-                SectionButtons.Suggest => With<SectionModel>(Find, Propose),
-                DeskButtons.Erase => With<SectionModel>(Find, Erase),
-                _ => editor.Saves<SectionPage, SectionModel>(Find, Write),
+                SectionButtons.Acknowledge => Resolving<SectionModel>(LoadModel, AcknowledgeReplacedText),
+                SectionButtons.Suggest => Resolving<SectionModel>(LoadModel, ProposeAmendment),
+                DeskButtons.Erase => Resolving<SectionModel>(LoadModel, EraseCommentOrEarlierVersions),
+                _ => editor.SaveHandler<SectionPage, SectionModel>(LoadModel, SaveSection),
             }
         )(request, cancellation);
 
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, SectionModel shown, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveSection(SubmittedEdit edit, SectionModel shown, CancellationToken cancellation)
     {
-        var request = edit.Request;
-        var typed = shown.Form.Bind(edit.Request);
+        var request = edit.MergedRequest;
+        var typed = shown.Form.ApplySubmittedChanges(edit.MergedRequest);
         var text = typed with
         {
             Text = typed.Text?.NormalizeLeniently() ?? "",
-            Replaces = FormMerge.KeepsOwn(request, TextField),
-            Confirmed = FindingQuestions.ConfirmedIn(request),
+            Replaces = FormMerge.KeepsOwnVersion(request, TextField),
+            Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
         var grain = grains.Consultation(shown.Consultation.Id);
-        var saved = await grain.WriteSection(request.Command(), shown.Number, (int)edit.Expected, text, cancellation);
+        var saved = await grain.WriteSection(request.CreateCommand(), shown.SectionNumber, (int)edit.ExpectedVersion, text, cancellation);
         if (saved.Refusal?.Code == "response.findings_open")
         {
-            var found = await grain.FindingsInSection(request.By, shown.Number, text, cancellation);
-            if (await questions.Ask(request, found) is { } question)
+            var found = await grain.FindingsInSection(request.By, shown.SectionNumber, text, cancellation);
+            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var next = shown.Response.IsAsking ? request.At.Links.Response(shown.Consultation.Id) : request.Path;
+        var next = shown.Response.IsAsking ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
         var isCorrection = shown.Response.IsAsking && saved.Value?.Section.Hash != shown.Section?.Section.Hash;
         return saved.Select(_ =>
-            DeskResponse.To(next, isCorrection ? ResponseMessages.Corrected : SharedMessages.Saved)
+            DeskResponse.Redirect(next, isCorrection ? ResponseMessages.Corrected : SharedMessages.Saved)
         );
     }
 
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
-    private async Task<DeskResponse> Erase(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    private async Task<DeskResponse> EraseCommentOrEarlierVersions(DeskRequest request, SectionModel shown, CancellationToken cancellation)
     {
         var (part, number) =
-            request.Text("hva").Length > 0
-                ? (ResponsePart.Comment, request.Number("hva") ?? 0)
-                : (ResponsePart.Section, shown.Number);
+            request.ReadText("hva").Length > 0
+                ? (ResponsePart.Comment, request.ReadNumber("hva") ?? 0)
+                : (ResponsePart.Section, shown.SectionNumber);
         var erased = await grains
             .Consultation(shown.Consultation.Id)
             .Redact(
-                request.Command(),
-                new(part, number, Version: null, Centre: null, request.At.Words.ErasedByCentre),
+                request.CreateCommand(),
+                new ResponseRedaction(part, number, Version: null, Centre: null, request.Context.Words.ErasedByCentre),
                 cancellation
             );
-        var next = part == ResponsePart.Comment ? request.At.Links.Response(shown.Consultation.Id) : request.Path;
+        var next = part == ResponsePart.Comment ? request.Context.Links.Response(shown.Consultation.Id) : request.Path;
         return erased.Succeeded
-            ? DeskResponse.To(next, SharedMessages.Deleted)
-            : await Page(request.At.With(erased.Refusal), shown);
+            ? DeskResponse.Redirect(next, SharedMessages.Deleted)
+            : await RenderPage(request.Context.WithError(erased.Refusal), shown);
     }
 
-    private async Task<DeskResponse> SeeReplaced(
+    private async Task<DeskResponse> AcknowledgeReplacedText(
         DeskRequest request,
         SectionModel shown,
         CancellationToken cancellation
@@ -177,41 +177,41 @@ internal sealed class SectionPages(
     {
         var seen = await grains
             .Consultation(shown.Consultation.Id)
-            .SeeReplaced(request.Command(), request.Organisation, shown.Number, cancellation);
-        return seen.Succeeded ? DeskResponse.To(request.Path) : await Page(request.At.With(seen.Refusal), shown);
+            .SeeReplaced(request.CreateCommand(), request.Organisation, shown.SectionNumber, cancellation);
+        return seen.Succeeded ? DeskResponse.Redirect(request.Path) : await RenderPage(request.Context.WithError(seen.Refusal), shown);
     }
 
-    private async Task<DeskResponse> Propose(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    private async Task<DeskResponse> ProposeAmendment(DeskRequest request, SectionModel shown, CancellationToken cancellation)
     {
         var grain = grains.Consultation(shown.Consultation.Id);
-        var basedOn = request.Number("fra-versjon") ?? 0;
-        var before = await grain.SectionAt(request.By, shown.Number, basedOn, cancellation);
-        var proposal = shown.Form[TextField].Read(request).NormalizeLeniently();
+        var basedOn = request.ReadNumber("fra-versjon") ?? 0;
+        var before = await grain.SectionAt(request.By, shown.SectionNumber, basedOn, cancellation);
+        var proposal = shown.Form[TextField].ReadSubmittedText(request).NormalizeLeniently();
         if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
         {
-            return await Page(
-                before.Succeeded ? request.At.With(request.At.Words.NothingChanged) : request.At.With(before.Refusal),
+            return await RenderPage(
+                before.Succeeded ? request.Context.WithError(request.Context.Words.NothingChanged) : request.Context.WithError(before.Refusal),
                 shown
             );
         }
 
         var proposed = await grain.Propose(
-            request.Command(),
-            shown.Number,
-            new(basedOn, change.From, change.To, change.Text),
+            request.CreateCommand(),
+            shown.SectionNumber,
+            new ProposedAmendment(basedOn, change.StartOffset, change.EndOffset, change.Replacement),
             cancellation
         );
         return proposed.Succeeded
-            ? DeskResponse.To(request.At.Links.Response(shown.Consultation.Id), ResponseMessages.Suggested)
-            : await Page(request.At.With(proposed.Refusal), shown);
+            ? DeskResponse.Redirect(request.Context.Links.Response(shown.Consultation.Id), ResponseMessages.Suggested)
+            : await RenderPage(request.Context.WithError(proposed.Refusal), shown);
     }
 
-    private async Task<SectionModel?> Find(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<ConsultationId>() is { } id && request.NumberInPath("del") is > 0 and var number
-            ? await Find(request, id, number, cancellation)
+    private async Task<SectionModel?> LoadModel(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ConsultationId>() is { } id && request.RouteNumber("del") is > 0 and var number
+            ? await LoadModel(request, id, number, cancellation)
             : null;
 
-    private async Task<SectionModel?> Find(
+    private async Task<SectionModel?> LoadModel(
         DeskRequest request,
         ConsultationId id,
         int number,
@@ -230,14 +230,14 @@ internal sealed class SectionPages(
         if (section is null)
         {
             return number == response.Value.Sections.Length + response.Value.Deleted.Length + 1
-                ? new SectionModel(consultation.Value, response.Value, number, Section: null).WithForm(request.At)
+                ? new SectionModel(consultation.Value, response.Value, number, Section: null).WithForm(request.Context)
                 : null;
         }
 
         var writing = response.Value.WritableSections.Contains(number)
             ? await grains.SectionWriters(id, number).Come(request.Organisation, request.By.Key, cancellation)
             : [];
-        var waiting = request.At.MayEdit
+        var waiting = request.Context.MayEdit
             ? (await grain.WaitingFor(request.By, request.Organisation, cancellation)).Value
             : null;
         var findings =
@@ -246,9 +246,9 @@ internal sealed class SectionPages(
                 : [];
         return new SectionModel(consultation.Value, response.Value, number, section)
         {
-            WritingNow = writing,
-            Replaced = waiting?.Replaced.FirstOrDefault(one => one.Section == number),
-            Findings = findings.IsDefault
+            OtherCurrentEditors = writing,
+            OwnReplacedText = waiting?.Replaced.FirstOrDefault(one => one.Section == number),
+            UnconfirmedFindings = findings.IsDefault
                 ? []
                 :
                 [
@@ -256,9 +256,9 @@ internal sealed class SectionPages(
                         .Where(finding => finding.Section == number && finding.Part is { IsTitle: false })
                         .OrderBy(finding => finding.Part!.From),
                 ],
-        }.WithForm(request.At);
+        }.WithForm(request.Context);
     }
 
-    private async Task<DeskResponse> Page(DeskContext at, SectionModel shown) =>
-        await renderer.Desk<SectionPage>(at, shown);
+    private async Task<DeskResponse> RenderPage(DeskContext at, SectionModel shown) =>
+        await renderer.RenderDeskPage<SectionPage>(at, shown);
 }

@@ -1,3 +1,4 @@
+using NetworkBackend.Versions;
 using NetworkBackend.Consultations;
 using NetworkBackend.Web.Desk.Forms;
 using NetworkBackend.Web.Desk.Layout;
@@ -6,16 +7,16 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Responses;
 
 /// <summary>The versions of a section of a joint response.</summary>
-internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
+internal sealed class SectionVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "svar";
 
-    public string Kind => Name;
+    public string PathSegment => Name;
 
     /// <summary>Finds a section. For the lead and for those who write it.</summary>
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ConsultationId>() is not { } id || !int.TryParse(request.Values["del"], out var number))
+        if (request.RouteId<ConsultationId>() is not { } id || !int.TryParse(request.RouteValues["del"], out var number))
         {
             return null;
         }
@@ -32,11 +33,11 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             return null;
         }
 
-        return new(section.Title, request.At.Links.Response(id).Section(number), section.Version)
+        return new(section.Title, request.Context.Links.Response(id).Section(number), section.Version)
         {
             // While the parties answer, a correction goes through the form that says who must answer again.
-            IsOpen = response.WritableSections.Contains(number) && !response.IsAsking,
-            Before = async (before, limit) =>
+            IsEditable = response.WritableSections.Contains(number) && !response.IsAsking,
+            ListVersionsBefore = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, section.Version);
                 var versions = await consultation.SectionVersions(
@@ -51,11 +52,11 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
                     .Reverse()
                     .Select(one => new VersionInList(
                         one.Number,
-                        new(one.At, one.Person, one.Organisation),
+                        new Authorship(one.At, one.Person, one.Organisation),
                         one.IsErased
                     ));
             },
-            Read = Read,
+            ReadVersion = Read,
         };
 
         async Task<EarlierText?> Read(long version)
@@ -68,8 +69,8 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
 
             return new(
                 [
-                    Field.Line(request.At.Words.Title, "tittel", earlier.Section.Title),
-                    Field.Text(request.At.Words.Text, "tekst", earlier.Text),
+                    Field.SingleLine(request.Context.Words.Title, "tittel", earlier.Section.Title),
+                    Field.TextArea(request.Context.Words.Text, "tekst", earlier.Text),
                 ],
                 async (command, expected) =>
                 {
@@ -77,7 +78,7 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
                         command,
                         number,
                         (int)expected,
-                        new(earlier.Section.Title, earlier.Text, null),
+                        new SectionText(earlier.Section.Title, earlier.Text, null),
                         cancellation
                     );
                     return written.Refusal;

@@ -47,7 +47,7 @@ internal static class SendingWords
             "Slettar de noko no, forsvinn den ferdige fila òg. Har de sendt ho, så sei frå om det først.",
             "If you erase anything now, the finished file goes too. If you have sent it, confirm that first."];
 
-        public string AskLeadToOpen(string lead) => words[
+        public string AskLeadToReopen(string lead) => words[
             $"{lead} skal sende fila. Vil dere svare, endre noe eller trekke dere? Be {lead} åpne teksten igjen.",
             $"{lead} skal sende fila. Vil de svare, endre noko eller trekkje dykk? Be {lead} opne teksten att.",
             $"{lead} is going to send the file. Do you want to answer, change something or leave? Ask {lead} to open the text again."];

@@ -14,45 +14,45 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
     public ImmutableArray<DeskPage> Pages =>
         [
             new("signingPage", "GET", ResponseLinks.Route.Sign, Role.Leader, page.Show),
-            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, With<ConsultationId>(Judge)),
+            new("sign", "POST", ResponseLinks.Route.Sign, Role.Leader, Resolving<ConsultationId>(RecordVerdict)),
         ];
 
-    private async Task<DeskResponse> Judge(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> RecordVerdict(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
-        if (request.Has(PersonalDataQuestion.Correct))
+        if (request.HasField(PersonalDataQuestion.Correct))
         {
             return await page.Show(request, cancellation);
         }
 
         var text = grains.Consultation(id);
-        var verdict = VerdictIn(request);
+        var verdict = ReadVerdict(request);
         if (verdict.Text is { } statement)
         {
             var found = await text.FindingsInStatement(request.By, request.Organisation, statement, cancellation);
-            if (await questions.Ask(request, found) is { } question)
+            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var judged = await text.Judge(request.Command(), request.Organisation, verdict, cancellation);
-        return await page.After(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
+        var judged = await text.Judge(request.CreateCommand(), request.Organisation, verdict, cancellation);
+        return await page.RespondAfterCommand(request, id, judged.Refusal, ResponseMessages.Answered, cancellation);
     }
 
     /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>
-    private static GivenVerdict VerdictIn(DeskRequest request)
+    private static GivenVerdict ReadVerdict(DeskRequest request)
     {
         ImmutableArray<int> except =
         [
             .. request
-                .Form["unntatt"]
+                .SubmittedFields["unntatt"]
                 .Select(number =>
                     int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var section) ? section : 0
                 ),
         ];
         ImmutableArray<ReadSection> read =
         [
-            .. from field in request.Form
+            .. from field in request.SubmittedFields
             where
                 field.Key.StartsWith("lest-", StringComparison.Ordinal)
                 && int.TryParse(field.Key["lest-".Length..], NumberStyles.None, CultureInfo.InvariantCulture, out _)
@@ -61,18 +61,18 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
                 field.Value.ToString()
             ),
         ];
-        var words = request.TextOrNull("ord");
-        var verdict = request.Choice("svar", Verdict.None) switch
+        var words = request.ReadTextOrNull("ord");
+        var verdict = request.ReadChoice("svar", Verdict.None) switch
         {
             Verdict.Dissent when words is null => Verdict.Abstain,
             var chosen => chosen,
         };
         return new(verdict, except, words, read)
         {
-            Title = request.Form["overskrift"],
-            Issuer = request.Form["avis"],
-            Reference = request.Form["saksnummer"],
-            Confirmed = FindingQuestions.ConfirmedIn(request),
+            Title = request.SubmittedFields["overskrift"],
+            Issuer = request.SubmittedFields["avis"],
+            Reference = request.SubmittedFields["saksnummer"],
+            Confirmed = FindingQuestions.ReadConfirmedIds(request),
         };
     }
 }

@@ -2,7 +2,7 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Responses;
 
-/// <summary>The texts for answering whether a party stands behind a joint text.</summary>
+/// <summary>The texts for answering whether a party signs a joint text.</summary>
 internal static class SigningWords
 {
     extension(DeskWords words)
@@ -16,7 +16,7 @@ internal static class SigningWords
             "Dette er endret siden dere svarte",
             "Dette er endra sidan de svara",
             "What has changed since you answered"];
-        public string DoYouStandBehind(string party) => words[
+        public string DoesPartySign(string party) => words[
             $"Står {party} bak teksten?",
             $"Står {party} bak teksten?",
             $"Does {party} stand behind the text?"];

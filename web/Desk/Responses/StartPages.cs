@@ -15,17 +15,17 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("beginResponse", "POST", ResponseLinks.Route.Start, Role.Editor, With<ConsultationId>(Start))
+            new("beginResponse", "POST", ResponseLinks.Route.Start, Role.Editor, Resolving<ConsultationId>(StartJointText))
             {
-                Buttons = [ResponseButtons.AskAtOnce],
+                AllowedButtonValues = [ResponseButtons.AskAtOnce],
             },
         ];
 
-    private async Task<DeskResponse> Start(DeskRequest request, ConsultationId id, CancellationToken cancellation)
+    private async Task<DeskResponse> StartJointText(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
         var text = grains.Consultation(id);
         var profile = (await text.Get(request.By, cancellation)).Value?.Profile;
-        if (profile is null || request.Has(PersonalDataQuestion.Correct))
+        if (profile is null || request.HasField(PersonalDataQuestion.Correct))
         {
             return await page.Show(request, cancellation);
         }
@@ -33,71 +33,71 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
         var lead = (await text.Lead(request.By, cancellation)).Value?.Centre;
         if (lead is not null && lead != request.Organisation)
         {
-            return await page.Show(request.With(DeskWords.Unreadable(request.At.Words.OthersBeganFirst)), cancellation);
+            return await page.Show(request.WithError(DeskWords.InvalidInputRefusal(request.Context.Words.OthersBeganFirst)), cancellation);
         }
 
-        var response = await ResponseIn(request, profile, cancellation);
+        var response = await ReadNewResponse(request, profile, cancellation);
         if (response.Asks)
         {
             var found = await text.FindingsInSection(request.By, number: 1, response.Sections[0], cancellation);
-            if (await questions.Ask(request, found) is { } question)
+            if (await questions.AskAboutUnconfirmed(request, found) is { } question)
             {
                 return question;
             }
         }
 
-        var begun = await text.BeginResponse(request.Command(), response, cancellation);
+        var begun = await text.BeginResponse(request.CreateCommand(), response, cancellation);
         var done = begun.Value is { IsAsking: true, Centres.Length: > 1 }
             ? ResponseMessages.Asked
             : SharedMessages.Saved;
-        return await page.After(request, id, begun.Refusal, done, cancellation);
+        return await page.RespondAfterCommand(request, id, begun.Refusal, done, cancellation);
     }
 
-    private static async Task<NewResponse> ResponseIn(
+    private static async Task<NewResponse> ReadNewResponse(
         DeskRequest request,
         ConsultationProfile profile,
         CancellationToken cancellation
     )
     {
-        var inNetworks = await WholeNetwork.TickedIn(request, cancellation);
-        ImmutableArray<OrganisationId> others = [.. request.Organisations("med").Union(inNetworks)];
-        var language = request.Text("sprak") is "nn" or "en" ? request.Text("sprak") : "nb";
-        var quorum = QuorumIn(request, parties: others.Length + 1);
-        var networks = await LabelFields.Choice(request, profile, cancellation);
-        var sections = SectionsIn(request, profile, language);
+        var inNetworks = await WholeNetwork.LoadCentresOfTicked(request, cancellation);
+        ImmutableArray<OrganisationId> others = [.. request.TickedOrganisations("med").Union(inNetworks)];
+        var language = request.ReadText("sprak") is "nn" or "en" ? request.ReadText("sprak") : "nb";
+        var quorum = ReadQuorum(request, parties: others.Length + 1);
+        var networks = await LabelFields.LoadNetworkChoice(request, profile, cancellation);
+        var sections = ReadSections(request, profile, language);
         return new(request.Organisation, others, language, quorum, HidesVerdicts: false, sections)
         {
             OpensConsultation = true,
-            Change = LabelFields.ChangeIn(request, networks, others),
+            Change = LabelFields.ReadLabelChange(request, networks, others),
             LeadFinishes = true,
-            Asks = request.Button == ResponseButtons.AskAtOnce,
+            Asks = request.PressedButton == ResponseButtons.AskAtOnce,
         };
     }
 
-    private static Quorum QuorumIn(DeskRequest request, int parties)
+    private static Quorum ReadQuorum(DeskRequest request, int parties)
     {
-        var atLeast = request.Text("minst") switch
+        var atLeast = request.ReadText("minst") switch
         {
             "alle" => parties,
             "halvparten" => (parties + 1) / 2,
             _ => 1,
         };
-        var ifMissed = request.Text("ellers") == "ikke" ? IfMissed.DoNotSubmit : IfMissed.SubmitForSigners;
+        var ifMissed = request.ReadText("ellers") == "ikke" ? IfMissed.DoNotSubmit : IfMissed.SubmitForSigners;
         return new(atLeast, MustSign: [], ifMissed);
     }
 
     /// <summary>A draft is one section. Without a draft, each question of the hearing gets an empty one.</summary>
-    private static ImmutableArray<SectionText> SectionsIn(
+    private static ImmutableArray<SectionText> ReadSections(
         DeskRequest request,
         ConsultationProfile profile,
         string language
     )
     {
-        var usual = DeskWords.In(language).For(profile.Kind).FirstSections;
-        var draft = request.Text(SectionPages.TextField).TrimStart('\n').NormalizeLeniently();
+        var usual = DeskWords.ForLanguage(language).ForKind(profile.Kind).FirstSections;
+        var draft = request.ReadText(SectionPages.TextField).TrimStart('\n').NormalizeLeniently();
         if (!string.IsNullOrWhiteSpace(draft))
         {
-            return [new(usual[0], draft, Contributors: null) { Confirmed = FindingQuestions.ConfirmedIn(request) }];
+            return [new(usual[0], draft, Contributors: null) { Confirmed = FindingQuestions.ReadConfirmedIds(request) }];
         }
 
         var titles = profile.Questions.IsEmpty ? usual : profile.Questions;

@@ -49,7 +49,7 @@ internal static class TextErasureWords
 
         public string NameOfPart(TextPart part, SiteContext site)
         {
-            var excerpt = words.Quote(part.Excerpt);
+            var excerpt = words.InQuotationMarks(part.Excerpt);
             var section = part.Excerpt.Length > 0 ? excerpt : $"{words["del", "del", "section"]} {part.Number}";
             var party = part.Party is { } id ? site.NameOf(id) : "";
             return part.Kind switch

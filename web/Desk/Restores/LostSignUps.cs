@@ -9,7 +9,7 @@ internal static class LostSignUps
     private static readonly TimeSpan explainedFor = TimeSpan.FromDays(90);
 
     /// <summary>The same for every code and activity, so that it says nothing about who comes. Null without a recent restore.</summary>
-    public static async Task<DeskResponse?> Explain(
+    public static async Task<DeskResponse?> ExplainIfRecentlyRestored(
         IGrainFactory grains,
         PageRenderer renderer,
         DeskRequest request,
@@ -17,14 +17,14 @@ internal static class LostSignUps
     )
     {
         var restored = await grains.Installation.RestoredAt(cancellation);
-        var isRecent = request.At.Site.Now - restored < explainedFor;
+        var isRecent = request.Context.Site.Now - restored < explainedFor;
         if (!isRecent)
         {
             return null;
         }
 
         // A bookmark can still carry the message that confirmed the sign-up.
-        var page = await renderer.Desk<LostSignUpPage>(request.At with { Done = null });
-        return page with { Status = 404, CountsAsGuess = true };
+        var page = await renderer.RenderDeskPage<LostSignUpPage>(request.Context with { SuccessMessage = null });
+        return page with { StatusCode = 404, CountsAsGuess = true };
     }
 }

@@ -12,54 +12,54 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
 {
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("restorePage", "GET", DeskLinks.Routes.AfterRestore, Role.Reader, Show),
-            new("answerRestore", "POST", DeskLinks.Routes.AfterRestore, Role.Editor, Answer)
+            new("restorePage", "GET", DeskLinks.Routes.AfterRestore, Role.Reader, ShowRestoreTasks),
+            new("answerRestore", "POST", DeskLinks.Routes.AfterRestore, Role.Editor, AnswerTask)
             {
                 ButtonName = "oppgave",
-                Buttons = RestoreTaskTypes.All,
+                AllowedButtonValues = RestoreTaskTypes.All,
             },
-            new("repeatedStepsPage", "GET", DeskLinks.OfOperator.AfterRestore, Role.Operator, ShowRepeated),
+            new("repeatedStepsPage", "GET", DeskLinks.ForOperator.AfterRestore, Role.Operator, ShowRepeatedSteps),
         ];
 
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowRestoreTasks(DeskRequest request, CancellationToken cancellation)
     {
         List<RestoreNote> notes = [];
         foreach (
             var note in await grains.Restores.Notes(
                 request.By,
                 request.Organisation,
-                request.At.Words.Language,
+                request.Context.Words.Language,
                 cancellation
             )
         )
         {
-            notes.Add(await WithName(note, request.By, cancellation));
+            notes.Add(await WithParticipantName(note, request.By, cancellation));
         }
 
-        return await renderer.Desk<RestorePage>(request.At, notes);
+        return await renderer.RenderDeskPage<RestorePage>(request.Context, notes);
     }
 
-    private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> AnswerTask(DeskRequest request, CancellationToken cancellation)
     {
         var refusal = await grains.Restores.Answer(
             request.By,
             request.Organisation,
-            request.Text("oppgave"),
+            request.ReadText("oppgave"),
             cancellation
         );
         return refusal is null
-            ? DeskResponse.To(request.At.Home, SharedMessages.Saved)
-            : await Show(request.With(refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.HomePath, SharedMessages.Saved)
+            : await ShowRestoreTasks(request.WithError(refusal), cancellation);
     }
 
-    private async Task<DeskResponse> ShowRepeated(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowRepeatedSteps(DeskRequest request, CancellationToken cancellation)
     {
-        var steps = await grains.Restores.Repeated(request.By, request.At.Words.Language, cancellation);
-        return await renderer.Desk<RepeatedStepsPage>(request.At, steps);
+        var steps = await grains.Restores.Repeated(request.By, request.Context.Words.Language, cancellation);
+        return await renderer.RenderDeskPage<RepeatedStepsPage>(request.Context, steps);
     }
 
     /// <summary>The activity decides whether the caller may know who the participant is.</summary>
-    private async Task<RestoreNote> WithName(RestoreNote note, Caller by, CancellationToken cancellation)
+    private async Task<RestoreNote> WithParticipantName(RestoreNote note, Caller by, CancellationToken cancellation)
     {
         if (note is not { Activity: { } activity, Registration: { } id })
         {

@@ -8,6 +8,6 @@ internal static class RestorePaths
 {
     extension(DeskLinks links)
     {
-        public string AfterRestore => $"{links.Home}/{RestoreTaskTypes.Page}";
+        public string AfterRestore => $"{links.HomePath}/{RestoreTaskTypes.Page}";
     }
 }

@@ -9,7 +9,7 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Setup;
 
 /// <summary>Something that a centre needs before it is of use to people.</summary>
-public enum CentreGap
+public enum MissingSetupStep
 {
     Leader,
     FirstSignIn,
@@ -19,23 +19,23 @@ public enum CentreGap
 }
 
 /// <summary>How far a centre has come, as operators see it.</summary>
-/// <param name="Leaders">The names of its leaders.</param>
-/// <param name="Gaps">What it still lacks.</param>
-/// <param name="FailingSources">The number of its sources that do not work.</param>
+/// <param name="LeaderNames">The names of its leaders.</param>
+/// <param name="MissingSteps">What it still lacks.</param>
+/// <param name="FailingSourceCount">The number of its sources that do not work.</param>
 public sealed record CentreSetup(
     CentreView Centre,
-    ImmutableArray<string> Leaders,
-    ImmutableArray<CentreGap> Gaps,
-    int FailingSources
+    ImmutableArray<string> LeaderNames,
+    ImmutableArray<MissingSetupStep> MissingSteps,
+    int FailingSourceCount
 )
 {
     /// <summary>All keys of the installation. Sessions are among them, also ended ones.</summary>
-    internal static Task<ImmutableArray<KeyView>> AllKeys(
+    internal static Task<ImmutableArray<KeyView>> LoadAllKeys(
         IGrainFactory grains,
         Caller by,
         CancellationToken cancellation
     ) =>
-        AllPages.Read<KeyView>(
+        AllPages.ReadAll<KeyView>(
             async (last, limit) => (await grains.KeyQueries.List(by, last?.Id.Value, limit, cancellation)).Value
         );
 
@@ -47,11 +47,11 @@ public sealed record CentreSetup(
         CancellationToken cancellation
     )
     {
-        var staff = await AllPages.Read<StaffView>(
+        var staff = await AllPages.ReadAll<StaffView>(
             async (last, limit) =>
                 (await grains.PersonQueries.Staff(by, centre.Id, last?.Person.Value, limit, cancellation)).Value
         );
-        var sources = await AllPages.Read<SourceView>(
+        var sources = await AllPages.ReadAll<SourceView>(
             async (last, limit) =>
                 (await grains.SourceQueries.List(by, centre.Id, last?.Id.Value, limit, cancellation)).Value
         );
@@ -65,13 +65,13 @@ public sealed record CentreSetup(
 
         // A centre that takes no visits has said so without any times.
         var hasHours = centre.HasHours || (await grains.Hours(centre.Id).Get(cancellation)).Succeeded;
-        (CentreGap Gap, bool IsMissing)[] needs =
+        (MissingSetupStep Gap, bool IsMissing)[] needs =
         [
-            (CentreGap.Leader, leaders.IsEmpty),
-            (CentreGap.FirstSignIn, !leaders.IsEmpty && !hasSignedIn),
-            (CentreGap.Telephone, string.IsNullOrEmpty(centre.Profile.Contact?.Telephone)),
-            (CentreGap.Address, string.IsNullOrEmpty(centre.Profile.Contact?.Address)),
-            (CentreGap.Hours, !hasHours),
+            (MissingSetupStep.Leader, leaders.IsEmpty),
+            (MissingSetupStep.FirstSignIn, !leaders.IsEmpty && !hasSignedIn),
+            (MissingSetupStep.Telephone, string.IsNullOrEmpty(centre.Profile.Contact?.Telephone)),
+            (MissingSetupStep.Address, string.IsNullOrEmpty(centre.Profile.Contact?.Address)),
+            (MissingSetupStep.Hours, !hasHours),
         ];
         return new(
             centre,

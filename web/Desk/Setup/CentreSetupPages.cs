@@ -16,60 +16,60 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
     public ImmutableArray<DeskPage> Pages =>
         [
             new("centreSetupPage", "GET", CentreSetupLinks.Route, Role.Operator, Show),
-            new("closeCentre", "POST", CentreSetupLinks.Route.Close, Role.Operator, Close),
-            new("reopenCentre", "POST", CentreSetupLinks.Route.Reopen, Role.Operator, Reopen),
+            new("closeCentre", "POST", CentreSetupLinks.Route.Close, Role.Operator, CloseCentre),
+            new("reopenCentre", "POST", CentreSetupLinks.Route.Reopen, Role.Operator, ReopenCentre),
         ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var site = request.At.Site;
-        var id = request.Id<OrganisationId>();
+        var site = request.Context.Site;
+        var id = request.RouteId<OrganisationId>();
         if (site.Centres.Concat(site.ClosedCentres).FirstOrDefault(it => it.Id == id) is not { } centre)
         {
-            return DeskResponse.To(DeskLinks.Operation);
+            return DeskResponse.Redirect(DeskLinks.Operation);
         }
 
-        var keys = await CentreSetup.AllKeys(grains, request.By, cancellation);
-        return await renderer.Desk<CentreSetupPage>(
-            request.At,
+        var keys = await CentreSetup.LoadAllKeys(grains, request.By, cancellation);
+        return await renderer.RenderDeskPage<CentreSetupPage>(
+            request.Context,
             await CentreSetup.Read(grains, request.By, centre, keys, cancellation)
         );
     }
 
-    private Task<DeskResponse> Close(DeskRequest request, CancellationToken cancellation)
+    private Task<DeskResponse> CloseCentre(DeskRequest request, CancellationToken cancellation)
     {
-        OrganisationId? successor = OrganisationId.TryFrom(request.Line("etterfolger"), out var chosen) ? chosen : null;
-        return Change(
+        OrganisationId? successor = OrganisationId.TryFrom(request.ReadLine("etterfolger"), out var chosen) ? chosen : null;
+        return ChangeCentre(
             request,
-            it => it.Close(request.Command(), successor, cancellation),
+            it => it.Close(request.CreateCommand(), successor, cancellation),
             OperationMessages.CentreClosed,
             cancellation
         );
     }
 
-    private Task<DeskResponse> Reopen(DeskRequest request, CancellationToken cancellation) =>
-        Change(
+    private Task<DeskResponse> ReopenCentre(DeskRequest request, CancellationToken cancellation) =>
+        ChangeCentre(
             request,
-            it => it.Reopen(request.Command(), cancellation),
+            it => it.Reopen(request.CreateCommand(), cancellation),
             OperationMessages.CentreReopened,
             cancellation
         );
 
-    private async Task<DeskResponse> Change(
+    private async Task<DeskResponse> ChangeCentre(
         DeskRequest request,
         Func<ICentreGrain, Task<Outcome<CentreView>>> change,
         DeskMessage done,
         CancellationToken cancellation
     )
     {
-        if (request.Id<OrganisationId>() is not { } id)
+        if (request.RouteId<OrganisationId>() is not { } id)
         {
-            return DeskResponse.To(DeskLinks.Operation);
+            return DeskResponse.Redirect(DeskLinks.Operation);
         }
 
         var changed = await change(grains.Centre(id));
         return changed.Succeeded
-            ? DeskResponse.To(DeskLinks.Operation, done)
-            : await Show(request.With(changed.Refusal), cancellation);
+            ? DeskResponse.Redirect(DeskLinks.Operation, done)
+            : await Show(request.WithError(changed.Refusal), cancellation);
     }
 }

@@ -22,88 +22,88 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("newNetworkPage", "GET", SetupPaths.Networks, Role.Operator, (request, _) => ShowNew(request)),
+            new("newNetworkPage", "GET", SetupPaths.Networks, Role.Operator, (request, _) => ShowNewNetworkForm(request)),
             new("addNetwork", "POST", SetupPaths.Networks, Role.Operator, Add),
-            new("networkSetupPage", "GET", NetworkSetupLinks.Route, Role.Operator, OfNetwork(Show)),
-            new("renameNetwork", "POST", NetworkSetupLinks.Route, Role.Operator, OfNetwork(Rename)),
-            new("setNetworkMembers", "POST", NetworkSetupLinks.Route.Members, Role.Operator, OfNetwork(SetMembers)),
+            new("networkSetupPage", "GET", NetworkSetupLinks.Route, Role.Operator, WithNetworkFromPath(Show)),
+            new("renameNetwork", "POST", NetworkSetupLinks.Route, Role.Operator, WithNetworkFromPath(Rename)),
+            new("setNetworkMembers", "POST", NetworkSetupLinks.Route.Members, Role.Operator, WithNetworkFromPath(SetRoleOfTickedMembers)),
             new(
                 "removeNetworkMember",
                 "POST",
                 NetworkSetupLinks.Route.RemoveMember,
                 Role.Operator,
-                OfNetwork(RemoveMember)
+                WithNetworkFromPath(RemoveMember)
             ),
         ];
 
     /// <summary>The current members of a network, in one role or in all.</summary>
-    public static Task<ImmutableArray<MembershipView>> MembersOf(
+    public static Task<ImmutableArray<MembershipView>> LoadCurrentMembers(
         IGrainFactory grains,
         NetworkId network,
         string? role,
         CancellationToken cancellation
     ) =>
-        AllPages.Read<MembershipView>(
+        AllPages.ReadAll<MembershipView>(
             (last, limit) =>
                 grains.NetworkQueries.Members(
                     network,
-                    new(MembershipState.Active, role),
+                    new MembershipFilter(MembershipState.Active, role),
                     last?.Member.Value,
                     limit,
                     cancellation
                 )
         );
 
-    private static DeskHandler OfNetwork(
+    private static DeskHandler WithNetworkFromPath(
         Func<DeskRequest, NetworkView, CancellationToken, Task<DeskResponse>> answer
     ) =>
         (request, cancellation) =>
-            request.At.Site.Networks.FirstOrDefault(it => it.Id == request.Id<NetworkId>()) is { } network
+            request.Context.Site.Networks.FirstOrDefault(it => it.Id == request.RouteId<NetworkId>()) is { } network
                 ? answer(request, network, cancellation)
-                : Task.FromResult(DeskResponse.To(DeskLinks.Operation));
+                : Task.FromResult(DeskResponse.Redirect(DeskLinks.Operation));
 
-    private async Task<DeskResponse> ShowNew(DeskRequest request) =>
-        await renderer.Desk<NewNetworkPage>(request.At, OperationPages.IdFor(request, "navn"));
+    private async Task<DeskResponse> ShowNewNetworkForm(DeskRequest request) =>
+        await renderer.RenderDeskPage<NewNetworkPage>(request.Context, OperationPages.ProposeId(request, "navn"));
 
     /// <summary>Adds a network after the operator has seen its id.</summary>
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
-        var words = request.At.Words;
-        var profile = ProfileIn(request);
-        var hasId = NetworkId.TryFrom(OperationPages.IdFor(request, "navn"), out var id);
-        var question = request.At.Site.NationalNetwork switch
+        var words = request.Context.Words;
+        var profile = ReadProfile(request);
+        var hasId = NetworkId.TryFrom(OperationPages.ProposeId(request, "navn"), out var id);
+        var question = request.Context.Site.NationalNetwork switch
         {
             _ when !hasId => words.NameNeedsLetters,
-            _ when profile.To is null && request.Line("slutt").Length > 0 => words.WriteLastDay,
-            { } named when profile.Kind == NetworkKind.National && named.Id != id => words.NetworkHasName(
+            _ when profile.To is null && request.ReadLine("slutt").Length > 0 => words.WriteLastDay,
+            { } named when profile.Kind == NetworkKind.National && named.Id != id => words.NetworkAlreadyNamed(
                 named.Profile.Name
             ),
-            _ when !request.Has("adresse") => words.CheckTheAddress,
+            _ when !request.HasField("adresse") => words.CheckTheAddress,
             _ => null,
         };
         if (question is not null)
         {
-            return await ShowNew(request.With(question));
+            return await ShowNewNetworkForm(request.WithError(question));
         }
 
-        var added = await grains.Network(id).Put(request.Command(expected: 0), profile, cancellation);
+        var added = await grains.Network(id).Put(request.CreateCommand(expected: 0), profile, cancellation);
         var next = profile.Kind == NetworkKind.National ? DeskLinks.Operation : SetupPaths.Network(id);
         return added.Succeeded
-            ? DeskResponse.To(next, SharedMessages.Saved)
-            : await ShowNew(request.With(added.Refusal));
+            ? DeskResponse.Redirect(next, SharedMessages.Saved)
+            : await ShowNewNetworkForm(request.WithError(added.Refusal));
     }
 
-    private static NetworkProfile ProfileIn(DeskRequest request)
+    private static NetworkProfile ReadProfile(DeskRequest request)
     {
         NetworkProfile profile = new(
-            request.Has("nasjonalt") ? NetworkKind.National : NetworkKind.Regional,
-            request.Line("navn", 200),
+            request.HasField("nasjonalt") ? NetworkKind.National : NetworkKind.Regional,
+            request.ReadLine("navn", 200),
             Goals: [],
             From: null,
             To: null
         );
         var hasEnd = DateOnly.TryParseExact(
-            request.Line("slutt"),
+            request.ReadLine("slutt"),
             "yyyy-MM-dd",
             CultureInfo.InvariantCulture,
             DateTimeStyles.None,
@@ -113,47 +113,47 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
     }
 
     private async Task<DeskResponse> Show(DeskRequest request, NetworkView network, CancellationToken cancellation) =>
-        await renderer.Desk<NetworkSetupPage>(
-            request.At,
-            new NetworkSetup(network, await MembersOf(grains, network.Id, role: null, cancellation))
+        await renderer.RenderDeskPage<NetworkSetupPage>(
+            request.Context,
+            new NetworkSetup(network, await LoadCurrentMembers(grains, network.Id, role: null, cancellation))
         );
 
     private async Task<DeskResponse> Rename(DeskRequest request, NetworkView network, CancellationToken cancellation)
     {
-        var profile = network.Profile with { Name = request.Line("navn", 200) };
+        var profile = network.Profile with { Name = request.ReadLine("navn", 200) };
         var renamed = await grains
             .Network(network.Id)
-            .Put(request.Command(expected: network.Version), profile, cancellation);
-        return await After(request, network, renamed.Refusal, cancellation);
+            .Put(request.CreateCommand(expected: network.Version), profile, cancellation);
+        return await RespondAfterCommand(request, network, renamed.Refusal, cancellation);
     }
 
-    private async Task<DeskResponse> SetMembers(
+    private async Task<DeskResponse> SetRoleOfTickedMembers(
         DeskRequest request,
         NetworkView network,
         CancellationToken cancellation
     )
     {
         var chosen = request
-            .At.Site.Names.Keys.Where(it => request.Form["hvem"].Contains(it.Value))
+            .Context.Site.OrganisationNames.Keys.Where(it => request.SubmittedFields["hvem"].Contains(it.Value))
             .OrderBy(it => it.Value, StringComparer.Ordinal);
         ImmutableArray<SyncEntry> entries =
         [
-            .. chosen.Select(it => new SyncEntry(it, request.Line("rolle"), Since: null)),
+            .. chosen.Select(it => new SyncEntry(it, request.ReadLine("rolle"), Since: null)),
         ];
         if (entries.IsEmpty)
         {
-            return await Show(request.With(request.At.Words.ChooseMembers), network, cancellation);
+            return await Show(request.WithError(request.Context.Words.ChooseMembers), network, cancellation);
         }
 
-        var command = request.Command();
+        var command = request.CreateCommand();
         var synced = await grains.MembershipSync(network.Id, command).Sync(command, entries, cancellation);
         var refused = synced.Succeeded
             ? synced.Value.Where(it => it.Result == SyncResult.Refused).Select(it => it.Member).ToArray()
             : [];
         return refused.Length == 0
-            ? await After(request, network, synced.Refusal, cancellation)
+            ? await RespondAfterCommand(request, network, synced.Refusal, cancellation)
             : await Show(
-                request.With(request.At.Words.MembersNotChanged(request.At.Site.Together(refused))),
+                request.WithError(request.Context.Words.MembersNotChanged(request.Context.Site.JoinNames(refused))),
                 network,
                 cancellation
             );
@@ -165,22 +165,22 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         CancellationToken cancellation
     )
     {
-        if (!OrganisationId.TryFrom(request.Line("medlem"), out var member))
+        if (!OrganisationId.TryFrom(request.ReadLine("medlem"), out var member))
         {
-            return DeskResponse.To(SetupPaths.Network(network.Id));
+            return DeskResponse.Redirect(SetupPaths.Network(network.Id));
         }
 
-        var left = await grains.Membership(network.Id, member).Leave(request.Command(), cancellation);
-        return await After(request, network, left.Refusal, cancellation);
+        var left = await grains.Membership(network.Id, member).Leave(request.CreateCommand(), cancellation);
+        return await RespondAfterCommand(request, network, left.Refusal, cancellation);
     }
 
-    private async Task<DeskResponse> After(
+    private async Task<DeskResponse> RespondAfterCommand(
         DeskRequest request,
         NetworkView network,
         Refusal? refusal,
         CancellationToken cancellation
     ) =>
         refusal is null
-            ? DeskResponse.To(SetupPaths.Network(network.Id), SharedMessages.Saved)
-            : await Show(request.With(refusal), network, cancellation);
+            ? DeskResponse.Redirect(SetupPaths.Network(network.Id), SharedMessages.Saved)
+            : await Show(request.WithError(refusal), network, cancellation);
 }

@@ -14,31 +14,31 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
     public ImmutableArray<DeskPage> Pages =>
         [
             new("organisationListPage", "GET", SetupPaths.OrganisationList, Role.Operator, (request, _) =>
-                Show(request.At, [])
+                Show(request.Context, [])
             ),
             new("addOrganisations", "POST", SetupPaths.OrganisationList, Role.Operator, Add)
             {
-                Buttons = OrganisationListButtons.All,
+                AllowedButtonValues = OrganisationListButtons.All,
             },
         ];
 
     private Task<DeskResponse> Show(DeskContext at, ImmutableArray<ListedOrganisation> lines) =>
-        renderer.Desk<OrganisationListPage>(at, lines);
+        renderer.RenderDeskPage<OrganisationListPage>(at, lines);
 
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
-        var words = request.At.Words;
-        var pasted = request.Lines("liste", LongestLine, MostLines);
-        var lines = ListedOrganisation.ReadAll(pasted, request.Line("slag"), request.At.Site.Names, words);
-        if (request.Button != OrganisationListButtons.Add)
+        var words = request.Context.Words;
+        var pasted = request.ReadLines("liste", LongestLine, MostLines);
+        var lines = ListedOrganisation.ParseLines(pasted, request.ReadLine("slag"), request.Context.Site.OrganisationNames, words);
+        if (request.PressedButton != OrganisationListButtons.Add)
         {
-            return await Show(request.At, [.. lines]);
+            return await Show(request.Context, [.. lines]);
         }
 
         List<ListedOrganisation> results = [];
         foreach (var (number, line) in lines.Index())
         {
-            if (line.Exists || line.Problem is not null)
+            if (line.Exists || line.ErrorMessage is not null)
             {
                 results.Add(line);
                 continue;
@@ -46,12 +46,12 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
 
             var added = await grains
                 .Member(line.Id)
-                .Put(request.Command($":{number}", expected: 0), line.Profile, cancellation);
+                .Put(request.CreateCommand($":{number}", expected: 0), line.Profile, cancellation);
             results.Add(
-                added.Succeeded ? line with { Exists = true } : line with { Problem = words.RefusalOf(added.Refusal) }
+                added.Succeeded ? line with { Exists = true } : line with { ErrorMessage = words.RefusalMessageFor(added.Refusal) }
             );
         }
 
-        return await Show(request.At.With(results.All(it => it.Exists) ? null : words.SomeLinesRemain), [.. results]);
+        return await Show(request.Context.WithError(results.All(it => it.Exists) ? null : words.SomeLinesRemain), [.. results]);
     }
 }

@@ -34,7 +34,7 @@ internal static class OrganisationListWords
             "Navnet ligner for mye på et annet. Legg til denne for seg.",
             "Namnet liknar for mykje på eit anna. Legg til denne for seg.",
             "The name is too like another one. Add this one separately."];
-        public string UnknownCell(string cell) => words[
+        public string UnknownCellError(string cell) => words[
             $"«{cell}» er verken et slag eller et organisasjonsnummer.",
             $"«{cell}» er verken eit slag eller eit organisasjonsnummer.",
             $"‘{cell}’ is neither a kind nor an organisation number."];

@@ -20,7 +20,7 @@ internal static class SetupPaths
 /// <summary>The operators' page for a centre, and its forms.</summary>
 internal sealed record CentreSetupLinks(string Path) : DeskAddress(Path)
 {
-    public static CentreSetupLinks Route { get; } = SetupPaths.Centre(new("{id}"));
+    public static CentreSetupLinks Route { get; } = SetupPaths.Centre(new OrganisationId("{id}"));
 
     public string Close => $"{Path}/legg-ned";
 

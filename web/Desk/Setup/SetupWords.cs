@@ -48,7 +48,7 @@ internal static class SetupWords
             "Velg en dato som siste dag, eller la feltet stå tomt.",
             "Vel ein dato som siste dag, eller lat feltet stå tomt.",
             "Choose a date as the last day, or leave the field empty."];
-        public string NetworkHasName(string name) => words[
+        public string NetworkAlreadyNamed(string name) => words[
             $"Nettverket heter allerede {name}. Du kan endre navnet under «Nettverk».",
             $"Nettverket heiter alt {name}. Du kan endre namnet under «Nettverk».",
             $"The network is already called {name}. You can change the name under ‘Networks’."];
@@ -78,12 +78,12 @@ internal static class SetupWords
             "Whose membership should end?"];
         public string RenameNetwork => words["Endre navnet", "Endre namnet", "Change the name"];
 
-        public string NameOfGap(CentreGap gap) => gap switch
+        public string NameOfGap(MissingSetupStep gap) => gap switch
         {
-            CentreGap.Leader => words["leder", "leiar", "a leader"],
-            CentreGap.FirstSignIn => words["første innlogging", "første innlogging", "a first sign-in"],
-            CentreGap.Telephone => words["telefonnummer", "telefonnummer", "a phone number"],
-            CentreGap.Address => words["adresse", "adresse", "an address"],
+            MissingSetupStep.Leader => words["leder", "leiar", "a leader"],
+            MissingSetupStep.FirstSignIn => words["første innlogging", "første innlogging", "a first sign-in"],
+            MissingSetupStep.Telephone => words["telefonnummer", "telefonnummer", "a phone number"],
+            MissingSetupStep.Address => words["adresse", "adresse", "an address"],
             _ => words["åpningstider", "opningstider", "opening hours"],
         };
     }

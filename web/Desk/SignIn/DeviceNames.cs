@@ -29,9 +29,9 @@ internal static class DeviceNames
 
     /// <summary>Returns a name such as "Chrome, Android".</summary>
     /// <param name="userAgent">The header <c>User-Agent</c>.</param>
-    public static string Of(string userAgent)
+    public static string FromUserAgent(string userAgent)
     {
-        string?[] names = [Found(browsers, userAgent), Found(systems, userAgent)];
+        string?[] names = [FirstMatchingName(browsers, userAgent), FirstMatchingName(systems, userAgent)];
         return names.Any(it => it is not null) ? string.Join(", ", names.OfType<string>()) : "?";
     }
 
@@ -40,7 +40,7 @@ internal static class DeviceNames
     /// many apps on iPhones show what looks like Safari.
     /// </summary>
     /// <param name="userAgent">The header <c>User-Agent</c>.</param>
-    public static bool? IsWithinApp(string userAgent)
+    public static bool? IsInAppBrowser(string userAgent)
     {
         bool Has(string sign) => userAgent.Contains(sign, StringComparison.Ordinal);
         if (Has("; wv)"))
@@ -56,6 +56,6 @@ internal static class DeviceNames
         return false;
     }
 
-    private static string? Found((string Sign, string Name)[] names, string text) =>
+    private static string? FirstMatchingName((string Sign, string Name)[] names, string text) =>
         names.FirstOrDefault(it => text.Contains(it.Sign, StringComparison.Ordinal)).Name;
 }

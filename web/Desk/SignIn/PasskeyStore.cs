@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Identity;
 namespace NetworkBackend.Web.Desk.SignIn;
 
 /// <summary>The owner of a passkey: a person acting for an organisation.</summary>
-/// <param name="Handle">The WebAuthn user handle.</param>
-internal sealed record PasskeyOwner(string Handle);
+/// <param name="UserHandle">The WebAuthn user handle.</param>
+internal sealed record PasskeyOwner(string UserHandle);
 
 /// <summary>Adapts the key grains to the framework's passkey store. Only reading is supported.</summary>
 /// <param name="grains">Store the passkeys.</param>
@@ -17,19 +17,19 @@ internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPass
         Task.FromResult<PasskeyOwner?>(new(userId));
 
     public Task<string> GetUserIdAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
-        Task.FromResult(user.Handle);
+        Task.FromResult(user.UserHandle);
 
     public async Task<UserPasskeyInfo?> FindPasskeyAsync(
         PasskeyOwner user,
         byte[] credentialId,
         CancellationToken cancellationToken
     ) =>
-        (await grains.ApiKey(Passkeys.KeyOf(credentialId)).Passkey(cancellationToken)).Value is { } passkey
-            ? Passkeys.Read(passkey)
+        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).Passkey(cancellationToken)).Value is { } passkey
+            ? Passkeys.Deserialise(passkey)
             : null;
 
     public async Task<PasskeyOwner?> FindByPasskeyIdAsync(byte[] credentialId, CancellationToken cancellationToken) =>
-        (await grains.ApiKey(Passkeys.KeyOf(credentialId)).Passkey(cancellationToken)).Succeeded ? new("") : null;
+        (await grains.ApiKey(Passkeys.DeriveKeyId(credentialId)).Passkey(cancellationToken)).Succeeded ? new("") : null;
 
     public Task<IList<UserPasskeyInfo>> GetPasskeysAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
         Task.FromResult<IList<UserPasskeyInfo>>([.. own]);
@@ -44,10 +44,10 @@ internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPass
         throw new NotSupportedException();
 
     public Task<string?> GetUserNameAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
-        Task.FromResult<string?>(user.Handle);
+        Task.FromResult<string?>(user.UserHandle);
 
     public Task<string?> GetNormalizedUserNameAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
-        Task.FromResult<string?>(user.Handle);
+        Task.FromResult<string?>(user.UserHandle);
 
     public Task SetUserNameAsync(PasskeyOwner user, string? userName, CancellationToken cancellationToken) =>
         throw new NotSupportedException();

@@ -13,9 +13,9 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Web.Desk.SignIn;
 
 /// <summary>The options for a WebAuthn request.</summary>
-/// <param name="Attempt">The id under which the challenge is stored.</param>
+/// <param name="AttemptId">The id under which the challenge is stored.</param>
 /// <param name="Options">The options for the browser's <c>navigator.credentials</c>, as JSON (WebAuthn, sections 5.4 and 5.5).</param>
-internal sealed record PasskeyChallenge(string Attempt, string Options);
+internal sealed record PasskeyChallenge(string AttemptId, string Options);
 
 /// <summary>
 /// Registers and verifies passkeys (WebAuthn) with the framework, and stores them in key grains. A grain holds the challenge, because the response can reach
@@ -27,34 +27,34 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     private static readonly PasskeyOwner anybody = new("");
 
     /// <summary>Starts the registration of a passkey for the signed-in caller.</summary>
-    public async Task<PasskeyChallenge> AskToMake(DeskRequest request, string person, CancellationToken cancellation)
+    public async Task<PasskeyChallenge> BeginRegistration(DeskRequest request, string person, CancellationToken cancellation)
     {
         PasskeyUserEntity user = new()
         {
-            Id = HandleOf(request.By),
-            Name = $"{person}, {request.At.Name}",
+            Id = UserHandleOf(request.By),
+            Name = $"{person}, {request.Context.OrganisationOrSiteName}",
             DisplayName = person,
         };
-        var made = await Handler(request.At, await Of(request.By, cancellation))
-            .MakeCreationOptionsAsync(user, Request(request.At));
-        return await Asked(made.AttestationState!, made.CreationOptionsJson, cancellation);
+        var made = await CreatePasskeyHandler(request.Context, await ListForCaller(request.By, cancellation))
+            .MakeCreationOptionsAsync(user, CreateHttpContext(request.Context));
+        return await StoreChallenge(made.AttestationState!, made.CreationOptionsJson, cancellation);
     }
 
     /// <summary>Verifies and stores a new passkey, and returns its key id; null if the device's response is invalid.</summary>
-    public async Task<KeyId?> Keep(DeskRequest request, CancellationToken cancellation)
+    public async Task<KeyId?> CompleteRegistration(DeskRequest request, CancellationToken cancellation)
     {
-        var challenge = await grains.SignInAttempt(request.Text("forsok")).End(cancellation);
+        var challenge = await grains.SignInAttempt(request.ReadText("forsok")).End(cancellation);
         if (challenge is null)
         {
             return null;
         }
 
-        var result = await Handler(request.At, [])
+        var result = await CreatePasskeyHandler(request.Context, [])
             .PerformAttestationAsync(
-                new()
+                new PasskeyAttestationContext()
                 {
-                    HttpContext = Request(request.At),
-                    CredentialJson = request.Text("svar"),
+                    HttpContext = CreateHttpContext(request.Context),
+                    CredentialJson = request.ReadText("svar"),
                     AttestationState = challenge,
                 }
             );
@@ -63,45 +63,45 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             return null;
         }
 
-        var key = KeyOf(passkey.CredentialId);
+        var key = DeriveKeyId(passkey.CredentialId);
         var added = await grains
             .ApiKey(key)
-            .AddPasskey(request.Command(), DeviceNames.Of(request.Device), Write(passkey), cancellation);
+            .AddPasskey(request.CreateCommand(), DeviceNames.FromUserAgent(request.UserAgent), Serialise(passkey), cancellation);
         return added.Succeeded ? key : null;
     }
 
     /// <summary>Starts a sign-in with a passkey.</summary>
     /// <param name="allowed">The passkeys to choose from; empty for any that the device has for this site.</param>
-    public async Task<PasskeyChallenge> Ask(
+    public async Task<PasskeyChallenge> BeginSignIn(
         DeskRequest request,
         ImmutableArray<UserPasskeyInfo> allowed,
         CancellationToken cancellation
     )
     {
-        var made = await Handler(request.At, allowed).MakeRequestOptionsAsync(anybody, Request(request.At));
-        return await Asked(made.AssertionState!, made.RequestOptionsJson, cancellation);
+        var made = await CreatePasskeyHandler(request.Context, allowed).MakeRequestOptionsAsync(anybody, CreateHttpContext(request.Context));
+        return await StoreChallenge(made.AssertionState!, made.RequestOptionsJson, cancellation);
     }
 
     /// <summary>The passkeys of a caller for their current organisation.</summary>
-    public async Task<ImmutableArray<UserPasskeyInfo>> Of(Caller by, CancellationToken cancellation)
+    public async Task<ImmutableArray<UserPasskeyInfo>> ListForCaller(Caller by, CancellationToken cancellation)
     {
         var keys = (await grains.KeyQueries.Sessions(by, cancellation)).Where(it =>
             it.Request.Purpose == KeyPurpose.Passkey
         );
         var stored = await Task.WhenAll(keys.Select(it => grains.ApiKey(it.Id).Passkey(cancellation)));
-        return [.. stored.Select(it => it.Value).OfType<string>().Select(Read)];
+        return [.. stored.Select(it => it.Value).OfType<string>().Select(Deserialise)];
     }
 
     /// <summary>Returns the id of a presented passkey if it was removed here; null if it is valid, or the response is unreadable.</summary>
-    public async Task<string?> Removed(DeskRequest request, CancellationToken cancellation)
+    public async Task<string?> FindRemovedPasskeyId(DeskRequest request, CancellationToken cancellation)
     {
         try
         {
-            using var response = JsonDocument.Parse(request.Text("svar"));
+            using var response = JsonDocument.Parse(request.ReadText("svar"));
             return
                 response.RootElement.GetProperty("id").GetString() is { } id
                 && Base64Url.IsValid(id)
-                && !(await grains.ApiKey(KeyOf(Base64Url.DecodeFromChars(id))).Passkey(cancellation)).Succeeded
+                && !(await grains.ApiKey(DeriveKeyId(Base64Url.DecodeFromChars(id))).Passkey(cancellation)).Succeeded
                 ? id
                 : null;
         }
@@ -112,39 +112,39 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>Verifies a sign-in and returns the passkey's key id; null if the device's response is invalid.</summary>
-    public async Task<KeyId?> Verify(DeskRequest request, CancellationToken cancellation)
+    public async Task<KeyId?> VerifySignIn(DeskRequest request, CancellationToken cancellation)
     {
-        var challenge = await grains.SignInAttempt(request.Text("forsok")).End(cancellation);
+        var challenge = await grains.SignInAttempt(request.ReadText("forsok")).End(cancellation);
         var result = challenge is null
             ? null
-            : await Handler(request.At, [])
+            : await CreatePasskeyHandler(request.Context, [])
                 .PerformAssertionAsync(
-                    new()
+                    new PasskeyAssertionContext()
                     {
-                        HttpContext = Request(request.At),
-                        CredentialJson = request.Text("svar"),
+                        HttpContext = CreateHttpContext(request.Context),
+                        CredentialJson = request.ReadText("svar"),
                         AssertionState = challenge,
                     }
                 );
-        return result is { Succeeded: true, Passkey: { } passkey } ? KeyOf(passkey.CredentialId) : null;
+        return result is { Succeeded: true, Passkey: { } passkey } ? DeriveKeyId(passkey.CredentialId) : null;
     }
 
     /// <summary>Derives the key id from the credential id, so that no index is needed.</summary>
-    internal static KeyId KeyOf(byte[] credential) =>
+    internal static KeyId DeriveKeyId(byte[] credential) =>
         new($"key-{Convert.ToHexStringLower(SHA256.HashData(credential))[..40]}");
 
     /// <summary>
     /// The user handle of new passkeys. Password managers keep one passkey for each, and may reveal it, so it names neither person nor organisation. It has 43
     /// of 64 allowed characters. Passkeys from before 0.4.0 have another, which nothing compares.
     /// </summary>
-    internal static string HandleOf(Caller by) =>
+    internal static string UserHandleOf(Caller by) =>
         Base64Url.EncodeToString(
             by.Person is { } person
                 ? SHA256.HashData(Encoding.UTF8.GetBytes($"{person}/{by.Organisation}"))
                 : RandomNumberGenerator.GetBytes(32)
         );
 
-    internal static string Write(UserPasskeyInfo info) =>
+    internal static string Serialise(UserPasskeyInfo info) =>
         JsonSerializer.Serialize(
             new StoredPasskey(
                 Base64Url.EncodeToString(info.CredentialId),
@@ -157,7 +157,7 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             )
         );
 
-    internal static UserPasskeyInfo Read(string text)
+    internal static UserPasskeyInfo Deserialise(string text)
     {
         var passkey = JsonSerializer.Deserialize<StoredPasskey>(text)!;
         return new(
@@ -174,16 +174,16 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         );
     }
 
-    private async Task<PasskeyChallenge> Asked(string state, string options, CancellationToken cancellation)
+    private async Task<PasskeyChallenge> StoreChallenge(string state, string options, CancellationToken cancellation)
     {
         var attempt = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         await grains.SignInAttempt(attempt).Begin(state, cancellation);
         return new(attempt, options);
     }
 
-    private PasskeyHandler<PasskeyOwner> Handler(DeskContext at, ImmutableArray<UserPasskeyInfo> own)
+    private PasskeyHandler<PasskeyOwner> CreatePasskeyHandler(DeskContext at, ImmutableArray<UserPasskeyInfo> own)
     {
-        Uri here = new(at.Site.Host);
+        Uri here = new(at.Site.PublicOrigin);
         IdentityPasskeyOptions options = new()
         {
             ServerDomain = here.Host,
@@ -210,8 +210,8 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         return new(users, Options.Create(options));
     }
 
-    private static DefaultHttpContext Request(DeskContext at) =>
-        new() { Request = { Host = new(new Uri(at.Site.Host).Authority) } };
+    private static DefaultHttpContext CreateHttpContext(DeskContext at) =>
+        new() { Request = { Host = new(new Uri(at.Site.PublicOrigin).Authority) } };
 
     /// <summary>The stored form of a passkey.</summary>
     private sealed record StoredPasskey(

@@ -11,12 +11,12 @@ internal static partial class PastedLink
     private const string Underscore = "(?:_|[%-](?:25)*5[Ff])";
 
     /// <summary>Returns the first code in a text; empty if it has none.</summary>
-    public static string CodeIn(string text)
+    public static string ExtractCode(string text)
     {
-        var found = Code().Match(text);
+        var found = CodePattern().Match(text);
         return found.Success ? found.Result("rbs_${id}_${secret}") : "";
     }
 
     [GeneratedRegex("rbs" + Underscore + "(?<id>[a-z0-9]+)" + Underscore + "(?<secret>[a-z0-9]{32})")]
-    private static partial Regex Code();
+    private static partial Regex CodePattern();
 }

@@ -11,32 +11,32 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignIn;
 
 /// <summary>The model of the sign-in page.</summary>
-/// <param name="Code">The code of the opened sign-in link; empty if there is none.</param>
-/// <param name="Wanted">The path to return to after the sign-in.</param>
-public sealed record SignInModel(string Code, string Wanted)
+/// <param name="SignInCode">The code of the opened sign-in link; empty if there is none.</param>
+/// <param name="ReturnPath">The path to return to after the sign-in.</param>
+public sealed record SignInModel(string SignInCode, string ReturnPath)
 {
     /// <summary>Where the opened link leads; null if there is none.</summary>
-    public SignInLinkTarget? Link { get; init; }
+    public SignInLinkTarget? LinkTarget { get; init; }
 
     /// <summary>Another person's session in this browser, which the link would end; null if there is none.</summary>
-    public OtherSession? Other { get; init; }
+    public OtherSession? OtherPersonsSession { get; init; }
 
     /// <summary>True if an app shows the page, and not the browser that the person will use tomorrow; null if that is unknown.</summary>
-    public bool? IsWithinApp { get; init; } = false;
+    public bool? IsInAppBrowser { get; init; } = false;
 
     /// <summary>The id of a passkey that the device still has, although it was removed here; else null.</summary>
-    public string? RemovedPasskey { get; init; }
+    public string? RemovedPasskeyId { get; init; }
 }
 
 /// <summary>A session of somebody other than the person whom a link signs in.</summary>
-/// <param name="Name">The name of its person.</param>
-/// <param name="Home">The path of its first page.</param>
-public sealed record OtherSession(string Name, string Home);
+/// <param name="PersonName">The name of its person.</param>
+/// <param name="HomePath">The path of its first page.</param>
+public sealed record OtherSession(string PersonName, string HomePath);
 
 /// <summary>The model of the page that asks for a recent sign-in.</summary>
-/// <param name="Wanted">The path to return to.</param>
+/// <param name="ReturnPath">The path to return to.</param>
 /// <param name="HasPasskey">True if the caller has a passkey for this organisation.</param>
-public sealed record ConfirmModel(string Wanted, bool HasPasskey)
+public sealed record ConfirmIdentityModel(string ReturnPath, bool HasPasskey)
 {
     /// <summary>The address that can get a sign-in link; null if there is none.</summary>
     public string? SignInAddress { get; init; }
@@ -53,11 +53,11 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("signInPage", "GET", DeskLinks.SignIn, Role.None, Show),
+            new("signInPage", "GET", DeskLinks.SignIn, Role.None, ShowSignInPage),
             new("signIn", "POST", DeskLinks.SignIn, Role.None, SignIn),
-            new("askForPasskey", "POST", SignInPaths.PasskeyChallenge, Role.None, AskForPasskey),
+            new("askForPasskey", "POST", SignInPaths.PasskeyChallenge, Role.None, BeginPasskeySignIn),
             new("signInWithPasskey", "POST", SignInPaths.Passkey, Role.None, SignInWithPasskey),
-            new("choicePage", "GET", DeskLinks.Choice, Role.None, (it, _) => Choose(it)),
+            new("choicePage", "GET", DeskLinks.Choice, Role.None, (it, _) => ShowOrganisationChoice(it)),
             new("signOut", "POST", DeskLinks.Routes.SignOut, Role.Reader, SignOut),
         ];
 
@@ -65,31 +65,31 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// Shows the page without using the link. Mail programs open links to scan them, so only the button signs in. A link that was used before opens the desk
     /// for somebody who is still signed in there: people keep it as their way to the desk.
     /// </summary>
-    private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowSignInPage(DeskRequest request, CancellationToken cancellation)
     {
         var code = request.Query["kode"].FirstOrDefault() ?? "";
-        var link = await LinkOf(code, cancellation);
+        var link = await FindLinkTarget(code, cancellation);
         var wanted = link?.Page ?? request.Query["til"].FirstOrDefault() ?? "";
         if (link is not { Works: false })
         {
             SignInModel model = new(code, wanted)
             {
-                Link = link,
-                Other = await OtherSessionFor(request, link, cancellation),
-                IsWithinApp = DeviceNames.IsWithinApp(request.Device),
+                LinkTarget = link,
+                OtherPersonsSession = await OtherSessionFor(request, link, cancellation),
+                IsInAppBrowser = DeviceNames.IsInAppBrowser(request.UserAgent),
             };
-            return await renderer.Desk<SignInPage>(request.At, model);
+            return await renderer.RenderDeskPage<SignInPage>(request.Context, model);
         }
 
-        return await CanSkip(request, link, cancellation)
-            ? DeskResponse.To(link.Page ?? HomeOf(link.Organisation))
-            : await renderer.Desk<SignInPage>(request.At.With(Ended(request, link)), new SignInModel("", wanted));
+        return await CanSkipSignIn(request, link, cancellation)
+            ? DeskResponse.Redirect(link.Page ?? HomePathOf(link.Organisation))
+            : await renderer.RenderDeskPage<SignInPage>(request.Context.WithError(EndedLinkMessage(request, link)), new SignInModel("", wanted));
     }
 
     /// <summary>Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open redirects.</summary>
-    public static string? Wanted(DeskRequest request)
+    public static string? ReadReturnPath(DeskRequest request)
     {
-        var path = request.Text("til");
+        var path = request.ReadText("til");
         var isDeskPath =
             path.StartsWith($"{DeskLinks.Choice}/", StringComparison.Ordinal) || path == DeskLinks.Operation;
         var isAllowed = isDeskPath && !path.Any(char.IsControl) && !path.Contains('\\', StringComparison.Ordinal);
@@ -97,105 +97,105 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     }
 
     /// <summary>The path to return to, if a session of the organisation can open it. People who work for two centres may sign in for the other.</summary>
-    private static string? WantedOf(DeskRequest request, OrganisationId? organisation) =>
-        Wanted(request) is { } path
-        && (organisation is null || $"{path}/".StartsWith($"{HomeOf(organisation)}/", StringComparison.Ordinal))
+    private static string? ReturnPathForOrganisation(DeskRequest request, OrganisationId? organisation) =>
+        ReadReturnPath(request) is { } path
+        && (organisation is null || $"{path}/".StartsWith($"{HomePathOf(organisation)}/", StringComparison.Ordinal))
             ? path
             : null;
 
     private async Task<DeskResponse> SignIn(DeskRequest request, CancellationToken cancellation)
     {
-        var code = PastedLink.CodeIn(request.Line("kode", PastedLink.MaxLength));
+        var code = PastedLink.ExtractCode(request.ReadLine("kode", PastedLink.MaxLength));
         if (KeyId.In(code) is not { } id)
         {
-            return await Refused(request);
+            return await ShowRefusal(request);
         }
 
-        var link = await LinkOf(code, cancellation);
+        var link = await FindLinkTarget(code, cancellation);
         if (link?.Page is { } page)
         {
             request = request.WithFields(("til", page));
         }
 
         // A pasted link, or a page from before the other person signed in, has shown no warning yet.
-        if (!request.Has(SwitchesPerson) && await OtherSessionFor(request, link, cancellation) is { } other)
+        if (!request.HasField(SwitchesPerson) && await OtherSessionFor(request, link, cancellation) is { } other)
         {
-            SignInModel warning = new(code, request.Text("til")) { Link = link, Other = other };
-            return await renderer.Desk<SignInPage>(request.At, warning);
+            SignInModel warning = new(code, request.ReadText("til")) { LinkTarget = link, OtherPersonsSession = other };
+            return await renderer.RenderDeskPage<SignInPage>(request.Context, warning);
         }
 
         var session = await grains
             .ApiKey(id)
-            .SignIn(request.Command(), code, request.Made<KeyId>("key"), DeviceOf(request), cancellation);
+            .SignIn(request.CreateCommand(), code, request.DeriveId<KeyId>("key"), DeviceOf(request), cancellation);
         if (session.Succeeded || link is null)
         {
-            return await SignedIn(request, session, cancellation);
+            return await CompleteSignIn(request, session, cancellation);
         }
 
-        return await CanSkip(request, link, cancellation)
-            ? DeskResponse.To(WantedOf(request, link.Organisation) ?? HomeOf(link.Organisation))
-            : await Refused(request, Ended(request, link));
+        return await CanSkipSignIn(request, link, cancellation)
+            ? DeskResponse.Redirect(ReturnPathForOrganisation(request, link.Organisation) ?? HomePathOf(link.Organisation))
+            : await ShowRefusal(request, EndedLinkMessage(request, link));
     }
 
     /// <summary>Asks somebody who is signed in to confirm who they are.</summary>
-    public async Task<DeskResponse> Confirm(DeskPage page, DeskRequest request, CancellationToken cancellation)
+    public async Task<DeskResponse> AskToConfirmIdentity(DeskPage page, DeskRequest request, CancellationToken cancellation)
     {
-        if (page.Method != "GET")
+        if (page.HttpMethodName != "GET")
         {
-            return await renderer.Desk<SessionExpiredPage>(request.At, request);
+            return await renderer.RenderDeskPage<SessionExpiredPage>(request.Context, request);
         }
 
-        var ownPasskeys = await passkeys.Of(request.By, cancellation);
+        var ownPasskeys = await passkeys.ListForCaller(request.By, cancellation);
         var ownAddress = await grains.SignInAddresses.Own(request.By, cancellation);
-        ConfirmModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty) { SignInAddress = ownAddress.Usable };
-        return await renderer.Desk<ConfirmPage>(request.At, model);
+        ConfirmIdentityModel model = new(request.Path, HasPasskey: !ownPasskeys.IsEmpty) { SignInAddress = ownAddress.Usable };
+        return await renderer.RenderDeskPage<ConfirmPage>(request.Context, model);
     }
 
     /// <summary>Starts a sign-in with a passkey. Only one for the same organisation can confirm a session.</summary>
-    private async Task<DeskResponse> AskForPasskey(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> BeginPasskeySignIn(DeskRequest request, CancellationToken cancellation)
     {
-        var session = request.Has(ConfirmedSession)
-            ? request.Sessions.FirstOrDefault(one => $"{one.Organisation}" == request.Text(ConfirmedSession))
+        var session = request.HasField(ConfirmedSession)
+            ? request.BrowserSessions.FirstOrDefault(one => $"{one.Organisation}" == request.ReadText(ConfirmedSession))
             : null;
         var who =
-            session is not null && KeyId.In(session.Key) is { } key
-                ? (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value
+            session is not null && KeyId.In(session.SessionKey) is { } key
+                ? (await grains.ApiKey(key).Authenticate(session.SessionKey, cancellation)).Value
                 : null;
-        return DeskResponse.Of(
-            await passkeys.Ask(request, who is null ? [] : await passkeys.Of(who, cancellation), cancellation)
+        return DeskResponse.FromPasskeyChallenge(
+            await passkeys.BeginSignIn(request, who is null ? [] : await passkeys.ListForCaller(who, cancellation), cancellation)
         );
     }
 
     private async Task<DeskResponse> SignInWithPasskey(DeskRequest request, CancellationToken cancellation)
     {
-        if (await passkeys.Verify(request, cancellation) is { } passkey)
+        if (await passkeys.VerifySignIn(request, cancellation) is { } passkey)
         {
             var session = await grains
                 .ApiKey(passkey)
-                .SignInWithPasskey(request.Command(), request.Made<KeyId>("key"), DeviceOf(request), cancellation);
+                .SignInWithPasskey(request.CreateCommand(), request.DeriveId<KeyId>("key"), DeviceOf(request), cancellation);
             return session.Succeeded
-                ? await SignedIn(request, session, cancellation)
-                : await Refused(request, request.At.Words.PasskeyEnded);
+                ? await CompleteSignIn(request, session, cancellation)
+                : await ShowRefusal(request, request.Context.Words.PasskeyEnded);
         }
 
-        var removed = await passkeys.Removed(request, cancellation);
-        return await Refused(
+        var removed = await passkeys.FindRemovedPasskeyId(request, cancellation);
+        return await ShowRefusal(
             request,
-            removed is null ? request.At.Words.PasskeyTookTooLong : request.At.Words.PasskeyEnded,
+            removed is null ? request.Context.Words.PasskeyTookTooLong : request.Context.Words.PasskeyEnded,
             removed
         );
     }
 
     /// <summary>Shows the choice of organisations, or redirects if there is only one.</summary>
-    private async Task<DeskResponse> Choose(DeskRequest request)
+    private async Task<DeskResponse> ShowOrganisationChoice(DeskRequest request)
     {
-        return request.Sessions switch
+        return request.BrowserSessions switch
         {
-            [] => DeskResponse.To(DeskLinks.SignIn),
-            [{ Organisation: { } only }] => DeskResponse.To(DeskLinks.Of(only).Home),
-            [_] => DeskResponse.To(DeskLinks.Operation),
-            var several => await renderer.Desk<OrganisationChoicePage>(
-                request.At,
+            [] => DeskResponse.Redirect(DeskLinks.SignIn),
+            [{ Organisation: { } only }] => DeskResponse.Redirect(DeskLinks.Of(only).HomePath),
+            [_] => DeskResponse.Redirect(DeskLinks.Operation),
+            var several => await renderer.RenderDeskPage<OrganisationChoicePage>(
+                request.Context,
                 several.Select(session => session.Organisation).ToImmutableArray()
             ),
         };
@@ -204,21 +204,21 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     /// <summary>Ends all sessions of this browser, so that none remain on a shared device.</summary>
     private async Task<DeskResponse> SignOut(DeskRequest request, CancellationToken cancellation)
     {
-        foreach (var session in request.Sessions)
+        foreach (var session in request.BrowserSessions)
         {
-            await End(request, session, cancellation);
+            await EndSession(request, session, cancellation);
         }
 
-        return DeskResponse.To(DeskLinks.SignIn, SignInMessages.SignedOut) with
+        return DeskResponse.Redirect(DeskLinks.SignIn, SignInMessages.SignedOut) with
         {
-            Ended = [.. request.Sessions],
+            EndedSessions = [.. request.BrowserSessions],
         };
     }
 
     private static SessionDevice DeviceOf(DeskRequest request) =>
-        new(DeviceNames.Of(request.Device), request.Has("delt"));
+        new(DeviceNames.FromUserAgent(request.UserAgent), request.HasField("delt"));
 
-    private async Task<DeskResponse> SignedIn(
+    private async Task<DeskResponse> CompleteSignIn(
         DeskRequest request,
         Outcome<KeyView> session,
         CancellationToken cancellation
@@ -226,47 +226,47 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     {
         if (!session.Succeeded)
         {
-            return await Refused(request);
+            return await ShowRefusal(request);
         }
 
         var organisation = session.Value.Request.Organisation;
         foreach (
-            var replaced in request.Sessions.Where(before =>
-                before.Organisation == organisation && KeyId.In(before.Key) != session.Value.Id
+            var replaced in request.BrowserSessions.Where(before =>
+                before.Organisation == organisation && KeyId.In(before.SessionKey) != session.Value.Id
             )
         )
         {
-            await End(request, replaced, cancellation);
+            await EndSession(request, replaced, cancellation);
         }
 
-        return DeskResponse.To(
-            WantedOf(request, organisation) ?? HomeOf(organisation),
-            request.Has("delt") ? SignInMessages.SignedInOnSharedDevice : SignInMessages.SignedIn
+        return DeskResponse.Redirect(
+            ReturnPathForOrganisation(request, organisation) ?? HomePathOf(organisation),
+            request.HasField("delt") ? SignInMessages.SignedInOnSharedDevice : SignInMessages.SignedIn
         ) with
         {
-            SignedIn = session.Value,
-            IsShared = request.Has("delt"),
+            NewSession = session.Value,
+            IsSharedDevice = request.HasField("delt"),
         };
     }
 
-    private async Task End(DeskRequest request, BrowserSession session, CancellationToken cancellation)
+    private async Task EndSession(DeskRequest request, BrowserSession session, CancellationToken cancellation)
     {
         if (
-            KeyId.In(session.Key) is { } key
-            && (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value is { } who
+            KeyId.In(session.SessionKey) is { } key
+            && (await grains.ApiKey(key).Authenticate(session.SessionKey, cancellation)).Value is { } who
         )
         {
-            await grains.ApiKey(key).Revoke(request.Command($":end:{key}") with { By = who }, cancellation);
+            await grains.ApiKey(key).Revoke(request.CreateCommand($":end:{key}") with { By = who }, cancellation);
         }
     }
 
-    private async Task<SignInLinkTarget?> LinkOf(string code, CancellationToken cancellation) =>
+    private async Task<SignInLinkTarget?> FindLinkTarget(string code, CancellationToken cancellation) =>
         KeyId.In(code) is { } id ? (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value : null;
 
     /// <summary>True if this browser has what the link would give. People ask for a mailed link because their session is old.</summary>
-    private async Task<bool> CanSkip(DeskRequest request, SignInLinkTarget link, CancellationToken cancellation)
+    private async Task<bool> CanSkipSignIn(DeskRequest request, SignInLinkTarget link, CancellationToken cancellation)
     {
-        var caller = await SignedInAt(request, link.Organisation, cancellation);
+        var caller = await FindSignedInCaller(request, link.Organisation, cancellation);
         return caller is not null && caller.Person == link.Person && !(link.IsMailed && caller.IsOldSession);
     }
 
@@ -281,50 +281,50 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             return null;
         }
 
-        var caller = await SignedInAt(request, link.Organisation, cancellation);
+        var caller = await FindSignedInCaller(request, link.Organisation, cancellation);
         if (caller is null || caller.Person == link.Person)
         {
             return null;
         }
 
         var name = await grains.PersonQueries.OwnName(caller, cancellation);
-        return new(name ?? request.At.Words.MayDo(caller.Role), HomeOf(link.Organisation));
+        return new(name ?? request.Context.Words.RoleLabel(caller.Role), HomePathOf(link.Organisation));
     }
 
     /// <summary>The caller of this browser's session for an organisation; null if it has no valid one.</summary>
-    private async Task<Caller?> SignedInAt(
+    private async Task<Caller?> FindSignedInCaller(
         DeskRequest request,
         OrganisationId? organisation,
         CancellationToken cancellation
     )
     {
-        var session = request.Sessions.FirstOrDefault(it => it.Organisation == organisation);
-        if (session is null || KeyId.In(session.Key) is not { } key)
+        var session = request.BrowserSessions.FirstOrDefault(it => it.Organisation == organisation);
+        if (session is null || KeyId.In(session.SessionKey) is not { } key)
         {
             return null;
         }
 
-        var caller = await grains.ApiKey(key).Authenticate(session.Key, cancellation);
+        var caller = await grains.ApiKey(key).Authenticate(session.SessionKey, cancellation);
         return caller.Value;
     }
 
-    private static string HomeOf(OrganisationId? organisation) =>
-        organisation is null ? DeskLinks.Operation : DeskLinks.Of(organisation.Value).Home;
+    private static string HomePathOf(OrganisationId? organisation) =>
+        organisation is null ? DeskLinks.Operation : DeskLinks.Of(organisation.Value).HomePath;
 
-    private static string Ended(DeskRequest request, SignInLinkTarget link) =>
+    private static string EndedLinkMessage(DeskRequest request, SignInLinkTarget link) =>
         link switch
         {
-            { IsMailed: true } => request.At.Words.MailedLinkEnded,
-            { Organisation: { } organisation } => request.At.Words.EndedLinkTo(request.At.Site.NameOf(organisation)),
-            _ => request.At.Words.LinkEnded,
+            { IsMailed: true } => request.Context.Words.MailedLinkEnded,
+            { Organisation: { } organisation } => request.Context.Words.EndedLinkTo(request.Context.Site.NameOf(organisation)),
+            _ => request.Context.Words.LinkEnded,
         };
 
-    private async Task<DeskResponse> Refused(DeskRequest request, string? reason = null, string? removedPasskey = null)
+    private async Task<DeskResponse> ShowRefusal(DeskRequest request, string? reason = null, string? removedPasskey = null)
     {
-        var page = await renderer.Desk<SignInPage>(
-            request.At.With(reason ?? request.At.Words.LinkEnded),
-            new SignInModel("", request.Text("til")) { RemovedPasskey = removedPasskey }
+        var page = await renderer.RenderDeskPage<SignInPage>(
+            request.Context.WithError(reason ?? request.Context.Words.LinkEnded),
+            new SignInModel("", request.ReadText("til")) { RemovedPasskeyId = removedPasskey }
         );
-        return page with { Status = 401, CountsAsGuess = true };
+        return page with { StatusCode = 401, CountsAsGuess = true };
     }
 }

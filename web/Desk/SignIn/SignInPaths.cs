@@ -11,6 +11,6 @@ internal static class SignInPaths
 
     extension(DeskLinks links)
     {
-        public string SignOut => $"{links.Home}/logg-ut";
+        public string SignOut => $"{links.HomePath}/logg-ut";
     }
 }

@@ -42,7 +42,7 @@ internal static class SignInWords
             $"Innlogget som {name}",
             $"Innlogga som {name}",
             $"Signed in as {name}"];
-        public string StayAs(string name) => words[
+        public string ContinueAs(string name) => words[
             $"Fortsett som {name}",
             $"Hald fram som {name}",
             $"Continue as {name}"];

@@ -10,20 +10,20 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignInByMail;
 
 /// <summary>The model of the page that confirms a sign-in address.</summary>
-/// <param name="Code">The code of the mailed link.</param>
-/// <param name="Address">The address, or why the link does not work.</param>
-/// <param name="Replaced">The address that it replaces, if any.</param>
+/// <param name="ConfirmationCode">The code of the mailed link.</param>
+/// <param name="PendingAddress">The address, or why the link does not work.</param>
+/// <param name="ReplacedAddress">The address that it replaces, if any.</param>
 /// <param name="NotificationAddress">The person's address for notifications, if any.</param>
 public sealed record ConfirmAddressModel(
-    string Code,
-    Outcome<string> Address,
-    string? Replaced,
+    string ConfirmationCode,
+    Outcome<string> PendingAddress,
+    string? ReplacedAddress,
     string? NotificationAddress
 )
 {
     /// <summary>True if notifications go nowhere yet, or to the replaced address, which the person may no longer read.</summary>
     public bool OffersNotifications =>
-        NotificationAddress is null || NotificationAddress.Equals(Replaced, StringComparison.OrdinalIgnoreCase);
+        NotificationAddress is null || NotificationAddress.Equals(ReplacedAddress, StringComparison.OrdinalIgnoreCase);
 }
 
 /// <summary>Lets staff set, confirm and revoke their own sign-in address.</summary>
@@ -36,76 +36,76 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     public ImmutableArray<DeskPage> Pages =>
     [
         new("signInAddressPage", "GET", DeskLinks.Routes.SignInAddress, Role.Reader, Show) { NeedsRecentSignIn = true },
-        new("proposeSignInAddress", "POST", DeskLinks.Routes.SignInAddress, Role.Reader, Propose)
-            { NeedsRecentSignIn = true, KeepsNothing = true, HasPersonalData = true },
+        new("proposeSignInAddress", "POST", DeskLinks.Routes.SignInAddress, Role.Reader, ProposeAddress)
+            { NeedsRecentSignIn = true, KeepsNoUnsavedText = true, HasPersonalData = true },
 
         // For everybody, because mail programs often open links in a browser of their own.
         new("confirmSignInAddressPage", "GET", DeskLinks.Routes.SignInAddress.Confirm, Role.None, ShowConfirmation),
-        new("confirmSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Confirm, Role.Reader, Confirm) { KeepsNothing = true },
-        new("revokeSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Revoke, Role.Reader, Revoke) { KeepsNothing = true },
+        new("confirmSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Confirm, Role.Reader, ConfirmAddress) { KeepsNoUnsavedText = true },
+        new("revokeSignInAddress", "POST", DeskLinks.Routes.SignInAddress.Revoke, Role.Reader, RevokeAddress) { KeepsNoUnsavedText = true },
     ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<SignInAddressPage>(request.At, await grains.SignInAddresses.Own(request.By, cancellation));
+        await renderer.RenderDeskPage<SignInAddressPage>(request.Context, await grains.SignInAddresses.Own(request.By, cancellation));
 
-    private async Task<DeskResponse> Propose(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ProposeAddress(DeskRequest request, CancellationToken cancellation)
     {
-        NewSignInAddress address = new(request.Email(AddressField) ?? "", request.At.Words.Language);
+        NewSignInAddress address = new(request.ReadEmail(AddressField) ?? "", request.Context.Words.Language);
         var proposed = await grains.SignInAddresses.Propose(request.By, address, cancellation);
         return proposed.Succeeded
-            ? DeskResponse.To(request.At.Links.SignInAddress)
-            : await Show(request.With(proposed.Refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.SignInAddress)
+            : await Show(request.WithError(proposed.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> ShowConfirmation(DeskRequest request, CancellationToken cancellation)
     {
         var code = request.Query["kode"].FirstOrDefault() ?? "";
         var pending = await grains.SignInAddresses.Pending(request.By, code, cancellation);
-        return await Render(request, code, pending, cancellation);
+        return await RenderConfirmation(request, code, pending, cancellation);
     }
 
-    private async Task<DeskResponse> Confirm(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ConfirmAddress(DeskRequest request, CancellationToken cancellation)
     {
-        var code = request.Line("kode");
-        var confirmed = await grains.SignInAddresses.Confirm(request.Command(), code, cancellation);
+        var code = request.ReadLine("kode");
+        var confirmed = await grains.SignInAddresses.Confirm(request.CreateCommand(), code, cancellation);
         if (!confirmed.Succeeded)
         {
-            return await Render(request, code, confirmed, cancellation);
+            return await RenderConfirmation(request, code, confirmed, cancellation);
         }
 
-        if (request.Has(NotifyField))
+        if (request.HasField(NotifyField))
         {
             var earlier = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
             var pace = earlier.Address is null ? MailPace.AtOnce : earlier.Pace;
-            MailChoice choice = new(pace, confirmed.Value, request.At.Words.Language);
+            MailChoice choice = new(pace, confirmed.Value, request.Context.Words.Language);
             await grains.Attention.ChooseMail(request.By, request.Organisation, choice, cancellation);
         }
 
-        return DeskResponse.To(request.At.Home, SignInMessages.SignInAddressSet);
+        return DeskResponse.Redirect(request.Context.HomePath, SignInMessages.SignInAddressSet);
     }
 
-    private async Task<DeskResponse> Revoke(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> RevokeAddress(DeskRequest request, CancellationToken cancellation)
     {
-        var account = request.At.Links.Account;
+        var account = request.Context.Links.Account;
         if (request.By.Person is not { } person)
         {
-            return DeskResponse.To(account);
+            return DeskResponse.Redirect(account);
         }
 
         var revoked = await grains
             .Person(person)
-            .RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
+            .RevokeSignInAddress(request.CreateCommand(), request.Organisation, cancellation);
         if (!revoked.Succeeded)
         {
-            return await Show(request.With(revoked.Refusal), cancellation);
+            return await Show(request.WithError(revoked.Refusal), cancellation);
         }
 
         var sessions = await grains.KeyQueries.Sessions(request.By, cancellation);
         var isStillSignedIn = sessions.Any(it => it.Id == request.By.Key);
-        return DeskResponse.To(isStillSignedIn ? account : DeskLinks.SignIn, SignInMessages.SignInAddressRemoved);
+        return DeskResponse.Redirect(isStillSignedIn ? account : DeskLinks.SignIn, SignInMessages.SignInAddressRemoved);
     }
 
-    private async Task<DeskResponse> Render(
+    private async Task<DeskResponse> RenderConfirmation(
         DeskRequest request,
         string code,
         Outcome<string> address,
@@ -115,7 +115,7 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
         var own = await grains.SignInAddresses.Own(request.By, cancellation);
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
         ConfirmAddressModel model = new(code, address, own.Current?.Address, mail.Address);
-        var at = address.Succeeded ? request.At : request.At.With(address.Refusal);
-        return await renderer.Desk<ConfirmAddressPage>(at, model);
+        var at = address.Succeeded ? request.Context : request.Context.WithError(address.Refusal);
+        return await renderer.RenderDeskPage<ConfirmAddressPage>(at, model);
     }
 }

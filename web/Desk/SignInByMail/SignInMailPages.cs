@@ -10,9 +10,9 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignInByMail;
 
 /// <summary>The model of the page that follows a request for a link.</summary>
-/// <param name="Lead">What happens next; null after a refusal.</param>
-/// <param name="Wanted">The path to return to after a sign-in.</param>
-public sealed record LinkRequestedModel(string? Lead, string? Wanted);
+/// <param name="NextStepText">What happens next; null after a refusal.</param>
+/// <param name="ReturnPath">The path to return to after a sign-in.</param>
+public sealed record LinkRequestedModel(string? NextStepText, string? ReturnPath);
 
 /// <summary>Takes requests for a sign-in link by e-mail, from visitors and from old sessions.</summary>
 internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer renderer, ILogger<SignInMailPages> log)
@@ -21,42 +21,42 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None, SendToTyped) { KeepsNothing = true, CountsAsSignUp = _ => true },
-        new("requestOwnSignInLink", "POST", DeskLinks.Routes.SignInAddress.SendLink, Role.Reader, SendToOwn) { KeepsNothing = true },
+        new("requestSignInLink", "POST", SignInMailPaths.RequestLink, Role.None, SendToTypedAddress) { KeepsNoUnsavedText = true, CountsAsSignUp = _ => true },
+        new("requestOwnSignInLink", "POST", DeskLinks.Routes.SignInAddress.SendLink, Role.Reader, SendToOwnAddress) { KeepsNoUnsavedText = true },
     ];
 
-    private async Task<DeskResponse> SendToTyped(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SendToTypedAddress(DeskRequest request, CancellationToken cancellation)
     {
         if (!await grains.SignInMail.IsOffered(cancellation))
         {
-            return DeskResponse.To(DeskLinks.SignIn);
+            return DeskResponse.Redirect(DeskLinks.SignIn);
         }
 
-        var words = request.At.Words;
-        var wanted = SignInPages.Wanted(request);
-        var address = request.Email(SignInAddressPages.AddressField) ?? "";
-        if (request.IsOverLimit || !EmailAddress.IsPossible(address))
+        var words = request.Context.Words;
+        var wanted = SignInPages.ReadReturnPath(request);
+        var address = request.ReadEmail(SignInAddressPages.AddressField) ?? "";
+        if (request.IsOverSignUpLimit || !EmailAddress.IsPossible(address))
         {
-            var error = request.IsOverLimit ? words.TooManyAtOnce : words.EnterOneAddress;
-            return await renderer.Desk<SignInPage>(request.At.With(error), new SignInModel("", wanted ?? ""));
+            var error = request.IsOverSignUpLimit ? words.TooManyAtOnce : words.EnterOneAddress;
+            return await renderer.RenderDeskPage<SignInPage>(request.Context.WithError(error), new SignInModel("", wanted ?? ""));
         }
 
         // The page is complete before the look-up begins, so neither its text nor its timing says who works here.
-        var response = await renderer.Desk<LinkRequestedPage>(
-            request.At,
+        var response = await renderer.RenderDeskPage<LinkRequestedPage>(
+            request.Context,
             new LinkRequestedModel(words.LinkComesIfKnown, wanted)
         );
-        _ = SendInBackground(new(address, wanted));
+        _ = SendInBackground(new SignInMailRequest(address, wanted));
         return response;
     }
 
-    private async Task<DeskResponse> SendToOwn(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> SendToOwnAddress(DeskRequest request, CancellationToken cancellation)
     {
-        var wanted = SignInPages.Wanted(request);
-        var sent = await grains.SignInMail.Send(request.By, new(Address: null, wanted), cancellation);
-        var at = sent.Succeeded ? request.At : request.At.With(sent.Refusal);
+        var wanted = SignInPages.ReadReturnPath(request);
+        var sent = await grains.SignInMail.Send(request.By, new SignInMailRequest(Address: null, wanted), cancellation);
+        var at = sent.Succeeded ? request.Context : request.Context.WithError(sent.Refusal);
         var lead = sent.Succeeded ? at.Words.LinkComesTo(sent.Value) : null;
-        return await renderer.Desk<LinkRequestedPage>(at, new LinkRequestedModel(lead, wanted));
+        return await renderer.RenderDeskPage<LinkRequestedPage>(at, new LinkRequestedModel(lead, wanted));
     }
 
     /// <summary>Never throws, because nobody waits for it.</summary>

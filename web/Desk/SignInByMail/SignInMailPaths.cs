@@ -9,7 +9,7 @@ internal static class SignInMailPaths
 
     extension(DeskLinks links)
     {
-        public SignInAddressLinks SignInAddress => new($"{links.Home}/innlogging");
+        public SignInAddressLinks SignInAddress => new($"{links.HomePath}/innlogging");
     }
 }
 

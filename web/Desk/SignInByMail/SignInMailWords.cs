@@ -125,7 +125,7 @@ internal static class SignInMailWords
             $"Vi sender en lenke til {address}. Åpne den innen 15 minutter, i nettleseren der du ba om den.",
             $"Vi sender ei lenke til {address}. Opne henne innan 15 minutt, i nettlesaren der du bad om henne.",
             $"We are sending a link to {address}. Open it within 15 minutes, in the browser where you asked for it."];
-        public string SignInFromNowOn(string address) => words[
+        public string AskToSignInWith(string address) => words[
             $"Vil du logge inn med {address}?",
             $"Vil du logge inn med {address}?",
             $"Do you want to sign in with {address}?"];
@@ -133,11 +133,11 @@ internal static class SignInMailWords
             $"{address} virker til du har bekreftet den nye adressen.",
             $"{address} verkar til du har stadfesta den nye adressa.",
             $"{address} works until you have confirmed the new address."];
-        public string ReplacingEnds(string address) => words[
+        public string ReplacedAddressStopsWorking(string address) => words[
             $"{address} slutter å virke, og andre enheter som kom inn med den, blir logget ut.",
             $"{address} sluttar å verke, og andre einingar som kom inn med henne, blir logga ut.",
             $"{address} stops working, and other devices that signed in with it are signed out."];
-        public string SignsInSince(string address, string day) => words[
+        public string AddressConfirmedOn(string address, string day) => words[
             $"Innloggingsadresse: {address}, bekreftet {day}",
             $"Innloggingsadresse: {address}, stadfesta {day}",
             $"Sign-in address: {address}, confirmed {day}"];

@@ -8,7 +8,7 @@ internal static class GroupSize
     extension(ActivityView activity)
     {
         /// <summary>The largest number that the rules allow and some seats could ever hold.</summary>
-        public int LargestGroup =>
+        public int MaxGroupSize =>
             Math.Min(activity.Rules.LargestParty, activity.Pools.Max(it => it.Capacity ?? int.MaxValue));
     }
 }

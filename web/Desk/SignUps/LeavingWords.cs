@@ -23,7 +23,7 @@ internal static class LeavingWords
             "We will send a new link to the e-mail address of the sign-up."];
         public string NoLinkByMail => words[
             "Du får ingen ny lenke på e-post.", "Du får inga ny lenke på e-post.", "You will not get a new link by e-mail."];
-        public string RingForNewLink(string organiser) => words[
+        public string CallForNewLink(string organiser) => words[
             $"Ring {organiser} hvis du trenger en ny.",
             $"Ring {organiser} om du treng ei ny.",
             $"Ring {organiser} if you need a new one."];

@@ -8,10 +8,10 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>The model of the page for a lost private link.</summary>
-/// <param name="HasMail">False if the installation sends no e-mail.</param>
-/// <param name="HasEnded">True if the visitor came with a link that does not work.</param>
-/// <param name="IsSent">True after the form.</param>
-public sealed record LostLinkModel(ActivityView Activity, bool HasMail, bool HasEnded, bool IsSent);
+/// <param name="CanSendMail">False if the installation sends no e-mail.</param>
+/// <param name="HasLinkEnded">True if the visitor came with a link that does not work.</param>
+/// <param name="IsFormSubmitted">True after the form.</param>
+public sealed record LostLinkModel(ActivityView Activity, bool CanSendMail, bool HasLinkEnded, bool IsFormSubmitted);
 
 /// <summary>Sends a private link again. The answer is the same whether or not the address is signed up.</summary>
 internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -23,36 +23,36 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("lostLinkPage", "GET", SignUpPaths.LostLink(new("{id}")), Role.None, Show),
-        new("resendLink", "POST", SignUpPaths.LostLink(new("{id}")), Role.None, Resend) { CountsAsSignUp = _ => true, HasPersonalData = true },
+        new("lostLinkPage", "GET", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, Show),
+        new("resendLink", "POST", SignUpPaths.LostLink(new ActivityId("{id}")), Role.None, ResendPrivateLink) { CountsAsSignUp = _ => true, HasPersonalData = true },
     ];
 
     /// <summary>Where a link leads that does not work.</summary>
-    public static DeskResponse ForEndedLink(DeskRequest request) => To(request, Ended) with { CountsAsGuess = true };
+    public static DeskResponse RedirectForEndedLink(DeskRequest request) => RedirectWithState(request, Ended) with { CountsAsGuess = true };
 
     /// <summary>Where people arrive who have ended their own link.</summary>
-    public static DeskResponse AfterLeaving(DeskRequest request) => To(request, Left);
+    public static DeskResponse RedirectAfterLeaving(DeskRequest request) => RedirectWithState(request, Left);
 
-    private static DeskResponse To(DeskRequest request, string state) =>
-        DeskResponse.To(
-            request.Id<ActivityId>() is { } id
-                ? $"{SignUpPaths.LostLink(id)}?{state}=ja&sprak={request.At.Words.Language}"
-                : request.At.Site.Links.Activities
+    private static DeskResponse RedirectWithState(DeskRequest request, string state) =>
+        DeskResponse.Redirect(
+            request.RouteId<ActivityId>() is { } id
+                ? $"{SignUpPaths.LostLink(id)}?{state}=ja&sprak={request.Context.Words.Language}"
+                : request.Context.Site.Links.Activities
         );
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Id<ActivityId>() is not { } id
+            request.RouteId<ActivityId>() is not { } id
             || (await grains.Activity(id).Get(Caller.Public, cancellation)).Value is not { } activity
         )
         {
-            return DeskResponse.To(request.At.Site.Links.Activities);
+            return DeskResponse.Redirect(request.Context.Site.Links.Activities);
         }
 
         if (request.Query.ContainsKey(Left))
         {
-            return await renderer.Desk<LeftPage>(request.At, activity);
+            return await renderer.RenderDeskPage<LeftPage>(request.Context, activity);
         }
 
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
@@ -62,27 +62,27 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
             request.Query.ContainsKey(Ended),
             request.Query.ContainsKey(Sent)
         );
-        return await renderer.Desk<LostLinkPage>(request.At, model);
+        return await renderer.RenderDeskPage<LostLinkPage>(request.Context, model);
     }
 
-    private async Task<DeskResponse> Resend(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ResendPrivateLink(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.IsOverLimit)
+        if (request.IsOverSignUpLimit)
         {
-            return await Show(request.With(request.At.Words.TooManyAtOnce), cancellation);
+            return await Show(request.WithError(request.Context.Words.TooManyAtOnce), cancellation);
         }
 
         if (
-            request.Id<ActivityId>() is not { } id
-            || request.Email("epost") is not { } email
+            request.RouteId<ActivityId>() is not { } id
+            || request.ReadEmail("epost") is not { } email
             || !EmailAddress.IsPossible(email)
         )
         {
-            return await Show(request.With(request.At.Words.WriteWholeAddress), cancellation);
+            return await Show(request.WithError(request.Context.Words.WriteWholeAddress), cancellation);
         }
 
         // Not awaited, so that the time of the answer does not tell whether there was anything to send.
         grains.Activity(id).ResendLink(email, CancellationToken.None).Ignore();
-        return To(request, Sent);
+        return RedirectWithState(request, Sent);
     }
 }

@@ -42,7 +42,7 @@ internal static class MistypedAddress
     );
 
     /// <summary>Returns the address that was probably meant; null if nothing seems wrong.</summary>
-    public static string? MeantBy(string? address)
+    public static string? SuggestCorrection(string? address)
     {
         if (address?.Split('@') is not [{ Length: > 0 } name, { Length: > 0 } domain] || real.Contains(domain))
         {
@@ -56,13 +56,13 @@ internal static class MistypedAddress
         }
 
         var meant = common.FirstOrDefault(it =>
-            IsOneSlip(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed
+            DiffersByOneTypo(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed
         );
         return meant is null ? null : $"{name}@{meant}";
     }
 
     /// <summary>True if one letter is missing, too many or wrong, or two neighbours have changed places.</summary>
-    private static bool IsOneSlip(string typed, string meant)
+    private static bool DiffersByOneTypo(string typed, string meant)
     {
         var same = typed.Zip(meant).TakeWhile(it => it.First == it.Second).Count();
         var rest = typed[same..];

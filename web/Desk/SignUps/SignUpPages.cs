@@ -13,35 +13,35 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.SignUps;
 
 /// <summary>The model of the form for signing up.</summary>
-/// <param name="Days">What the agenda says of its days.</param>
-public sealed record SignUpModel(ActivityView Activity, ImmutableArray<Occurrence> Days);
+/// <param name="Occurrences">What the agenda says of its days.</param>
+public sealed record SignUpModel(ActivityView Activity, ImmutableArray<Occurrence> Occurrences);
 
 /// <summary>The model of a participant's own page.</summary>
-/// <param name="Code">The code of their private link.</param>
+/// <param name="PrivateLinkCode">The code of their private link.</param>
 /// <param name="HasOpenEvaluation">True while the evaluation is open.</param>
 /// <param name="HasMinutes">True if there are minutes that they may read.</param>
-/// <param name="Mail">Whether their e-mails arrived.</param>
+/// <param name="MailDeliveryTrouble">Whether their e-mails arrived.</param>
 public sealed record OwnRegistrationModel(
     ActivityView Activity,
     RegistrationView Registration,
-    string Code,
+    string PrivateLinkCode,
     bool HasOpenEvaluation,
     bool HasMinutes,
-    MailTrouble Mail
+    MailTrouble MailDeliveryTrouble
 )
 {
-    /// <summary>What the agenda says of its days.</summary>
-    public ImmutableArray<Occurrence> Days { get; init; } = [];
+    /// <summary>The occurrences of its days in the agenda.</summary>
+    public ImmutableArray<Occurrence> Occurrences { get; init; } = [];
 
     /// <summary>False if the installation sends no e-mail.</summary>
-    public bool HasMail { get; init; }
+    public bool CanSendMail { get; init; }
 
     /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
-    public bool IsAsked =>
+    public bool CanEvaluate =>
         HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
 
     /// <summary>True if it is over and nobody has recorded that they came. Then a seat or a place in the queue means nothing any more.</summary>
-    public bool IsOverWithoutThem(DateTimeOffset now) =>
+    public bool IsOverWithoutAttendance(DateTimeOffset now) =>
         Registration.State is not (RegistrationState.Attended or RegistrationState.Cancelled)
         && (
             Activity.State is ActivityState.Held or ActivityState.Reported
@@ -50,8 +50,8 @@ public sealed record OwnRegistrationModel(
 }
 
 /// <summary>The model of the minutes page for a participant.</summary>
-/// <param name="Code">The code of their private link.</param>
-public sealed record MinutesModel(ActivityView Activity, MinutesView Minutes, string Code);
+/// <param name="PrivateLinkCode">The code of their private link.</param>
+public sealed record MinutesModel(ActivityView Activity, MinutesView Minutes, string PrivateLinkCode);
 
 /// <summary>The public registration for activities, with a name and an e-mail address or telephone number.</summary>
 internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -62,93 +62,93 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("signUpPage", "GET", SignUpPaths.Form(new("{id}")), Role.None, Show),
-        new("signUp", "POST", SignUpPaths.Form(new("{id}")), Role.None, SignUp) { CountsAsSignUp = _ => true, HasPersonalData = true },
-        new("ownSignUpPage", "GET", OwnSignUpLinks.Route, Role.None, ShowOwn),
-        new("changeOwnSignUp", "POST", OwnSignUpLinks.Route, Role.None, ChangeOwn)
+        new("signUpPage", "GET", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, Show),
+        new("signUp", "POST", SignUpPaths.SignUpForm(new ActivityId("{id}")), Role.None, SignUp) { CountsAsSignUp = _ => true, HasPersonalData = true },
+        new("ownSignUpPage", "GET", OwnSignUpLinks.Route, Role.None, ShowOwnRegistration),
+        new("changeOwnSignUp", "POST", OwnSignUpLinks.Route, Role.None, ChangeOwnRegistration)
         {
-            Buttons = SignUpButtons.All,
+            AllowedButtonValues = SignUpButtons.All,
             HasPersonalData = true,
             CountsAsSignUp = form => form.ContainsKey("navn") || form["knapp"].Contains(SignUpButtons.ReplaceLink),
         },
-        new("ownCertificate", "GET", OwnSignUpLinks.Route.Certificate, Role.None, Certify),
+        new("ownCertificate", "GET", OwnSignUpLinks.Route.Certificate, Role.None, DownloadCertificate),
         new("readMinutesPage", "GET", OwnSignUpLinks.Route.Minutes, Role.None, ShowMinutes),
-        new("agreeToMinutes", "POST", OwnSignUpLinks.Route.Minutes, Role.None, Agree),
+        new("agreeToMinutes", "POST", OwnSignUpLinks.Route.Minutes, Role.None, ApproveMinutes),
     ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
-        await Find(request, cancellation) is { } activity
-            ? await Form(request, activity, cancellation)
-            : DeskResponse.To(request.At.Site.Links.Activities);
+        await FindActivity(request, cancellation) is { } activity
+            ? await RenderSignUpForm(request, activity, cancellation)
+            : DeskResponse.Redirect(request.Context.Site.Links.Activities);
 
     private async Task<DeskResponse> SignUp(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Find(request, cancellation) is not { } activity)
+        if (await FindActivity(request, cancellation) is not { } activity)
         {
-            return DeskResponse.To(request.At.Site.Links.Activities);
+            return DeskResponse.Redirect(request.Context.Site.Links.Activities);
         }
 
-        if (request.IsOverLimit)
+        if (request.IsOverSignUpLimit)
         {
-            return await Form(
-                request.With($"{request.At.Words.NotSignedUpYet} {request.At.Words.TooManyAtOnce}"),
+            return await RenderSignUpForm(
+                request.WithError($"{request.Context.Words.NotSignedUpYet} {request.Context.Words.TooManyAtOnce}"),
                 activity,
                 cancellation
             );
         }
 
-        if (!request.HasFormNumber)
+        if (!request.HasFormNonce)
         {
-            return await Form(request.With(request.At.Words.OpenFormAgain), activity, cancellation);
+            return await RenderSignUpForm(request.WithError(request.Context.Words.OpenFormAgain), activity, cancellation);
         }
 
-        if (request.TextOrNull(Honeypot) is not null)
+        if (request.ReadTextOrNull(Honeypot) is not null)
         {
-            var message = $"{request.At.Words.NotSignedUpYet} {request.At.Words.CheckAndSendAgain}";
-            return await Form(request.With(message), activity, cancellation);
+            var message = $"{request.Context.Words.NotSignedUpYet} {request.Context.Words.CheckAndSendAgain}";
+            return await RenderSignUpForm(request.WithError(message), activity, cancellation);
         }
 
-        var details = request.Registrant() with
+        var details = request.ReadRegistrant() with
         {
-            Note = request.TextOrNull("merknad", 1000),
-            Answers = request.Answers(),
+            Note = request.ReadTextOrNull("merknad", 1000),
+            Answers = request.ReadSignUpAnswers(),
         };
         var mode =
             activity.Format == ActivityFormat.Digital
                 ? AttendanceMode.Digital
-                : request.Choice("hvordan", AttendanceMode.Physical);
+                : request.ReadChoice("hvordan", AttendanceMode.Physical);
         NewRegistration registration = new(
             mode,
-            Math.Max(1, request.Number("antall") ?? 1),
+            Math.Max(1, request.ReadNumber("antall") ?? 1),
             ShareOf: null,
             Organisation: null,
             Person: null,
             details
         )
         {
-            Language = request.At.Words.Language,
+            Language = request.Context.Words.Language,
         };
-        var signedUp = await grains.Activity(activity.Id).SignUp(request.Command(), registration, cancellation);
+        var signedUp = await grains.Activity(activity.Id).SignUp(request.CreateCommand(), registration, cancellation);
         if (!signedUp.Succeeded)
         {
-            return await Form(request.With(signedUp.Refusal), activity, cancellation);
+            return await RenderSignUpForm(request.WithError(signedUp.Refusal), activity, cancellation);
         }
 
         var code = signedUp.Value.PrivateCode!;
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.To(request.At.Public(SignUpPaths.Own(activity.Id, code)), SignUpMessages.SignedUp);
+        return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(activity.Id, code)), SignUpMessages.SignedUp);
     }
 
-    private async Task<DeskResponse> ShowOwn(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowOwnRegistration(DeskRequest request, CancellationToken cancellation)
     {
-        var activity = await Find(request, cancellation);
-        var mine = await OwnRegistration(request, cancellation);
+        var activity = await FindActivity(request, cancellation);
+        var mine = await FindOwnRegistration(request, cancellation);
         if (activity is null || mine is null)
         {
-            return await WithoutRegistration(request, cancellation);
+            return await RespondToInvalidLink(request, cancellation);
         }
 
-        var code = request.Values["kode"];
+        var code = request.RouteValues["kode"];
         var evaluation = await grains.Evaluation(activity.Id).Get(Caller.Public, cancellation);
         var minutes = await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation);
         var undelivered = await grains.Attention.Undelivered([mine.Id], cancellation);
@@ -163,21 +163,21 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             trouble
         )
         {
-            Days = await Days(activity, cancellation),
-            HasMail = mail.IsAvailable,
+            Occurrences = await LoadOccurrences(activity, cancellation),
+            CanSendMail = mail.IsAvailable,
         };
-        return await renderer.Desk<OwnSignUpPage>(request.At, model);
+        return await renderer.RenderDeskPage<OwnSignUpPage>(request.Context, model);
     }
 
     /// <summary>The registration that the link in the path opens; null if the link does not work.</summary>
-    private async Task<RegistrationView?> OwnRegistration(DeskRequest request, CancellationToken cancellation)
+    private async Task<RegistrationView?> FindOwnRegistration(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ActivityId>() is not { } id)
+        if (request.RouteId<ActivityId>() is not { } id)
         {
             return null;
         }
 
-        var own = await grains.Activity(id).OwnRegistrations(PrivateLink.Of(request.Values["kode"]), cancellation);
+        var own = await grains.Activity(id).OwnRegistrations(PrivateLink.Of(request.RouteValues["kode"]), cancellation);
         return own.Succeeded ? own.Value.FirstOrDefault() : null;
     }
 
@@ -185,104 +185,104 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     /// Replaces the link, and shows neither the new one nor the registration. It needs no limit of its own, because only
     /// the mailbox gets the link with which it could be done again.
     /// </summary>
-    private async Task<DeskResponse> Leave(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ReplaceLinkAndLeave(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ActivityId>() is not { } id)
+        if (request.RouteId<ActivityId>() is not { } id)
         {
-            return LostLinkPages.ForEndedLink(request);
+            return LostLinkPages.RedirectForEndedLink(request);
         }
 
         var activity = grains.Activity(id);
-        var command = request.Command(SignUpButtons.Leave) with { By = PrivateLink.Of(request.Values["kode"]) };
-        if (await OwnRegistration(request, cancellation) is not { } mine)
+        var command = request.CreateCommand(SignUpButtons.Leave) with { By = PrivateLink.Of(request.RouteValues["kode"]) };
+        if (await FindOwnRegistration(request, cancellation) is not { } mine)
         {
             var isRepeated = await activity.PrivateLinkMadeBy(command, cancellation) is not null;
-            return isRepeated ? LostLinkPages.AfterLeaving(request) : LostLinkPages.ForEndedLink(request);
+            return isRepeated ? LostLinkPages.RedirectAfterLeaving(request) : LostLinkPages.RedirectForEndedLink(request);
         }
 
         var replaced = await activity.ReplacePrivateLink(command, mine.Id, cancellation);
         if (!replaced.Succeeded)
         {
-            return await renderer.Desk<NotLeftPage>(request.At, request);
+            return await renderer.RenderDeskPage<NotLeftPage>(request.Context, request);
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return LostLinkPages.AfterLeaving(request);
+        return LostLinkPages.RedirectAfterLeaving(request);
     }
 
     /// <summary>For a link that does not work. If this very form has replaced it, the second click of a double click leads to the new one.</summary>
-    private async Task<DeskResponse> WithoutRegistration(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> RespondToInvalidLink(DeskRequest request, CancellationToken cancellation)
     {
-        var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
+        var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
         return
-            request.HasFormNumber
-            && request.Id<ActivityId>() is { } id
+            request.HasFormNonce
+            && request.RouteId<ActivityId>() is { } id
             && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
-            ? DeskResponse.To(request.At.Public(SignUpPaths.Own(id, code)), SignUpMessages.LinkReplaced)
-            : await LostSignUps.Explain(grains, renderer, request, cancellation) ?? LostLinkPages.ForEndedLink(request);
+            ? DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, code)), SignUpMessages.LinkReplaced)
+            : await LostSignUps.ExplainIfRecentlyRestored(grains, renderer, request, cancellation) ?? LostLinkPages.RedirectForEndedLink(request);
     }
 
-    private async Task<DeskResponse> Certify(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> DownloadCertificate(DeskRequest request, CancellationToken cancellation)
     {
-        var by = PrivateLink.Of(request.Values["kode"]);
-        if (request.Id<ActivityId>() is not { } id || await OwnRegistration(request, cancellation) is not { } mine)
+        var by = PrivateLink.Of(request.RouteValues["kode"]);
+        if (request.RouteId<ActivityId>() is not { } id || await FindOwnRegistration(request, cancellation) is not { } mine)
         {
-            return await WithoutRegistration(request, cancellation);
+            return await RespondToInvalidLink(request, cancellation);
         }
 
         var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
         if (certificate.Succeeded)
         {
-            return DeskResponse.Word(certificate.Value.Content) with { FileName = request.At.Words.CertificateFile };
+            return DeskResponse.WordDocument(certificate.Value.Content) with { FileName = request.Context.Words.CertificateFile };
         }
 
         return certificate.Refusal.Kind == RefusalKind.Forbidden
-            ? await ShowOwn(request.With(certificate.Refusal), cancellation)
-            : DeskResponse.To(request.At.Public(SignUpPaths.Own(id, request.Values["kode"])));
+            ? await ShowOwnRegistration(request.WithError(certificate.Refusal), cancellation)
+            : DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"])));
     }
 
     /// <summary>Accepts offered seats, chooses the attendance mode, cancels, replaces the link, or corrects or erases what is stored.</summary>
-    private async Task<DeskResponse> ChangeOwn(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ChangeOwnRegistration(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Button == SignUpButtons.Leave)
+        if (request.PressedButton == SignUpButtons.Leave)
         {
-            return await Leave(request, cancellation);
+            return await ReplaceLinkAndLeave(request, cancellation);
         }
 
-        var code = request.Values["kode"];
-        if (request.Id<ActivityId>() is not { } id || await OwnRegistration(request, cancellation) is not { } mine)
+        var code = request.RouteValues["kode"];
+        if (request.RouteId<ActivityId>() is not { } id || await FindOwnRegistration(request, cancellation) is not { } mine)
         {
-            return await WithoutRegistration(request, cancellation);
+            return await RespondToInvalidLink(request, cancellation);
         }
 
-        if (request.IsOverLimit)
+        if (request.IsOverSignUpLimit)
         {
-            return await ShowOwn(request.With(request.At.Words.TooManyAtOnce), cancellation);
+            return await ShowOwnRegistration(request.WithError(request.Context.Words.TooManyAtOnce), cancellation);
         }
 
         var activity = grains.Activity(id);
-        var command = request.Command() with { By = PrivateLink.Of(code) };
-        var button = request.Button;
+        var command = request.CreateCommand() with { By = PrivateLink.Of(code) };
+        var button = request.PressedButton;
         if (button == SignUpButtons.Certificate)
         {
             var certificate = await activity.CompanionCertificate(
                 command.By,
                 mine.Id,
-                request.Line("deltaker", 200),
+                request.ReadLine("deltaker", 200),
                 ActivityFileFormat.Docx,
                 cancellation
             );
             return certificate.Succeeded
-                ? DeskResponse.Word(certificate.Value.Content) with
+                ? DeskResponse.WordDocument(certificate.Value.Content) with
                 {
-                    FileName = request.At.Words.CertificateFile,
+                    FileName = request.Context.Words.CertificateFile,
                 }
-                : await ShowOwn(request.With(certificate.Refusal), cancellation);
+                : await ShowOwnRegistration(request.WithError(certificate.Refusal), cancellation);
         }
 
-        if (button == SignUpButtons.Correct || (button.Length == 0 && request.Has("navn")))
+        if (button == SignUpButtons.Correct || (button.Length == 0 && request.HasField("navn")))
         {
-            return await Correct(request, id, mine, cancellation);
+            return await CorrectRegistration(request, id, mine, cancellation);
         }
 
         var changed = button switch
@@ -291,48 +291,48 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             SignUpButtons.Erase => await activity.EraseEntry(command, mine.Id, cancellation),
             SignUpButtons.AcceptOffer => await activity.AcceptOffer(command, mine.Id, cancellation),
             SignUpButtons.Cancel => await activity.Cancel(command, mine.Id, cancellation),
-            _ when request.Choices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
+            _ when request.ReadChoices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
                 command,
                 mine.Id,
                 mode,
                 cancellation
             ),
-            _ => request.At.Words.UnknownButton,
+            _ => request.Context.Words.UnknownButton,
         };
         if (!changed.Succeeded)
         {
-            return await ShowOwn(request.With(changed.Refusal), cancellation);
+            return await ShowOwnRegistration(request.WithError(changed.Refusal), cancellation);
         }
 
         return button == SignUpButtons.Erase
-            ? await renderer.Desk<ErasedPage>(request.At)
-            : await Saved(request, id, changed.Value.PrivateCode, cancellation);
+            ? await renderer.RenderDeskPage<ErasedPage>(request.Context)
+            : await RedirectAfterSaving(request, id, changed.Value.PrivateCode, cancellation);
     }
 
     /// <summary>Corrects the details, and the number of people if that changed.</summary>
-    private async Task<DeskResponse> Correct(
+    private async Task<DeskResponse> CorrectRegistration(
         DeskRequest request,
         ActivityId id,
         RegistrationView mine,
         CancellationToken cancellation
     )
     {
-        if (request.HasImpossibleEmail("epost"))
+        if (request.HasInvalidEmail("epost"))
         {
-            return await ShowOwn(request.With(request.At.Words.WriteWholeAddress), cancellation);
+            return await ShowOwnRegistration(request.WithError(request.Context.Words.WriteWholeAddress), cancellation);
         }
 
-        var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
+        var command = request.CreateCommand() with { By = PrivateLink.Of(request.RouteValues["kode"]) };
         var corrected = await grains
             .Activity(id)
-            .CorrectParty(command, mine.Id, request.CorrectedRegistrant(), request.Party, cancellation);
+            .CorrectParty(command, mine.Id, request.ReadCorrectedRegistrant(), request.PartySize, cancellation);
         return corrected.Succeeded
-            ? await Saved(request, id, corrected.Value.PrivateCode, cancellation)
-            : await ShowOwn(request.With(corrected.Refusal), cancellation);
+            ? await RedirectAfterSaving(request, id, corrected.Value.PrivateCode, cancellation)
+            : await ShowOwnRegistration(request.WithError(corrected.Refusal), cancellation);
     }
 
     /// <summary>Leads to the participant's page again, at its new link if the request made one.</summary>
-    private async Task<DeskResponse> Saved(
+    private async Task<DeskResponse> RedirectAfterSaving(
         DeskRequest request,
         ActivityId id,
         string? newCode,
@@ -341,46 +341,46 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     {
         if (newCode is null)
         {
-            return DeskResponse.To(
-                request.At.Public(SignUpPaths.Own(id, request.Values["kode"])),
+            return DeskResponse.Redirect(
+                request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, request.RouteValues["kode"])),
                 SharedMessages.Saved
             );
         }
 
         await grains.Mailer.LookNow(cancellation);
-        return DeskResponse.To(request.At.Public(SignUpPaths.Own(id, newCode)), SignUpMessages.LinkReplaced);
+        return DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(SignUpPaths.OwnRegistration(id, newCode)), SignUpMessages.LinkReplaced);
     }
 
     private async Task<DeskResponse> ShowMinutes(DeskRequest request, CancellationToken cancellation)
     {
-        var code = request.Values["kode"];
+        var code = request.RouteValues["kode"];
         return
-            await Find(request, cancellation) is { } activity
+            await FindActivity(request, cancellation) is { } activity
             && (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
-            ? await renderer.Desk<ReadMinutesPage>(request.At, new MinutesModel(activity, minutes, code))
-            : LostLinkPages.ForEndedLink(request);
+            ? await renderer.RenderDeskPage<ReadMinutesPage>(request.Context, new MinutesModel(activity, minutes, code))
+            : LostLinkPages.RedirectForEndedLink(request);
     }
 
     /// <summary>Approves the minutes in the version that was read.</summary>
-    private async Task<DeskResponse> Agree(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> ApproveMinutes(DeskRequest request, CancellationToken cancellation)
     {
-        var code = request.Values["kode"];
-        var agreed = request.Id<ActivityId>() is { } id
+        var code = request.RouteValues["kode"];
+        var agreed = request.RouteId<ActivityId>() is { } id
             ? await grains
                 .Proceedings(id)
-                .Agree(request.Command() with { By = PrivateLink.Of(code) }, request.Line("lest", 64), cancellation)
+                .Agree(request.CreateCommand() with { By = PrivateLink.Of(code) }, request.ReadLine("lest", 64), cancellation)
             : null;
         return agreed is { Succeeded: false } refused
-            ? await ShowMinutes(request.With(refused.Refusal), cancellation)
-            : DeskResponse.To(request.At.Public(request.Path), SignUpMessages.AgreedToMinutes);
+            ? await ShowMinutes(request.WithError(refused.Refusal), cancellation)
+            : DeskResponse.Redirect(request.Context.PublicUrlWithLanguage(request.Path), SignUpMessages.AgreedToMinutes);
     }
 
-    private async Task<ActivityView?> Find(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value : null;
+    private async Task<ActivityView?> FindActivity(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<ActivityId>() is { } id ? (await grains.Activity(id).Get(Caller.Public, cancellation)).Value : null;
 
-    private async Task<DeskResponse> Form(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
-        await renderer.Desk<SignUpPage>(request.At, new SignUpModel(activity, await Days(activity, cancellation)));
+    private async Task<DeskResponse> RenderSignUpForm(DeskRequest request, ActivityView activity, CancellationToken cancellation) =>
+        await renderer.RenderDeskPage<SignUpPage>(request.Context, new SignUpModel(activity, await LoadOccurrences(activity, cancellation)));
 
-    private async Task<ImmutableArray<Occurrence>> Days(ActivityView activity, CancellationToken cancellation) =>
+    private async Task<ImmutableArray<Occurrence>> LoadOccurrences(ActivityView activity, CancellationToken cancellation) =>
         await grains.AgendaQueries.OfActivity(activity.Id, cancellation) is { Succeeded: true } days ? days.Value : [];
 }

@@ -6,17 +6,17 @@ namespace NetworkBackend.Web.Desk.SignUps;
 /// <summary>The addresses of the public registration for activities.</summary>
 internal static class SignUpPaths
 {
-    public static string Form(ActivityId id) => $"/pamelding/{id}";
+    public static string SignUpForm(ActivityId id) => $"/pamelding/{id}";
 
-    public static string LostLink(ActivityId id) => $"{Form(id)}/mistet-lenken";
+    public static string LostLink(ActivityId id) => $"{SignUpForm(id)}/mistet-lenken";
 
-    public static OwnSignUpLinks Own(ActivityId id, string? code) => new($"{Form(id)}/{code}");
+    public static OwnSignUpLinks OwnRegistration(ActivityId id, string? code) => new($"{SignUpForm(id)}/{code}");
 }
 
 /// <summary>A participant's private link, and the pages below it.</summary>
 internal sealed record OwnSignUpLinks(string Path) : DeskAddress(Path)
 {
-    public static OwnSignUpLinks Route { get; } = SignUpPaths.Own(new("{id}"), "{kode}");
+    public static OwnSignUpLinks Route { get; } = SignUpPaths.OwnRegistration(new ActivityId("{id}"), "{kode}");
 
     public string Certificate => $"{Path}/kursbevis.docx";
 

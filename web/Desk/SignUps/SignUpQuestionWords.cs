@@ -31,7 +31,7 @@ internal static class SignUpQuestionWords
         /// <summary>Comes after a number of people.</summary>
         public string HaveNotAnswered => words["har ikke svart", "har ikkje svara", "did not answer"];
 
-        public string Of(SignUpQuestion question) => question switch
+        public string LabelOf(SignUpQuestion question) => question switch
         {
             SignUpQuestion.Food => words["Mat", "Mat", "Food"],
             SignUpQuestion.Overnight => words["Overnatting", "Overnatting", "Overnight stay"],
@@ -39,14 +39,14 @@ internal static class SignUpQuestionWords
         };
 
         /// <summary>What somebody answered.</summary>
-        public IEnumerable<(string What, string Value)> AnswersIn(SignUpAnswers? answers) => new (SignUpQuestion What, string? Value)[]
+        public IEnumerable<(string What, string Value)> LabelledAnswers(SignUpAnswers? answers) => new (SignUpQuestion What, string? Value)[]
         {
             (SignUpQuestion.Food, answers?.Food),
             (SignUpQuestion.Overnight, answers?.Overnight switch { true => words["ja", "ja", "yes"], false => words["nei", "nei", "no"], null => null }),
             (SignUpQuestion.Transport, answers?.Transport),
-        }.Where(it => it.Value is not null).Select(it => (words.Of(it.What), it.Value!));
+        }.Where(it => it.Value is not null).Select(it => (words.LabelOf(it.What), it.Value!));
 
         /// <summary>What somebody answered, in one line; empty for nothing.</summary>
-        public string InOneLine(SignUpAnswers? answers) => string.Join(" · ", words.AnswersIn(answers).Select(it => $"{it.What}: {it.Value}"));
+        public string AnswersInOneLine(SignUpAnswers? answers) => string.Join(" · ", words.LabelledAnswers(answers).Select(it => $"{it.What}: {it.Value}"));
     }
 }

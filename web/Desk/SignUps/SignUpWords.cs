@@ -45,7 +45,7 @@ internal static class SignUpWords
             "Hvor mange kommer? Tell med deg selv",
             "Kor mange kjem? Tel med deg sjølv",
             "How many are coming? Include yourself"];
-        public string CertificateNeeds(int needed, int there) => words[
+        public string CertificateRequirement(int needed, int there) => words[
             $"Du får bevis når du har vært med {needed} dager. Du har vært med {there}.",
             $"Du får bevis når du har vore med {needed} dagar. Du har vore med {there}.",
             $"You get a certificate when you have attended {needed} days. You have attended {there}."];
@@ -68,7 +68,7 @@ internal static class SignUpWords
             "Da får noen andre plassen.",
             "Då får nokon andre plassen.",
             "Then someone else gets the seat."];
-        public string People(int number) => number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
+        public string PeopleCount(int number) => number == 1 ? words["1 person", "1 person", "1 person"] : $"{number} {words["personer", "personar", "people"]}";
 
         public string HowDoYouCome => words[
             "Hvordan vil du være med?", "Korleis vil du vere med?", "How would you like to take part?"];
@@ -202,7 +202,7 @@ internal static class SignUpWords
             "That did not work. Please try again."];
 
         /// <summary>What participants read about their own registration.</summary>
-        public string StateOf(RegistrationState state) => state switch
+        public string DescribeRegistrationState(RegistrationState state) => state switch
         {
             RegistrationState.Registered => words["Du har plass.", "Du har plass.", "You have a seat."],
             RegistrationState.Waitlisted => words[
@@ -216,7 +216,7 @@ internal static class SignUpWords
         };
 
         /// <summary>Why somebody lost the seat without doing anything; null if they signed off themselves.</summary>
-        public string? WhyLeft(SeatCause cause) => cause switch
+        public string? ReasonForLostSeat(SeatCause cause) => cause switch
         {
             SeatCause.OfferExpired => words[
                 "Vi hørte ikke fra deg i tide, så plassen gikk til en annen.",

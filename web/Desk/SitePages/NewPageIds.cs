@@ -13,16 +13,16 @@ internal static class NewPageIds
 
     /// <summary>Possible ids, the best first. None for a title without letters or digits.</summary>
     /// <param name="digest">A text that only this submission has, so that sending it again finds the same page.</param>
-    public static IEnumerable<PageId> For(string title, OrganisationId? centre, string digest)
+    public static IEnumerable<PageId> CandidatesFor(string title, OrganisationId? centre, string digest)
     {
-        var slug = SiteLinks.Slug(title);
+        var slug = SiteLinks.Slugify(title);
         if (slug.Length == 0)
         {
             yield break;
         }
 
         var name = centre is { } owner ? PageId.PrefixOf(owner) + slug : slug;
-        string[] names = [Cut(name, Longest), $"{Cut(name, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}"];
+        string[] names = [Truncate(name, Longest), $"{Truncate(name, Longest - SuffixLength - 1)}-{digest[..SuffixLength]}"];
         foreach (var candidate in names)
         {
             if (candidate != DeskLinks.New && PageId.TryFrom(candidate, out var id))
@@ -32,5 +32,5 @@ internal static class NewPageIds
         }
     }
 
-    private static string Cut(string name, int length) => name[..Math.Min(name.Length, length)].TrimEnd('-');
+    private static string Truncate(string name, int length) => name[..Math.Min(name.Length, length)].TrimEnd('-');
 }

@@ -8,7 +8,7 @@ internal static class SitePagePaths
 {
     extension(DeskLinks links)
     {
-        public string SitePages => $"{links.Home}/sider";
+        public string SitePages => $"{links.HomePath}/sider";
 
         public string NewSitePage => $"{links.SitePages}/{DeskLinks.New}";
 

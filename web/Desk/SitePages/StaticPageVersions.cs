@@ -7,16 +7,16 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.SitePages;
 
 /// <summary>The versions of a static page, in the language of the interface.</summary>
-internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogether
+internal sealed class StaticPageVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "side";
 
-    public string Kind => Name;
+    public string PathSegment => Name;
 
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            !PageId.TryFrom(request.Values["id"], out var id)
+            !PageId.TryFrom(request.RouteValues["id"], out var id)
             || grains.Page(id) is not { } page
             || !(await page.Versions(request.By, long.MaxValue, 1, cancellation)).Succeeded
             || (await page.Get(cancellation)).Value is not { Texts.IsEmpty: false } view
@@ -26,18 +26,18 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
         }
 
         UpdateText Shown(IEnumerable<UpdateText> texts) =>
-            texts.OrderBy(text => text.Language != request.At.Words.Language).First();
-        return new(Shown(view.Texts).Title, request.At.Links.SitePage(id), view.Version)
+            texts.OrderBy(text => text.Language != request.Context.Words.Language).First();
+        return new(Shown(view.Texts).Title, request.Context.Links.SitePage(id), view.Version)
         {
             IsPublic = true,
-            Before = async (before, limit) =>
+            ListVersionsBefore = async (before, limit) =>
                 (await page.Versions(request.By, before, limit, cancellation))
                     .OrEmpty()
                     .Select(one => new VersionInList(one.Number, one.By, one.Texts.IsEmpty)),
-            Read = async number =>
+            ReadVersion = async number =>
             {
                 var versions = await page.Versions(request.By, number + 1, 1, cancellation);
-                if (versions.First()?.Texts is not { IsEmpty: false } texts)
+                if (versions.FirstOrNull()?.Texts is not { IsEmpty: false } texts)
                 {
                     return null;
                 }
@@ -45,14 +45,14 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
                 var earlier = Shown(texts);
                 return new(
                     [
-                        Field.Line(request.At.Words.Title, "tittel", earlier.Title),
-                        Field.Text(request.At.Words.Text, "tekst", earlier.Body),
+                        Field.SingleLine(request.Context.Words.Title, "tittel", earlier.Title),
+                        Field.TextArea(request.Context.Words.Text, "tekst", earlier.Body),
                     ],
                     async (command, expected) =>
                     {
                         var translations = view.Texts.Where(text => text.Language != earlier.Language);
                         var conditional = command with { Expected = expected };
-                        var revised = await page.Revise(conditional, new([earlier, .. translations]), cancellation);
+                        var revised = await page.Revise(conditional, new PageChange([earlier, .. translations]), cancellation);
                         return revised.Refusal;
                     }
                 );

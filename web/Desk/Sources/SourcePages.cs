@@ -13,8 +13,8 @@ namespace NetworkBackend.Web.Desk.Sources;
 
 /// <summary>A source with its status.</summary>
 /// <param name="Health">The polling status.</param>
-/// <param name="Last">The latest updates imported from it.</param>
-public sealed record ShownSource(SourceView Source, SourceHealth? Health, ImmutableArray<UpdateSummary> Last);
+/// <param name="LatestUpdates">The latest updates imported from it.</param>
+public sealed record ShownSource(SourceView Source, SourceHealth? Health, ImmutableArray<UpdateSummary> LatestUpdates);
 
 /// <summary>Manages a centre's external sources.</summary>
 internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -27,9 +27,9 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         [
             new("sourcesPage", "GET", DeskLinks.Routes.Sources, Role.Reader, List),
             new("addSource", "POST", DeskLinks.Routes.Sources, Role.Editor, Add),
-            new("changeSource", "POST", DeskLinks.Routes.Source(new("{id}")), Role.Editor, With<SourceId>(Change))
+            new("changeSource", "POST", DeskLinks.Routes.Source(new("{id}")), Role.Editor, Resolving<SourceId>(RunButtonCommand))
             {
-                Buttons = SourceButtons.All,
+                AllowedButtonValues = SourceButtons.All,
             },
         ];
 
@@ -38,15 +38,15 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         var sources = await grains.SourceQueries.List(request.By, request.Organisation, null, Most, cancellation);
         if (!sources.Succeeded)
         {
-            return await renderer.Desk<SourcesPage>(
-                request.At.With(sources.Refusal),
+            return await renderer.RenderDeskPage<SourcesPage>(
+                request.Context.WithError(sources.Refusal),
                 ImmutableArray<ShownSource>.Empty
             );
         }
 
         var updates = await grains.UpdateQueries.List(
             request.By,
-            new(
+            new UpdateFilter(
                 request.Organisation,
                 Centre: null,
                 Network: null,
@@ -67,55 +67,55 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
                 [.. updates.Where(it => it.Update.Imported?.Source == source.Id).Take(UpdatesEach)]
             ))
         );
-        return await renderer.Desk<SourcesPage>(request.At, shown.ToImmutableArray());
+        return await renderer.RenderDeskPage<SourcesPage>(request.Context, shown.ToImmutableArray());
     }
 
     private async Task<DeskResponse> Add(DeskRequest request, CancellationToken cancellation)
     {
         SourceDraft draft = new(
             request.Organisation,
-            request.Address("adresse") ?? "",
-            request.Line("navn", 200),
-            request.At.WrittenLanguage,
-            request.Has("vent")
+            request.ReadUrl("adresse") ?? "",
+            request.ReadLine("navn", 200),
+            request.Context.WrittenLanguage,
+            request.HasField("vent")
         );
         var registered = await grains
-            .Source(request.Made<SourceId>("src"))
-            .Register(request.Command(), draft, cancellation);
-        return await Answer(request, registered.Refusal, cancellation);
+            .Source(request.DeriveId<SourceId>("src"))
+            .Register(request.CreateCommand(), draft, cancellation);
+        return await RespondAfterCommand(request, registered.Refusal, cancellation);
     }
 
-    private async Task<DeskResponse> Change(DeskRequest request, SourceId id, CancellationToken cancellation)
+    private async Task<DeskResponse> RunButtonCommand(DeskRequest request, SourceId id, CancellationToken cancellation)
     {
         var source = grains.Source(id);
         SourceChange unchanged = new(Address: null, Label: null, Language: null, IsHeld: null, IsStopped: null);
-        var refusal = request.Button switch
+        var refusal = request.PressedButton switch
         {
             SourceButtons.ReadNow => (await source.Poll(request.By, cancellation)).Refusal,
-            SourceButtons.Remove => (await source.Remove(request.Command(), cancellation)).Refusal,
-            SourceButtons.Move => await Apply(unchanged with { Address = request.Address("ny-adresse") ?? "" }),
+            SourceButtons.Remove => (await source.Remove(request.CreateCommand(), cancellation)).Refusal,
+            SourceButtons.Move => await Apply(unchanged with { Address = request.ReadUrl("ny-adresse") ?? "" }),
             SourceButtons.Stop => await Apply(unchanged with { IsStopped = true }),
             SourceButtons.Resume => await Apply(unchanged with { IsStopped = false }),
-            _ => request.At.Words.UnknownButton,
+            _ => request.Context.Words.UnknownButton,
         };
-        if (refusal is null && request.Button == SourceButtons.Remove)
+        if (refusal is null && request.PressedButton == SourceButtons.Remove)
         {
-            return DeskResponse.To(request.At.Links.UpdatesFrom(id), SourceMessages.Removed);
+            return DeskResponse.Redirect(request.Context.Links.UpdatesFrom(id), SourceMessages.Removed);
         }
 
-        if (refusal is null && request.Button == SourceButtons.Move)
+        if (refusal is null && request.PressedButton == SourceButtons.Move)
         {
-            return DeskResponse.To(request.At.Links.Sources, SourceMessages.Moved);
+            return DeskResponse.Redirect(request.Context.Links.Sources, SourceMessages.Moved);
         }
 
-        return await Answer(request, refusal, cancellation);
+        return await RespondAfterCommand(request, refusal, cancellation);
 
         async Task<Refusal?> Apply(SourceChange change) =>
-            (await source.Change(request.Command(), change, cancellation)).Refusal;
+            (await source.Change(request.CreateCommand(), change, cancellation)).Refusal;
     }
 
-    private async Task<DeskResponse> Answer(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
+    private async Task<DeskResponse> RespondAfterCommand(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
         refusal is null
-            ? DeskResponse.To(request.At.Links.Sources, SharedMessages.Saved)
-            : await List(request.With(refusal), cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Sources, SharedMessages.Saved)
+            : await List(request.WithError(refusal), cancellation);
 }

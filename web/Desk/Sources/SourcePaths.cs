@@ -8,7 +8,7 @@ internal static class SourcePaths
 {
     extension(DeskLinks links)
     {
-        public string Sources => $"{links.Home}/kilder";
+        public string Sources => $"{links.HomePath}/kilder";
 
         public string Source(SourceId id) => $"{links.Sources}/{id}";
     }

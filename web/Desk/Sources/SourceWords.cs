@@ -55,7 +55,7 @@ internal static class SourceWords
             "Lat nye saker vente til nokon på senteret publiserer dei",
             "Hold new updates until someone at the centre publishes them"];
 
-        public string StateOf(SourceState state) => state switch
+        public string DescribeSourceState(SourceState state) => state switch
         {
             SourceState.Healthy => words["Virker", "Verkar", "Working"],
             SourceState.Failing => words["Kan ikke leses", "Kan ikkje lesast", "Cannot be read"],

@@ -22,47 +22,47 @@ namespace NetworkBackend.Web.Desk.Tasks;
 
 /// <summary>The model of the task list.</summary>
 /// <param name="Tasks">The tasks, in the <see cref="TaskOrder"/>.</param>
-/// <param name="Unseen">The names of tasks that are new to the caller.</param>
-public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableArray<string> Unseen)
+/// <param name="UnseenTaskNames">The names of tasks that are new to the caller.</param>
+public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableArray<string> UnseenTaskNames)
 {
     /// <summary>How the caller can sign in next time; null if the tasks were refused.</summary>
-    public NextSignIn? NextSignIn { get; init; }
+    public NextSignInOptions? NextSignIn { get; init; }
 
     /// <summary>What other centres answered about the organisation's own updates, as far as nobody has read it.</summary>
-    public ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>> Answers { get; init; } =
+    public ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>> UnreadConsentAnswers { get; init; } =
         ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>.Empty;
 
     /// <summary>What a leader has to enter before people can find the centre, with the page for each.</summary>
-    public ImmutableArray<(string Title, string Page)> FirstTasks { get; init; } = [];
+    public ImmutableArray<(string Title, string Page)> SetupTasks { get; init; } = [];
 
     /// <summary>True for a centre, and for a member with a network in which it may post.</summary>
     public bool MayPostNews { get; init; }
 
     /// <summary>The key of the success message, which says what the caller has just done.</summary>
-    public string? Done { get; init; }
+    public string? SuccessMessageKey { get; init; }
 
-    /// <summary>A link to what the organisation has just said yes to; null for none.</summary>
-    public (string Address, string Label)? Accepted { get; init; }
+    /// <summary>A link to what the organisation has just accepted; null for none.</summary>
+    public (string Address, string Label)? AcceptedLink { get; init; }
 
     /// <summary>The caller's e-mail preferences.</summary>
-    public MailChoice? Mail { get; init; }
+    public MailChoice? MailPreferences { get; init; }
 
     /// <summary>The offerings that the centre is asked about, so that somebody can confirm them here.</summary>
-    public ImmutableDictionary<OfferingId, OfferingFacts> Offerings { get; init; } =
+    public ImmutableDictionary<OfferingId, OfferingFacts> OfferingsToConfirm { get; init; } =
         ImmutableDictionary<OfferingId, OfferingFacts>.Empty;
 
     /// <summary>The activities that another organiser has changed.</summary>
-    public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } =
+    public ImmutableDictionary<ActivityId, ActivityView> ChangedActivities { get; init; } =
         ImmutableDictionary<ActivityId, ActivityView>.Empty;
 
     /// <summary>What the organisation is asked about as a partner or a host.</summary>
-    public ImmutableArray<Mention> Mentions { get; init; } = [];
+    public ImmutableArray<Mention> MentionsToAnswer { get; init; } = [];
 
     /// <summary>The number of tasks for which the page has no room.</summary>
-    public int Further { get; init; }
+    public int HiddenTaskCount { get; init; }
 
     /// <summary>What others have lately written for the members of its networks. The site does not show it.</summary>
-    public ImmutableArray<UpdateSummary> ForMembers { get; init; } = [];
+    public ImmutableArray<UpdateSummary> UpdatesForMembers { get; init; } = [];
 
     /// <summary>The open networks that the organisation is in.</summary>
     public ImmutableArray<NetworkView> Networks { get; init; } = [];
@@ -79,21 +79,21 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     private const int MostAnswered = 20;
 
     public static DeskMenuEntry Menu { get; } =
-        new(1, links => links.Home, at => at.Words.Waiting) { Help = words => words.HelpWithTasks, IsFor = _ => true };
+        new(1, links => links.HomePath, at => at.Words.Waiting) { HelpTopics = words => words.HelpWithTasks, IsVisibleTo = _ => true };
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("tasksPage", "GET", DeskLinks.Routes.Home, Role.Reader, List),
-            new("answerActivity", "POST", ActivityLinks.Route.Answer, Role.Editor, AnswerActivity)
+            new("tasksPage", "GET", DeskLinks.Routes.HomePath, Role.Reader, List),
+            new("answerActivity", "POST", ActivityLinks.Route.AnswerInvitation, Role.Editor, AnswerActivityInvitation)
             {
                 ButtonName = "svar",
-                Buttons = OrganiserButtons.All,
+                AllowedButtonValues = OrganiserButtons.All,
             },
         ];
 
     /// <summary>Leads back to the tasks, with a link to the update or activity that was accepted.</summary>
-    public static DeskResponse AfterAccepting(DeskContext at, string id) =>
-        DeskResponse.To($"{at.Home}?{AcceptedParameter}={id}", SharedMessages.Accepted);
+    public static DeskResponse RedirectAfterAccepting(DeskContext at, string id) =>
+        DeskResponse.Redirect($"{at.HomePath}?{AcceptedParameter}={id}", SharedMessages.Accepted);
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
@@ -106,15 +106,15 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         );
         if (!tasks.Succeeded)
         {
-            return await renderer.Desk<TasksPage>(
-                request.At.With(tasks.Refusal),
-                new TaskListModel(Tasks: [], Unseen: [])
+            return await renderer.RenderDeskPage<TasksPage>(
+                request.Context.WithError(tasks.Refusal),
+                new TaskListModel(Tasks: [], UnseenTaskNames: [])
             );
         }
 
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
-        var networks = await Networks(request, cancellation);
+        var networks = await LoadNetworks(request, cancellation);
         var unseen = await grains.Attention.See(
             request.By,
             request.Organisation,
@@ -122,27 +122,27 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             cancellation
         );
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        return await renderer.Desk<TasksPage>(
-            request.At,
+        return await renderer.RenderDeskPage<TasksPage>(
+            request.Context,
             new TaskListModel(shown, unseen)
             {
-                Mail = mail,
-                NextSignIn = await NextSignIn.Of(request, grains, cancellation),
-                Answers = await Answers(request, shown, cancellation),
-                Offerings = await Offerings(request, shown, cancellation),
-                Further = tasks.Value.Length - shown.Length,
+                MailPreferences = mail,
+                NextSignIn = await NextSignInOptions.Load(request, grains, cancellation),
+                UnreadConsentAnswers = await LoadConsentAnswers(request, shown, cancellation),
+                OfferingsToConfirm = await LoadOfferings(request, shown, cancellation),
+                HiddenTaskCount = tasks.Value.Length - shown.Length,
                 Networks = networks,
-                ForMembers = networks.IsEmpty ? [] : await ForMembers(request, networks, cancellation),
+                UpdatesForMembers = networks.IsEmpty ? [] : await LoadUpdatesForMembers(request, networks, cancellation),
                 MayPostNews =
-                    request.At.IsCentre
+                    request.Context.IsCentre
                     || await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation) is not [],
-                Done = request.Query[DeskResponse.DoneParameter],
-                Accepted = await LinkToAccepted(request, cancellation),
-                FirstTasks = request.At is { MayLead: true, IsCentre: true }
-                    ? await FirstTasks(request.At, cancellation)
+                SuccessMessageKey = request.Query[DeskResponse.DoneParameter],
+                AcceptedLink = await LinkToAccepted(request, cancellation),
+                SetupTasks = request.Context is { MayManageStaff: true, IsCentre: true }
+                    ? await LoadSetupTasks(request.Context, cancellation)
                     : [],
-                Reshaped = await Reshaped(request, shown, cancellation),
-                Mentions = shown.Any(task => task.Mention is not null)
+                ChangedActivities = await LoadChangedActivities(request, shown, cancellation),
+                MentionsToAnswer = shown.Any(task => task.Mention is not null)
                     ? await grains.Mentions.List(
                         request.By,
                         request.Organisation,
@@ -156,7 +156,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
     private async Task<(string, string)?> LinkToAccepted(DeskRequest request, CancellationToken cancellation)
     {
-        var at = request.At;
+        var at = request.Context;
         if (ActivityId.TryFrom(request.Query[AcceptedParameter], out var activity))
         {
             return (at.Links.Activity(activity), at.Words.SeeAcceptedActivity);
@@ -169,18 +169,18 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
 
         var update = (await grains.Update(id).Get(request.By, cancellation)).Value;
         return update is { State: UpdateState.Published, Content.Audience: Audience.Public }
-            ? (at.Site.Links.Of(id, at.TextOf(update.Content.Texts)?.Title), at.Words.SeeAcceptedUpdate)
+            ? (at.Site.Links.PathOf(id, at.ChooseText(update.Content.Texts)?.Title), at.Words.SeeAcceptedUpdate)
             : (at.Links.Update(id), at.Words.SeeAcceptedUpdate);
     }
 
-    private async Task<ImmutableArray<NetworkView>> Networks(DeskRequest request, CancellationToken cancellation)
+    private async Task<ImmutableArray<NetworkView>> LoadNetworks(DeskRequest request, CancellationToken cancellation)
     {
         var memberships = await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation);
         var joined = memberships.Where(it => it.State == MembershipState.Active).Select(it => it.Network);
-        return [.. request.At.Site.Networks.Where(it => !it.IsClosed).IntersectBy(joined, it => it.Id)];
+        return [.. request.Context.Site.Networks.Where(it => !it.IsClosed).IntersectBy(joined, it => it.Id)];
     }
 
-    private async Task<ImmutableArray<UpdateSummary>> ForMembers(
+    private async Task<ImmutableArray<UpdateSummary>> LoadUpdatesForMembers(
         DeskRequest request,
         ImmutableArray<NetworkView> networks,
         CancellationToken cancellation
@@ -188,7 +188,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     {
         var filter = UpdateFilter.Published with
         {
-            From = request.At.Site.Now.AddDays(-DaysOfNews),
+            From = request.Context.Site.Now.AddDays(-DaysOfNews),
             Selection = new() { Networks = [.. networks.Select(it => it.Id)] },
         };
         var news = await grains.UpdateQueries.List(request.By, filter, before: null, Most, cancellation);
@@ -196,7 +196,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         return [.. ofOthers.Where(it => it.Update.Content.Audience == Audience.Members)];
     }
 
-    private async Task<ImmutableArray<(string, string)>> FirstTasks(DeskContext at, CancellationToken cancellation)
+    private async Task<ImmutableArray<(string, string)>> LoadSetupTasks(DeskContext at, CancellationToken cancellation)
     {
         var contact = (await grains.CentreQueries.Shown(at.Organisation!.Value, cancellation))?.Profile.Contact;
         var hours = (await grains.Hours(at.Organisation.Value).Get(cancellation)).Value?.Hours;
@@ -208,7 +208,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         return hours is null ? tasks.Add((at.Words.GiveHours, at.Links.Hours)) : tasks;
     }
 
-    private async Task<ImmutableDictionary<ActivityId, ActivityView>> Reshaped(
+    private async Task<ImmutableDictionary<ActivityId, ActivityView>> LoadChangedActivities(
         DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
@@ -222,7 +222,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         return reshaped.Select(one => one.Value).OfType<ActivityView>().ToImmutableDictionary(one => one.Id);
     }
 
-    private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> Offerings(
+    private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> LoadOfferings(
         DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
@@ -236,7 +236,7 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
             .ToImmutableDictionary(one => one.Id, one => one.Facts);
     }
 
-    private async Task<ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>> Answers(
+    private async Task<ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>> LoadConsentAnswers(
         DeskRequest request,
         ImmutableArray<WaitingTask> tasks,
         CancellationToken cancellation
@@ -258,43 +258,43 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     }
 
     /// <summary>Accepts or declines to co-organise an activity, or says that a change of it was seen.</summary>
-    private async Task<DeskResponse> AnswerActivity(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> AnswerActivityInvitation(DeskRequest request, CancellationToken cancellation)
     {
-        var button = request.Text("svar");
+        var button = request.ReadText("svar");
         var isKnownButton =
             button is OrganiserButtons.Accept or OrganiserButtons.Decline or OrganiserButtons.Acknowledge;
-        if (request.Id<ActivityId>() is not { } id || !isKnownButton)
+        if (request.RouteId<ActivityId>() is not { } id || !isKnownButton)
         {
-            return DeskResponse.To(request.At.Home);
+            return DeskResponse.Redirect(request.Context.HomePath);
         }
 
         var activity = grains.Activity(id);
         var answer = button switch
         {
-            OrganiserButtons.Accept => await activity.Accept(request.Command(), request.Organisation, cancellation),
-            OrganiserButtons.Decline => await activity.Leave(request.Command(), request.Organisation, cancellation),
+            OrganiserButtons.Accept => await activity.Accept(request.CreateCommand(), request.Organisation, cancellation),
+            OrganiserButtons.Decline => await activity.Leave(request.CreateCommand(), request.Organisation, cancellation),
             _ => await activity.Acknowledge(
-                request.Command(),
+                request.CreateCommand(),
                 request.Organisation,
-                request.Number("versjon") ?? 0,
+                request.ReadNumber("versjon") ?? 0,
                 cancellation
             ),
         };
         return button switch
         {
-            _ when !answer.Succeeded => await List(request.With(answer.Refusal), cancellation),
-            OrganiserButtons.Accept => AfterAccepting(request.At, id.Value),
-            OrganiserButtons.Decline => await AfterLeaving(request.At, answer.Value, cancellation),
-            _ => DeskResponse.To(request.At.Home),
+            _ when !answer.Succeeded => await List(request.WithError(answer.Refusal), cancellation),
+            OrganiserButtons.Accept => RedirectAfterAccepting(request.Context, id.Value),
+            OrganiserButtons.Decline => await RedirectAfterLeaving(request.Context, answer.Value, cancellation),
+            _ => DeskResponse.Redirect(request.Context.HomePath),
         };
     }
 
-    /// <summary>A host is led to the page where it can lend its house all the same.</summary>
-    private async Task<DeskResponse> AfterLeaving(DeskContext at, ActivityView activity, CancellationToken cancellation)
+    /// <summary>Leads a host to the page where it can still lend its venue.</summary>
+    private async Task<DeskResponse> RedirectAfterLeaving(DeskContext at, ActivityView activity, CancellationToken cancellation)
     {
         var doubtful = await grains.AgendaQueries.InDoubt([activity], cancellation);
         return doubtful.Any(it => it.Cause == OccurrenceCause.HostDeclined && it.Place.House == at.Organisation)
-            ? DeskResponse.To(at.Links.Mentions, ActivityMessages.DeclinedAsHost)
-            : DeskResponse.To(at.Home, ActivityMessages.Declined);
+            ? DeskResponse.Redirect(at.Links.Mentions, ActivityMessages.DeclinedAsHost)
+            : DeskResponse.Redirect(at.HomePath, ActivityMessages.Declined);
     }
 }

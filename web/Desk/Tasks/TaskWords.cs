@@ -21,11 +21,11 @@ internal static class TaskWords
         public string SeeAcceptedActivity => words["Se aktiviteten", "Sjå aktiviteten", "See the activity"];
         public string GoodToKnow => words["Til orientering", "Til orientering", "For your information"];
         public string YouAreIn => words["Nettverk dere er med i", "Nettverk de er med i", "Networks that you are in"];
-        public string FurtherTasks(int count) => words[
+        public string FurtherTasksNotice(int count) => words[
             $"Når disse er gjort, kommer {count} til.",
             $"Når desse er gjorde, kjem {count} til.",
             $"When these are done, you will see {count} more."];
-        public string GetNoMail(int count) => words[
+        public string NotNotifiedByMail(int count) => words[
             $"Får ikke e-post om dette ({count})", $"Får ikkje e-post om dette ({count})", $"Not told by e-mail ({count})"];
         public string TellThemYourselves => words[
             "De ser spørsmålet først når de logger inn. Ring dem, eller send en SMS.",

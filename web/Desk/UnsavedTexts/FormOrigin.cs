@@ -11,14 +11,14 @@ using NetworkBackend.Web.Desk.Pictures;
 namespace NetworkBackend.Web.Desk.UnsavedTexts;
 
 /// <summary>What a field had when its page was opened.</summary>
-internal sealed record FieldBefore(string Name, bool IsText, string Digest, bool IsChoice)
+internal sealed record InitialFieldState(string Name, bool IsTextField, string ValueDigest, bool IsChoiceField)
 {
     /// <summary>What stands between the name and the digest in the hidden field.</summary>
-    public char Separator =>
+    public char DigestSeparator =>
         this switch
         {
-            { IsText: true } => '=',
-            { IsChoice: true } => '^',
+            { IsTextField: true } => '=',
+            { IsChoiceField: true } => '^',
             _ => '~',
         };
 }
@@ -26,14 +26,14 @@ internal sealed record FieldBefore(string Name, bool IsText, string Digest, bool
 /// <summary>
 /// Where a form comes from. It is in a hidden field, so that no server has to remember the page, and everything works after a restart and without scripts.
 /// </summary>
-/// <param name="Page">The path of the page that the form was opened on. Forms can be sent to another one.</param>
-/// <param name="Form">What <see cref="Forms.DeskForm"/> calls the form.</param>
-/// <param name="Continued">The unsaved text that the page showed, if any.</param>
+/// <param name="PagePath">The path of the page that the form was opened on. Forms can be sent to another one.</param>
+/// <param name="FormKey">What <see cref="Forms.DeskForm"/> calls the form.</param>
+/// <param name="ContinuedUnsavedText">The unsaved text that the page showed, if any.</param>
 internal sealed partial record FormOrigin(
-    string Page,
-    string Form,
-    ContinuedText? Continued,
-    ImmutableArray<FieldBefore> Fields
+    string PagePath,
+    string FormKey,
+    ContinuedText? ContinuedUnsavedText,
+    ImmutableArray<InitialFieldState> InitialFields
 )
 {
     /// <summary>The name of the hidden field.</summary>
@@ -46,33 +46,33 @@ internal sealed partial record FormOrigin(
     private const int Longest = 60_000;
 
     /// <summary>The origin in a submitted form; null if it has none, or not one of ours.</summary>
-    public static FormOrigin? In(DeskRequest request) =>
-        request.Form[Name].ToString() is { Length: > 0 and < Longest } text
+    public static FormOrigin? FromRequest(DeskRequest request) =>
+        request.SubmittedFields[Name].ToString() is { Length: > 0 and < Longest } text
         && text.Split(Between) is [var page, var form, var continued, .. var fields]
-        && IsOfTheDesk(page, request.At)
+        && IsOwnDeskPath(page, request.Context)
         && form.Length < 500
             ? new(
                 page,
                 form,
-                ReadContinued(continued),
-                [.. fields.Select(Read).OfType<FieldBefore>().DistinctBy(field => field.Name)]
+                ParseContinued(continued),
+                [.. fields.Select(ParseField).OfType<InitialFieldState>().DistinctBy(field => field.Name)]
             )
             : null;
 
     /// <summary>True for a path of the same organisation, or of the installation.</summary>
-    public static bool IsOfTheDesk(string page, DeskContext at) =>
+    public static bool IsOwnDeskPath(string page, DeskContext at) =>
         page.Length < 500
         && !page.Any(it => char.IsControl(it) || it is '\\' or '?' or '#' or Between)
-        && (page == at.Home || page.StartsWith($"{at.Home}/", StringComparison.Ordinal));
+        && (page == at.HomePath || page.StartsWith($"{at.HomePath}/", StringComparison.Ordinal));
 
     /// <summary>The fields of the form as they were sent.</summary>
-    public ImmutableArray<TypedField> Typed(IFormCollection form) =>
-        [.. Fields.Select(it => new TypedField(it.Name, [.. ValuesIn(form, it.Name)], it.Digest, it.IsChoice))];
+    public ImmutableArray<TypedField> ReadTypedFields(IFormCollection form) =>
+        [.. InitialFields.Select(it => new TypedField(it.Name, [.. ReadValues(form, it.Name)], it.ValueDigest, it.IsChoiceField))];
 
-    public static bool IsText(Field input) => input.Options.IsEmpty && input.Type != InputType.Hidden;
+    public static bool IsTextInput(Field input) => input.Options.IsEmpty && input.Type != InputType.Hidden;
 
     /// <summary>What somebody wrote in the fields that they changed, without the ids of uploads.</summary>
-    public static IEnumerable<string> TextsIn(IEnumerable<TypedField> fields) =>
+    public static IEnumerable<string> ChangedTexts(IEnumerable<TypedField> fields) =>
         fields
             .Where(typedField =>
                 IsChanged(typedField)
@@ -84,9 +84,9 @@ internal sealed partial record FormOrigin(
             .Where(it => it.Length > 0);
 
     /// <summary>The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text that was changed.</summary>
-    public string TitleOf(ImmutableArray<TypedField> typed)
+    public string PreviewTitleOf(ImmutableArray<TypedField> typed)
     {
-        var texts = Fields.Zip(typed).Where(it => it.First.IsText).Select(it => it.Second).ToArray();
+        var texts = InitialFields.Zip(typed).Where(it => it.First.IsTextField).Select(it => it.Second).ToArray();
         string[] named =
         [
             .. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(it => string.Join(' ', it.Values).Trim()),
@@ -105,12 +105,12 @@ internal sealed partial record FormOrigin(
         string.Join(
             Between,
             [
-                Page,
-                Form,
-                Continued is { } text
+                PagePath,
+                FormKey,
+                ContinuedUnsavedText is { } text
                     ? string.Create(CultureInfo.InvariantCulture, $"{text.Number}.{text.Version}")
                     : "",
-                .. Fields.Select(it => $"{it.Name}{it.Separator}{it.Digest}"),
+                .. InitialFields.Select(it => $"{it.Name}{it.DigestSeparator}{it.ValueDigest}"),
             ]
         );
 
@@ -118,7 +118,7 @@ internal sealed partial record FormOrigin(
     /// True for a hidden field that says which version the form is based on. If that has changed, saving merges both or shows both, so the old value has to
     /// stay.
     /// </summary>
-    public static bool IsBase(string name) =>
+    public static bool IsBaseVersionField(string name) =>
         name
             is "versjon"
                 or "fra-versjon"
@@ -132,36 +132,36 @@ internal sealed partial record FormOrigin(
                 or "fra-en"; // of news, until 0.4
 
     /// <summary>Unchanged fields are not stored: they are other people's text, which must be gone when they erase it.</summary>
-    public static bool IsKept(TypedField typedField) => IsChanged(typedField) || IsBase(typedField.Name);
+    public static bool IsToBeStored(TypedField typedField) => IsChanged(typedField) || IsBaseVersionField(typedField.Name);
 
     /// <summary>True if somebody changed the field.</summary>
     public static bool IsChanged(TypedField typedField) =>
-        !IsBase(typedField.Name) && typedField.Before != Digests.OfInput(typedField.Values);
+        !IsBaseVersionField(typedField.Name) && typedField.Before != Digests.HashInputValues(typedField.Values);
 
-    private static IEnumerable<string> ValuesIn(IFormCollection form, string name) =>
+    private static IEnumerable<string> ReadValues(IFormCollection form, string name) =>
         form[name]
             .Select(value =>
                 name == FileUploads.Ids
-                    ? FileUploads.NewestOf(form, value ?? "")
+                    ? FileUploads.NewestVersionId(form, value ?? "")
                     : (value ?? "").ReplaceLineEndings("\n")
             );
 
-    private static FieldBefore? Read(string text) =>
-        FieldPattern().Match(text) is { Success: true } match
+    private static InitialFieldState? ParseField(string text) =>
+        InitialFieldStatePattern().Match(text) is { Success: true } match
             ? new(
                 match.Groups[1].Value,
                 match.Groups[2].Value == "=",
                 match.Groups[3].Value,
-                IsChoice: match.Groups[2].Value == "^"
+                IsChoiceField: match.Groups[2].Value == "^"
             )
             : null;
 
-    private static ContinuedText? ReadContinued(string text) =>
+    private static ContinuedText? ParseContinued(string text) =>
         text.Split('.') is [var number, var version]
         && long.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var seen)
             ? new(number, seen)
             : null;
 
     [GeneratedRegex(@"\A(.{1,100})([=~*!^])([0-9a-f]{8})\z", RegexOptions.CultureInvariant)]
-    private static partial Regex FieldPattern();
+    private static partial Regex InitialFieldStatePattern();
 }

@@ -10,11 +10,11 @@ internal static class SourceTexts
     private const string Name = "bygger-pa";
 
     /// <summary>A hidden field for texts that share one input, such as the lines of a programme; null if there are none.</summary>
-    public static Field? FieldOf(IEnumerable<string> texts) =>
-        string.Join(' ', texts.Distinct().Select(it => Digests.OfInput([it]))) is { Length: > 0 } digests
+    public static Field? HiddenDigestField(IEnumerable<string> texts) =>
+        string.Join(' ', texts.Distinct().Select(it => Digests.HashInputValues([it]))) is { Length: > 0 } digests
             ? Field.Hidden(Name, digests)
             : null;
 
-    public static ImmutableArray<string> DigestsIn(DeskRequest request, FormOrigin origin) =>
-        [.. origin.Fields.Where(it => it.IsText).Select(it => it.Digest), .. request.Form[Name].ToString().Split(' ')];
+    public static ImmutableArray<string> ReadDigests(DeskRequest request, FormOrigin origin) =>
+        [.. origin.InitialFields.Where(it => it.IsTextField).Select(it => it.ValueDigest), .. request.SubmittedFields[Name].ToString().Split(' ')];
 }

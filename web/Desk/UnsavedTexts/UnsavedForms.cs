@@ -26,71 +26,71 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     private const long AsSent = 1;
 
     // csharpier-ignore
-    public ImmutableArray<DeskPage> Pages => [.. At("", DeskLinks.Routes, Role.Reader), .. At("Everywhere", DeskLinks.OfOperator, Role.Operator)];
+    public ImmutableArray<DeskPage> Pages => [.. PagesForScope("", DeskLinks.Routes, Role.Reader), .. PagesForScope("Everywhere", DeskLinks.ForOperator, Role.Operator)];
 
-    private DeskPage[] At(string where, DeskLinks links, Role least) =>
+    private DeskPage[] PagesForScope(string where, DeskLinks links, Role least) =>
         [
-            new($"keepText{where}", "POST", links.KeepText, least, TypeOrPutAside) { KeepsNothing = true },
-            new($"discardText{where}", "POST", links.DiscardText, least, Discard)
+            new($"keepText{where}", "POST", links.AutosaveText, least, AutosaveOrPutAside) { KeepsNoUnsavedText = true },
+            new($"discardText{where}", "POST", links.DiscardText, least, DiscardOrRestore)
             {
-                KeepsNothing = true,
-                Buttons = UnsavedTextButtons.All,
+                KeepsNoUnsavedText = true,
+                AllowedButtonValues = UnsavedTextButtons.All,
             },
         ];
 
     /// <summary>The address of the page with a text in its form.</summary>
-    public static string AddressOf(UnsavedText text) => $"{text.Page}?{TextParameter}={text.Of.Number}";
+    public static string FormUrlWithText(UnsavedText text) => $"{text.Page}?{TextParameter}={text.Of.Number}";
 
     /// <summary>The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.</summary>
-    public static async Task<DeskRequest> WithText(DeskRequest request, string key) =>
-        await request.At.Forms.TextOf(key) is not { } text
+    public static async Task<DeskRequest> WithUnsavedText(DeskRequest request, string key) =>
+        await request.Context.UnsavedFormTexts.ReadUnsavedText(key) is not { } text
             ? request
             : request.WithFields(
                 text.Fields.Where(FormOrigin.IsChanged).Select(it => (it.Name, new StringValues([.. it.Values])))
             );
 
     /// <summary>Opens a page with the caller's unsaved text in its forms. A text whose form is gone gets a page of its own.</summary>
-    public async Task<DeskResponse> Open(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
+    public async Task<DeskResponse> OpenWithUnsavedText(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
     {
-        if (!TakesPart(request))
+        if (!CanKeepUnsavedTexts(request))
         {
             return await answer(request, cancellation);
         }
 
-        var all = await grains.UnsavedTexts.List(request.By, request.At.Organisation, cancellation);
+        var all = await grains.UnsavedTexts.List(request.By, request.Context.Organisation, cancellation);
         var wanted = all.RemoveAll(it => it.IsInBin || it.Of.Number != request.Query[TextParameter]);
         var shown = wanted.AddRange(all.Where(it => !it.IsInBin && !it.IsOlderThanFinished));
         PageForms forms = new()
         {
-            Path = request.Path,
-            Page = request.Path,
-            All = all,
-            TextOf = key => Read(shown.FirstOrDefault(it => it.Of.Form == key)),
+            RequestPath = request.Path,
+            PagePath = request.Path,
+            AllTexts = all,
+            ReadUnsavedText = key => Read(shown.FirstOrDefault(it => it.Of.Form == key)),
         };
-        request = request with { At = request.At with { Forms = forms, Path = request.Path } };
+        request = request with { Context = request.Context with { UnsavedFormTexts = forms, Path = request.Path } };
         var response = await answer(request, cancellation);
-        return await Read(wanted.FirstOrDefault(it => !forms.Rendered.Contains(it.Of.Form))) is { } lost
-            ? await renderer.Desk<UnsavedTextPage>(request.At, lost)
+        return await Read(wanted.FirstOrDefault(it => !forms.RenderedFormKeys.Contains(it.Of.Form))) is { } lost
+            ? await renderer.RenderDeskPage<UnsavedTextPage>(request.Context, lost)
             : response;
 
         async Task<UnsavedText?> Read(UnsavedText? text) =>
             text is null
                 ? null
-                : await grains.UnsavedTexts.Read(request.By, request.At.Organisation, text.Of, cancellation);
+                : await grains.UnsavedTexts.Read(request.By, request.Context.Organisation, text.Of, cancellation);
     }
 
     /// <summary>Opens the page of a submitted form again, with its text.</summary>
-    public async Task<DeskResponse> Reopen(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
+    public async Task<DeskResponse> ReopenSubmittedForm(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
     {
-        await Keep(request, cancellation);
-        return await Open(
+        await KeepText(request, cancellation);
+        return await OpenWithUnsavedText(
             request with
             {
-                Path = FormOrigin.In(request)?.Page ?? request.Path,
+                Path = FormOrigin.FromRequest(request)?.PagePath ?? request.Path,
                 Query = new QueryCollection(
-                    new Dictionary<string, StringValues> { [TextParameter] = NumberIn(request) }
+                    new Dictionary<string, StringValues> { [TextParameter] = ReadFormNumber(request) }
                 ),
-                At = request.At with { Form = FormCollection.Empty },
+                Context = request.Context with { SubmittedFields = FormCollection.Empty },
             },
             answer,
             cancellation
@@ -100,39 +100,39 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Prepares a submitted form for being shown again. Its files have arrived, so they need not be chosen again.</summary>
     /// <param name="request">The form.</param>
     /// <param name="isPage">True if its path is also that of a page.</param>
-    public static DeskRequest Receive(DeskRequest request, bool isPage)
+    public static DeskRequest PrepareSubmittedForm(DeskRequest request, bool isPage)
     {
-        var origin = FormOrigin.In(request);
+        var origin = FormOrigin.FromRequest(request);
         PageForms forms = new()
         {
-            Path = request.Path,
-            Page = origin?.Page ?? (isPage ? request.Path : null),
-            Sent = origin,
+            RequestPath = request.Path,
+            PagePath = origin?.PagePath ?? (isPage ? request.Path : null),
+            SubmittedOrigin = origin,
         };
-        return (request with { At = request.At with { Forms = forms } }).WithFields((FormOrigin.ChosenFiles, default));
+        return (request with { Context = request.Context with { UnsavedFormTexts = forms } }).WithFields((FormOrigin.ChosenFiles, default));
     }
 
     /// <summary>Follows a submitted form: forgets what is saved now, and keeps the text in all other cases.</summary>
-    public async Task After(DeskRequest request, DeskResponse response, CancellationToken cancellation)
+    public async Task KeepOrForgetText(DeskRequest request, DeskResponse response, CancellationToken cancellation)
     {
-        if (!TakesPart(request) || NumberIn(request) is not { } number)
+        if (!CanKeepUnsavedTexts(request) || ReadFormNumber(request) is not { } number)
         {
             return;
         }
 
-        var origin = request.At.Forms.Sent;
-        if (response.HasSaved)
+        var origin = request.Context.UnsavedFormTexts.SubmittedOrigin;
+        if (response.HasSavedText)
         {
-            await Forget(request, origin, number, cancellation);
+            await ForgetSavedTexts(request, origin, number, cancellation);
         }
-        else if (origin is not null && request.At.Forms.Rendered.Contains(origin.Form))
+        else if (origin is not null && request.Context.UnsavedFormTexts.RenderedFormKeys.Contains(origin.FormKey))
         {
             // The page that follows has the text too, under a number of its own.
-            await Keep(request, origin, request.At.FormNumber, AsSent, cancellation);
+            await KeepText(request, origin, request.Context.FormNonce, AsSent, cancellation);
             await grains.UnsavedTexts.End(
                 request.By,
-                request.At.Organisation,
-                new(origin.Form, number),
+                request.Context.Organisation,
+                new TypedForm(origin.FormKey, number),
                 null,
                 EndOfText.Moved,
                 cancellation
@@ -140,108 +140,108 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
         else
         {
-            await Keep(request, cancellation);
+            await KeepText(request, cancellation);
         }
     }
 
     /// <summary>Keeps the text of a submitted form that was not saved.</summary>
-    public Task Keep(DeskRequest request, CancellationToken cancellation) =>
-        TakesPart(request) && FormOrigin.In(request) is { } origin && NumberIn(request) is { } number
-            ? Keep(request, origin, number, long.MaxValue, cancellation)
+    public Task KeepText(DeskRequest request, CancellationToken cancellation) =>
+        CanKeepUnsavedTexts(request) && FormOrigin.FromRequest(request) is { } origin && ReadFormNumber(request) is { } number
+            ? KeepText(request, origin, number, long.MaxValue, cancellation)
             : Task.CompletedTask;
 
-    private Task<DeskResponse> TypeOrPutAside(DeskRequest request, CancellationToken cancellation) =>
-        request.Has(Aside) ? PutAside(request, cancellation) : Type(request, cancellation);
+    private Task<DeskResponse> AutosaveOrPutAside(DeskRequest request, CancellationToken cancellation) =>
+        request.HasField(Aside) ? KeepDraftAndShowStored(request, cancellation) : Autosave(request, cancellation);
 
     /// <summary>Opens the page of a form with what is stored. The text that was typed is offered above it.</summary>
-    private async Task<DeskResponse> PutAside(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> KeepDraftAndShowStored(DeskRequest request, CancellationToken cancellation)
     {
-        if (FormOrigin.In(request) is not { } origin)
+        if (FormOrigin.FromRequest(request) is not { } origin)
         {
-            return DeskResponse.To(request.At.Home);
+            return DeskResponse.Redirect(request.Context.HomePath);
         }
 
-        await Keep(request, cancellation);
+        await KeepText(request, cancellation);
 
         // Forms show only texts that are newer than the last one that was finished.
-        TypedForm later = new(origin.Form, request.At.FormNumber);
+        TypedForm later = new(origin.FormKey, request.Context.FormNonce);
         await grains.UnsavedTexts.End(
             request.By,
-            request.At.Organisation,
+            request.Context.Organisation,
             later,
             continued: null,
             EndOfText.Saved,
             cancellation
         );
-        return DeskResponse.To(origin.Page);
+        return DeskResponse.Redirect(origin.PagePath);
     }
 
     /// <summary>Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not finished.</summary>
-    private async Task<DeskResponse> Type(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> Autosave(DeskRequest request, CancellationToken cancellation)
     {
         var isKept =
-            FormOrigin.In(request) is { } origin
-            && NumberIn(request) is { } number
+            FormOrigin.FromRequest(request) is { } origin
+            && ReadFormNumber(request) is { } number
             && long.TryParse(request.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
-            && await Keep(request, origin, number, AsSent + turn, cancellation);
-        return new() { Page = isKept ? "ulagret" : "ferdig", MediaType = "text/plain; charset=utf-8" };
+            && await KeepText(request, origin, number, AsSent + turn, cancellation);
+        return new() { PageContent = isKept ? "ulagret" : "ferdig", MediaType = "text/plain; charset=utf-8" };
     }
 
     /// <summary>Moves a text to the bin, brings it back, or erases it.</summary>
-    private async Task<DeskResponse> Discard(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> DiscardOrRestore(DeskRequest request, CancellationToken cancellation)
     {
         var texts = grains.UnsavedTexts;
         var by = request.By;
-        var organisation = request.At.Organisation;
-        TypedForm text = new(request.Line("skjema", 500), request.Line("nummer", 100));
-        var page = FormOrigin.IsOfTheDesk(request.Text("side"), request.At) ? request.Text("side") : request.At.Home;
-        switch (request.Button)
+        var organisation = request.Context.Organisation;
+        TypedForm text = new(request.ReadLine("skjema", 500), request.ReadLine("nummer", 100));
+        var page = FormOrigin.IsOwnDeskPath(request.ReadText("side"), request.Context) ? request.ReadText("side") : request.Context.HomePath;
+        switch (request.PressedButton)
         {
             case UnsavedTextButtons.Restore:
-                return DeskResponse.To(
-                    await texts.Restore(by, organisation, text, cancellation) is { } back ? AddressOf(back) : page
+                return DeskResponse.Redirect(
+                    await texts.Restore(by, organisation, text, cancellation) is { } back ? FormUrlWithText(back) : page
                 );
             case UnsavedTextButtons.Erase:
                 await texts.End(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
-                return DeskResponse.To(page, SharedMessages.Deleted);
+                return DeskResponse.Redirect(page, SharedMessages.Deleted);
             default:
-                await texts.MoveToBin(by, organisation, text, request.LineOrNull("fortsatt", 100), cancellation);
-                return DeskResponse.To(page, SharedMessages.Discarded);
+                await texts.MoveToBin(by, organisation, text, request.ReadLineOrNull("fortsatt", 100), cancellation);
+                return DeskResponse.Redirect(page, SharedMessages.Discarded);
         }
     }
 
     /// <summary>
     /// Forgets the text of a form that was saved, and other texts of its page that the form contains: a form can repeat the fields of the one before it.
     /// </summary>
-    private async Task Forget(DeskRequest request, FormOrigin? origin, string number, CancellationToken cancellation)
+    private async Task ForgetSavedTexts(DeskRequest request, FormOrigin? origin, string number, CancellationToken cancellation)
     {
         if (origin is not null)
         {
             await grains.UnsavedTexts.End(
                 request.By,
-                request.At.Organisation,
-                new(origin.Form, number),
-                origin.Continued,
+                request.Context.Organisation,
+                new TypedForm(origin.FormKey, number),
+                origin.ContinuedUnsavedText,
                 EndOfText.Saved,
                 cancellation
             );
         }
 
         foreach (
-            var other in (await grains.UnsavedTexts.List(request.By, request.At.Organisation, cancellation)).Where(
+            var other in (await grains.UnsavedTexts.List(request.By, request.Context.Organisation, cancellation)).Where(
                 text => text.Of.Number == number
             )
         )
         {
-            var text = await grains.UnsavedTexts.Read(request.By, request.At.Organisation, other.Of, cancellation);
+            var text = await grains.UnsavedTexts.Read(request.By, request.Context.Organisation, other.Of, cancellation);
             if (
                 text?.Fields.Where(FormOrigin.IsChanged)
-                    .All(field => Digests.OfInput(field.Values) == Digests.OfInput(request.Form[field.Name])) == true
+                    .All(field => Digests.HashInputValues(field.Values) == Digests.HashInputValues(request.SubmittedFields[field.Name])) == true
             )
             {
                 await grains.UnsavedTexts.End(
                     request.By,
-                    request.At.Organisation,
+                    request.Context.Organisation,
                     other.Of,
                     null,
                     EndOfText.Saved,
@@ -251,7 +251,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
     }
 
-    private async Task<bool> Keep(
+    private async Task<bool> KeepText(
         DeskRequest request,
         FormOrigin origin,
         string number,
@@ -259,7 +259,7 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         CancellationToken cancellation
     )
     {
-        var typed = origin.Typed(request.Form);
+        var typed = origin.ReadTypedFields(request.SubmittedFields);
         var isChanged = typed.Any(FormOrigin.IsChanged);
         if (typed.Sum(field => field.Values.Sum(value => (long)value.Length)) > Longest)
         {
@@ -267,25 +267,25 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         }
 
         UnsavedText text = new(
-            new TypedForm(origin.Form, number),
-            origin.Page,
-            isChanged ? origin.TitleOf(typed) : "",
+            new TypedForm(origin.FormKey, number),
+            origin.PagePath,
+            isChanged ? origin.PreviewTitleOf(typed) : "",
             version,
             default,
             []
         )
         {
-            Bases = SourceTexts.DigestsIn(request, origin),
+            Bases = SourceTexts.ReadDigests(request, origin),
         };
-        text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsKept)] } : text;
-        return await grains.UnsavedTexts.Keep(request.By, request.At.Organisation, text, origin.Continued, cancellation)
+        text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsToBeStored)] } : text;
+        return await grains.UnsavedTexts.Keep(request.By, request.Context.Organisation, text, origin.ContinuedUnsavedText, cancellation)
             && isChanged;
     }
 
     /// <summary>True for signed-in people at the desk. Forms for the public never take part.</summary>
-    private static bool TakesPart(DeskRequest request) =>
-        request.By.Role != Role.None && FormOrigin.IsOfTheDesk(request.Path, request.At);
+    private static bool CanKeepUnsavedTexts(DeskRequest request) =>
+        request.By.Role != Role.None && FormOrigin.IsOwnDeskPath(request.Path, request.Context);
 
-    private static string? NumberIn(DeskRequest request) =>
-        request.HasFormNumber && request.Line("nr", 100) is { Length: > 0 } number ? number : null;
+    private static string? ReadFormNumber(DeskRequest request) =>
+        request.HasFormNonce && request.ReadLine("nr", 100) is { Length: > 0 } number ? number : null;
 }

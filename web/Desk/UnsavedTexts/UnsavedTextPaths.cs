@@ -7,8 +7,8 @@ internal static class UnsavedTextPaths
 {
     extension(DeskLinks links)
     {
-        public string KeepText => $"{links.Home}/ulagret";
+        public string AutosaveText => $"{links.HomePath}/ulagret";
 
-        public string DiscardText => $"{links.KeepText}/kast";
+        public string DiscardText => $"{links.AutosaveText}/kast";
     }
 }

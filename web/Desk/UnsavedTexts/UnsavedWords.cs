@@ -10,7 +10,7 @@ internal static class UnsavedWords
         public string Bin => words["Tekst du har kastet", "Tekst du har kasta", "Text that you discarded"];
         public string BringTextBack => words["Hent teksten tilbake", "Hent teksten tilbake", "Bring the text back"];
         public string EraseText => words["Slett den for godt", "Slett han for godt", "Erase it for good"];
-        public string ChooseAgain(string files) => words[
+        public string ChooseFilesAgain(string files) => words[
             $"Dette ble ikke tatt vare på, så du må velge det på nytt: {files}",
             $"Dette vart ikkje teke vare på, så du må velje det på nytt: {files}",
             $"This was not kept, so you need to choose it again: {files}"];

@@ -29,7 +29,7 @@ internal static class AnnouncementDeskWords
             "Avsendaren har sletta nyheita.",
             "The publisher has erased the news."];
 
-        public string OnlyAnnounces(Announced source) => source.Activity is not null
+        public string OnlyAnAnnouncement(Announced source) => source.Activity is not null
             ? words[
                 "Dette er bare nyheten om en aktivitet. Endre eller avlys selve aktiviteten, så følger nyheten med.",
                 "Dette er berre nyheita om ein aktivitet. Endre eller avlys sjølve aktiviteten, så følgjer nyheita med.",

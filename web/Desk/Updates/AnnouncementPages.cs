@@ -7,19 +7,19 @@ namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of an announcement.</summary>
 /// <param name="Update">The announcement.</param>
-/// <param name="Source">Its activity or joint text.</param>
-public sealed record AnnouncementModel(UpdateView Update, Announced Source)
+/// <param name="AnnouncedSource">Its activity or joint text.</param>
+public sealed record AnnouncementModel(UpdateView Update, Announced AnnouncedSource)
 {
     internal string SectionOfSource(DeskContext at) =>
-        Source.Activity is null ? at.Links.Responses : at.Links.Activities;
+        AnnouncedSource.Activity is null ? at.Links.Responses : at.Links.Activities;
 
     /// <summary>Its page at the desk, or on the site for an organisation that has no part in it.</summary>
     internal string AddressOfSource(DeskContext at) =>
-        Source switch
+        AnnouncedSource switch
         {
-            _ when !Update.Full => at.Site.Links.Of(Source),
+            _ when !Update.Full => at.Site.Links.PathOf(AnnouncedSource),
             { Activity: { } activity } => at.Links.Activity(activity),
-            _ => at.Links.Response(Source.Consultation.GetValueOrDefault()),
+            _ => at.Links.Response(AnnouncedSource.Consultation.GetValueOrDefault()),
         };
 }
 
@@ -30,14 +30,14 @@ internal static class AnnouncementPages
     public const string OnlyAnnouncement = "bare-nyheten";
 
     /// <summary>The announcement in the path; null for other updates.</summary>
-    public static async Task<AnnouncementModel?> AnnouncementIn(DeskRequest request, CancellationToken cancellation)
+    public static async Task<AnnouncementModel?> FindAnnouncement(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<UpdateId>() is not { } id)
+        if (request.RouteId<UpdateId>() is not { } id)
         {
             return null;
         }
 
-        var grains = request.At.Grains;
+        var grains = request.Context.Grains;
         var source = await grains.UpdateQueries.AnnouncedTo(request.By, request.Organisation, id, cancellation);
         if (source is null)
         {
@@ -48,9 +48,9 @@ internal static class AnnouncementPages
         return update.Succeeded ? new(update.Value, source) : null;
     }
 
-    public static DeskHandler UnlessAnnouncement(DeskHandler answer) =>
+    public static DeskHandler GuardAgainstAnnouncement(DeskHandler answer) =>
         async (request, cancellation) =>
-            await AnnouncementIn(request, cancellation) is { } announcement
-                ? DeskResponse.To(announcement.AddressOfSource(request.At))
+            await FindAnnouncement(request, cancellation) is { } announcement
+                ? DeskResponse.Redirect(announcement.AddressOfSource(request.Context))
                 : await answer(request, cancellation);
 }

@@ -5,7 +5,7 @@ using NetworkBackend.Web.Desk.Words;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>The texts about updates that several centres stand behind.</summary>
+/// <summary>The texts about updates that several centres co-publish.</summary>
 internal static class ConsentWords
 {
     extension(DeskWords words)
@@ -99,7 +99,7 @@ internal static class ConsentWords
         /// <summary>Says which centres are asked and have not answered.</summary>
         /// <param name="names">Their names, as a list in a sentence.</param>
         /// <param name="count">Their number.</param>
-        public string AreAsked(string names, int count) => count switch
+        public string AwaitingAnswerFrom(string names, int count) => count switch
         {
             > 3 => words[
                 $"{count} sentre er spurt om de står bak saken.",
@@ -116,22 +116,22 @@ internal static class ConsentWords
         };
 
         /// <summary>Says what has happened to the picture, to each file, and to films and sound.</summary>
-        public IEnumerable<string> ChangesBesideText(UpdateContent before, UpdateContent after) =>
+        public IEnumerable<string> DescribeNonTextChanges(UpdateContent before, UpdateContent after) =>
         [
-            .. words.ChangesOfPictures(before.Pictures, after.Pictures),
-            .. before.Byline == after.Byline ? [] : new[] { after.Byline is null ? words.IsRemoved(words.Byline) : $"{words.Byline}: {after.Byline}" },
+            .. words.DescribePictureChanges(before.Pictures, after.Pictures),
+            .. before.Byline == after.Byline ? [] : new[] { after.Byline is null ? words.RemovedItem(words.Byline) : $"{words.Byline}: {after.Byline}" },
             .. after.Files.ExceptBy(before.Files.Select(it => it.Id), it => it.Id).Select(file => before.Files.Any(it => it.Address == file.Address)
                 ? words.NewVersionOf(file.Name) : words[$"Ny fil: {file.Name}", $"Ny fil: {file.Name}", $"New file: {file.Name}"]),
             .. before.Files.ExceptBy(after.Files.Select(it => it.Address), it => it.Address)
-                .Select(it => words.IsRemoved(it.Name.Length > 0 ? it.Name : words["en fil", "ei fil", "a file"])),
+                .Select(it => words.RemovedItem(it.Name.Length > 0 ? it.Name : words["en fil", "ei fil", "a file"])),
             .. after.Media.Except(before.Media).Select(link => words[
                 $"Ny eller endret lenke: {link.Url}",
                 $"Ny eller endra lenke: {link.Url}",
                 $"New or changed link: {link.Url}"]),
-            .. before.Media.Select(it => it.Url).Except(after.Media.Select(it => it.Url)).Select(words.IsRemoved),
+            .. before.Media.Select(it => it.Url).Except(after.Media.Select(it => it.Url)).Select(words.RemovedItem),
         ];
 
-        private IEnumerable<string> ChangesOfPictures(IReadOnlyList<UpdatePicture> before, IReadOnlyList<UpdatePicture> after)
+        private IEnumerable<string> DescribePictureChanges(IReadOnlyList<UpdatePicture> before, IReadOnlyList<UpdatePicture> after)
         {
             foreach (var (index, picture) in after.Index().Where(it => !before.Contains(it.Item)))
             {
@@ -145,7 +145,7 @@ internal static class ConsentWords
             var newIds = after.Select(it => it.Id).ToArray();
             foreach (var removed in before.ExceptBy(newIds, it => it.Id))
             {
-                yield return words.IsRemoved(removed.Caption is { } caption ? $"{words.Picture} {words.Quote(caption)}" : words.Picture);
+                yield return words.RemovedItem(removed.Caption is { } caption ? $"{words.Picture} {words.InQuotationMarks(caption)}" : words.Picture);
             }
 
             if (!oldIds.Intersect(newIds).SequenceEqual(newIds.Intersect(oldIds)))
@@ -154,10 +154,10 @@ internal static class ConsentWords
             }
         }
 
-        private string IsRemoved(string item) => words[$"Tatt bort: {item}", $"Teke bort: {item}", $"Removed: {item}"];
+        private string RemovedItem(string item) => words[$"Tatt bort: {item}", $"Teke bort: {item}", $"Removed: {item}"];
 
         /// <summary>What the centre itself has answered.</summary>
-        public string YouAnswered(ConsentState consent) => consent switch
+        public string DescribeOwnConsent(ConsentState consent) => consent switch
         {
             ConsentState.Accepted => words["Dere står bak saken.", "De står bak saka.", "You stand behind the update."],
             ConsentState.Withdrawn => words[
@@ -165,7 +165,7 @@ internal static class ConsentWords
             _ => words["Dere har svart nei.", "De har svart nei.", "You have said no."],
         };
 
-        public string ConsentOf(ConsentState consent) => consent switch
+        public string ConsentLabel(ConsentState consent) => consent switch
         {
             ConsentState.Owner => words["eier", "eigar", "owner"],
             ConsentState.Invited => words["har ikke svart", "har ikkje svart", "has not answered"],

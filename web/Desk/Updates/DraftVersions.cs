@@ -8,19 +8,19 @@ using NetworkBackend.Web.Desk.Versions;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The versions of a news item until it is published. Those of a published one are public, and have pages of their own.</summary>
-internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
+internal sealed class DraftVersions(IGrainFactory grains) : IVersionedTextKind
 {
     public const string Name = "sak";
 
     /// <summary>The part with the published versions. They are only read, to merge two corrections.</summary>
     public const string Published = "publisert";
 
-    public string Kind => Name;
+    public string PathSegment => Name;
 
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Id<UpdateId>() is not { } id
+            request.RouteId<UpdateId>() is not { } id
             || (await grains.Update(id).Get(request.By, cancellation)).Value is not { } update
             || update.Owner != request.Organisation
         )
@@ -30,13 +30,13 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
 
         var grain = grains.Update(id);
         var title = update.Content.Texts.FirstOrDefault()?.Title ?? "";
-        var address = request.At.Links.Update(id);
-        if (request.Values["del"] == Published && update.State == UpdateState.Published)
+        var address = request.Context.Links.Update(id);
+        if (request.RouteValues["del"] == Published && update.State == UpdateState.Published)
         {
             return new(title, address, update.Revision)
             {
-                IsOpen = false,
-                Before = async (before, limit) =>
+                IsEditable = false,
+                ListVersionsBefore = async (before, limit) =>
                 {
                     var after = Math.Max(0, update.Revision - limit);
                     var revisions = await grain.Revisions(request.By, after, limit, cancellation);
@@ -46,17 +46,17 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
                         .Where(it => it.Number < before)
                         .Select(revision => new VersionInList(
                             revision.Number,
-                            new(revision.At, revision.Person, revision.Organisation),
+                            new Authorship(revision.At, revision.Person, revision.Organisation),
                             revision.Texts.IsEmpty
                         ));
                 },
-                Read = async number =>
+                ReadVersion = async number =>
                     Earlier((await grain.Revision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
             };
         }
 
         var last = update.State is UpdateState.Draft or UpdateState.Inviting
-            ? (await Drafts(long.MaxValue, 1)).First()
+            ? (await Drafts(long.MaxValue, 1)).FirstOrNull()
             : null;
         if (last is null)
         {
@@ -65,13 +65,13 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
 
         return new(title, address, last.Number)
         {
-            Expected = update.Version,
+            ExpectedVersion = update.Version,
             IsPublic = update.PublishAt is not null,
-            Before = async (before, limit) =>
+            ListVersionsBefore = async (before, limit) =>
                 (await Drafts(before, limit))
                     .OrEmpty()
                     .Select(it => new VersionInList(it.Number, it.By, it.Texts.IsEmpty && it.IsErased)),
-            Read = async number => Earlier((await Drafts(number + 1, 1)).First()?.Texts ?? []),
+            ReadVersion = async number => Earlier((await Drafts(number + 1, 1)).FirstOrNull()?.Texts ?? []),
         };
 
         Task<Outcome<ImmutableArray<TextVersion>>> Drafts(long before, int limit) =>
@@ -85,13 +85,13 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
             }
 
             return new(
-                [.. texts.SelectMany(it => UpdateForm.FieldsOf(it, request.At.Words, isOnly: false))],
+                [.. texts.SelectMany(it => UpdateForm.FieldsOf(it, request.Context.Words, isOnly: false))],
                 async (command, expected) =>
                 {
                     var conditional = command with { Expected = expected };
                     var revised = await grain.Revise(
                         conditional,
-                        new(texts, Topics: null, Tags: null, Networks: null, Invite: null),
+                        new UpdateChange(texts, Topics: null, Tags: null, Networks: null, Invite: null),
                         cancellation
                     );
                     return revised.Refusal;

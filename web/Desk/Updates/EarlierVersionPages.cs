@@ -1,3 +1,4 @@
+using NetworkBackend.Versions;
 using System.Collections.Immutable;
 using NetworkBackend.Callers;
 using NetworkBackend.DeclaredTexts;
@@ -21,8 +22,8 @@ public sealed record EarlierVersionsModel(
 );
 
 /// <summary>The model of an earlier version of an update.</summary>
-/// <param name="IsCorrected">True if it has anything that the update no longer has.</param>
-public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Version, bool IsCorrected);
+/// <param name="HasContentRemovedSince">True if it has anything that the update no longer has.</param>
+public sealed record EarlierVersionModel(UpdateView Update, UpdateRevision Version, bool HasContentRemovedSince);
 
 /// <summary>Shows the earlier versions of an organisation's published update, and takes one back or erases it.</summary>
 internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -37,32 +38,32 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 "GET",
                 UpdateLinks.Route.Versions,
                 Role.Editor,
-                UnlessAnnouncement(With(Own, List))
+                GuardAgainstAnnouncement(Resolving(FindOwnPublishedUpdate, List))
             ),
             new(
                 "eraseEarlierVersions",
                 "POST",
                 UpdateLinks.Route.Versions,
                 Role.Editor,
-                UnlessAnnouncement(With(Own, EraseAll))
+                GuardAgainstAnnouncement(Resolving(FindOwnPublishedUpdate, EraseAllEarlierVersions))
             ),
             new(
                 "earlierVersionPage",
                 "GET",
                 UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
-                UnlessAnnouncement(renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find))
+                GuardAgainstAnnouncement(renderer.ShowHandler<EarlierVersionPage, EarlierVersionModel>(FindEarlierVersion))
             ),
             new(
                 "eraseEarlierVersion",
                 "POST",
                 UpdateLinks.Route.Version("{versjon}"),
                 Role.Editor,
-                UnlessAnnouncement(With(Find, Change))
+                GuardAgainstAnnouncement(Resolving(FindEarlierVersion, RestoreOrErase))
             )
             {
-                Publishes = Public,
-                Buttons = [UpdateButtons.RestoreVersion],
+                FindPublicTexts = LoadTextsToPublish,
+                AllowedButtonValues = [UpdateButtons.RestoreVersion],
             },
         ];
 
@@ -71,32 +72,32 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var versions = await grains
             .Update(update.Id)
             .Revisions(request.By, Math.Max(0, update.Revision - 1 - MaxVersions), MaxVersions, cancellation);
-        var colleagues = await new Authors(grains).Of(request, cancellation);
+        var colleagues = await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation);
         var earlier = versions
             .OrEmpty()
             .Where(one => one.Number < update.Revision)
             .Reverse()
-            .Select(one => (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, request.At)));
-        return await renderer.Desk<EarlierVersionsPage>(request.At, new EarlierVersionsModel(update, [.. earlier]));
+            .Select(one => (one, AuthorNameLookup.NameOf(new Authorship(one.At, one.Person, one.Organisation), colleagues, request.Context)));
+        return await renderer.RenderDeskPage<EarlierVersionsPage>(request.Context, new EarlierVersionsModel(update, [.. earlier]));
     }
 
     /// <summary>Also erases the drafts, which the list does not show. It is no edit, so a source or a mirror can still correct the update.</summary>
-    private async Task<DeskResponse> EraseAll(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> EraseAllEarlierVersions(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        var erased = await grains.Update(update.Id).EraseEarlier(request.Command(), revision: null, cancellation);
+        var erased = await grains.Update(update.Id).EraseEarlier(request.CreateCommand(), revision: null, cancellation);
         return erased.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(update.Id).Versions, SharedMessages.Deleted)
-            : await List(request.With(erased.Refusal), update, cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Update(update.Id).Versions, SharedMessages.Deleted)
+            : await List(request.WithError(erased.Refusal), update, cancellation);
     }
 
     /// <summary>Takes a version back, or erases it.</summary>
-    private async Task<DeskResponse> Change(
+    private async Task<DeskResponse> RestoreOrErase(
         DeskRequest request,
         EarlierVersionModel found,
         CancellationToken cancellation
     )
     {
-        if (request.Button == UpdateButtons.RestoreVersion)
+        if (request.PressedButton == UpdateButtons.RestoreVersion)
         {
             // No centre's name stands under a text that it did not accept, so the others are asked about this one.
             UpdateChange change = new(
@@ -108,30 +109,30 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             )
             {
                 Kind = UpdateChangeKind.NewContent,
-                Pictures = await RemainingPictures(request, found.Version.Content, cancellation),
+                Pictures = await LoadRemainingPictures(request, found.Version.Content, cancellation),
                 Byline = found.Version.Content.Byline ?? "",
             };
             var taken = await grains
                 .Update(found.Update.Id)
-                .Revise(request.Command(expected: found.Update.Version), change, cancellation);
+                .Revise(request.CreateCommand(expected: found.Update.Version), change, cancellation);
             return taken.Succeeded
-                ? DeskResponse.To(request.At.Links.Update(found.Update.Id), SharedMessages.Saved)
-                : await renderer.Desk<EarlierVersionPage>(request.At.With(taken.Refusal), found);
+                ? DeskResponse.Redirect(request.Context.Links.Update(found.Update.Id), SharedMessages.Saved)
+                : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(taken.Refusal), found);
         }
 
         var erased = await grains
             .Update(found.Update.Id)
-            .EraseEarlier(request.Command(), found.Version.Number, cancellation);
+            .EraseEarlier(request.CreateCommand(), found.Version.Number, cancellation);
         return erased.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(found.Update.Id).Versions, SharedMessages.Deleted)
-            : await renderer.Desk<EarlierVersionPage>(request.At.With(erased.Refusal), found);
+            ? DeskResponse.Redirect(request.Context.Links.Update(found.Update.Id).Versions, SharedMessages.Deleted)
+            : await renderer.RenderDeskPage<EarlierVersionPage>(request.Context.WithError(erased.Refusal), found);
     }
 
-    private async Task<EarlierVersionModel?> Find(DeskRequest request, CancellationToken cancellation)
+    private async Task<EarlierVersionModel?> FindEarlierVersion(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            await Own(request, cancellation) is not { } update
-            || request.NumberInPath("versjon") is not { } number
+            await FindOwnPublishedUpdate(request, cancellation) is not { } update
+            || request.RouteNumber("versjon") is not { } number
             || number >= update.Revision
             || (await grains.Update(update.Id).Revision(request.By, number, cancellation)).Value is not { } version
         )
@@ -144,22 +145,22 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
         var isCorrected =
             earlier.Texts.Any(old => !current.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
             || (earlier.Byline is not null && earlier.Byline != current.Byline)
-            || (await RemainingPictures(request, earlier, cancellation)).Any(old =>
-                !current.Pictures.Any(picture => Contains(picture, old))
+            || (await LoadRemainingPictures(request, earlier, cancellation)).Any(old =>
+                !current.Pictures.Any(picture => ContainsEarlierPicture(picture, old))
             );
         return new(update, version, isCorrected);
     }
 
-    private static bool Contains(UpdatePicture current, UpdatePicture earlier) =>
+    private static bool ContainsEarlierPicture(UpdatePicture current, UpdatePicture earlier) =>
         current == earlier || earlier == new UpdatePicture(current.Id);
 
-    private static async Task<ImmutableArray<UpdatePicture>> RemainingPictures(
+    private static async Task<ImmutableArray<UpdatePicture>> LoadRemainingPictures(
         DeskRequest request,
         UpdateContent content,
         CancellationToken cancellation
     )
     {
-        var figures = await PictureUploads.Figures(request.At, content, cancellation);
+        var figures = await PictureUploads.LoadFigures(request.Context, content, cancellation);
         return [.. figures.Select(it => new UpdatePicture(it.Picture.Id, it.Caption, it.Credit))];
     }
 
@@ -168,25 +169,25 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
             ? []
             :
             [
-                .. content.Texts.Select(PublicForm.TextOf),
+                .. content.Texts.Select(TextsToPublish.JoinTitleAndBody),
                 .. content.Pictures.SelectMany(it => UpdatePictureFields.All.Values(it)),
                 .. UpdateContentFields.Byline.Values(content),
             ];
 
-    private async Task<UpdateView?> Own(DeskRequest request, CancellationToken cancellation) =>
-        request.Id<UpdateId>() is { } id
+    private async Task<UpdateView?> FindOwnPublishedUpdate(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteId<UpdateId>() is { } id
         && (await grains.Update(id).Get(request.By, cancellation)).Value is { State: UpdateState.Published } update
         && update.Owner == request.Organisation
             ? update
             : null;
 
     /// <summary>An earlier text of a published item that becomes the current one: it may have been corrected for what it said about somebody.</summary>
-    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
+    private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
         if (
-            request.Button != UpdateButtons.RestoreVersion
-            || request.Id<UpdateId>() is not { } id
-            || request.NumberInPath("versjon") is not { } number
+            request.PressedButton != UpdateButtons.RestoreVersion
+            || request.RouteId<UpdateId>() is not { } id
+            || request.RouteNumber("versjon") is not { } number
         )
         {
             return null;
@@ -194,6 +195,6 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
 
         var current = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var earlier = (await grains.Update(id).Revision(request.By, number, cancellation)).Value;
-        return PublicForm.Of([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
+        return TextsToPublish.Of([.. TextsOf(current?.Content)], TextsOf(earlier?.Content));
     }
 }

@@ -10,13 +10,13 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of another organisation's update.</summary>
-/// <param name="Accepted">The content that the organisation accepted; null if it has not changed since.</param>
-/// <param name="Changes">The changes since then.</param>
+/// <param name="PreviouslyAcceptedContent">The content that the organisation accepted; null if it has not changed since.</param>
+/// <param name="ChangesSinceAcceptance">The changes since then.</param>
 /// <param name="Announcement">The same update with its source, if it is an announcement.</param>
 public sealed record InvitationModel(
     UpdateView Update,
-    UpdateContent? Accepted,
-    ImmutableArray<TextChange> Changes,
+    UpdateContent? PreviouslyAcceptedContent,
+    ImmutableArray<TextChange> ChangesSinceAcceptance,
     AnnouncementModel? Announcement
 );
 
@@ -31,52 +31,52 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("answerItem", "POST", UpdateLinks.Route.Answer, Role.Editor, With<UpdateId>(Answer))
+            new("answerItem", "POST", UpdateLinks.Route.AnswerInvitation, Role.Editor, Resolving<UpdateId>(AnswerInvitation))
             {
                 ButtonName = "svar",
-                Buttons = ConsentButtons.All,
+                AllowedButtonValues = ConsentButtons.All,
             },
         ];
 
     /// <summary>Handles the buttons below an item and in the list of tasks.</summary>
-    private async Task<DeskResponse> Answer(DeskRequest request, UpdateId id, CancellationToken cancellation)
+    private async Task<DeskResponse> AnswerInvitation(DeskRequest request, UpdateId id, CancellationToken cancellation)
     {
-        var address = request.At.Links.Update(id);
+        var address = request.Context.Links.Update(id);
         var update = grains.Update(id);
-        var about = OrganisationId.TryFrom(request.Text("senter"), out var named) ? named : request.Organisation;
-        switch (request.Text("svar"))
+        var about = OrganisationId.TryFrom(request.ReadText("senter"), out var named) ? named : request.Organisation;
+        switch (request.ReadText("svar"))
         {
             case ConsentButtons.TakeBackQuestion:
-                var taken = await update.TakeBack(request.Command(), about, cancellation);
-                return taken.Succeeded ? DeskResponse.To($"{address}?{TakenBack}=ja") : TooLate(address);
+                var taken = await update.TakeBack(request.CreateCommand(), about, cancellation);
+                return taken.Succeeded ? DeskResponse.Redirect($"{address}?{TakenBack}=ja") : TooLateResponse(address);
             case ConsentButtons.AskAgain:
                 UpdateChange change = new(Texts: null, Topics: null, Tags: null, Networks: null, Invite: null);
-                var asked = await update.Revise(request.Command(), change with { AskAgain = [about] }, cancellation);
-                return asked.Succeeded ? DeskResponse.To(address, UpdateMessages.AskedAgain) : TooLate(address);
+                var asked = await update.Revise(request.CreateCommand(), change with { AskAgain = [about] }, cancellation);
+                return asked.Succeeded ? DeskResponse.Redirect(address, UpdateMessages.AskedAgain) : TooLateResponse(address);
             case ConsentButtons.EraseWords:
-                var erased = await update.RedactComments(request.Command(), about, cancellation);
-                return erased.Succeeded ? DeskResponse.To(address, SharedMessages.Deleted) : TooLate(address);
+                var erased = await update.RedactComments(request.CreateCommand(), about, cancellation);
+                return erased.Succeeded ? DeskResponse.Redirect(address, SharedMessages.Deleted) : TooLateResponse(address);
             case ConsentButtons.Acknowledge:
-                await update.Read(request.Command(), request.Organisation, cancellation);
-                return DeskResponse.To(request.At.Home);
-            case ConsentButtons.Withdraw when await AnnouncementPages.AnnouncementIn(request, cancellation) is not null:
+                await update.Read(request.CreateCommand(), request.Organisation, cancellation);
+                return DeskResponse.Redirect(request.Context.HomePath);
+            case ConsentButtons.Withdraw when await AnnouncementPages.FindAnnouncement(request, cancellation) is not null:
                 // The text would still name them. Its page leads to the source.
-                return DeskResponse.To(address);
+                return DeskResponse.Redirect(address);
             case ConsentButtons.Accept or ConsentButtons.Decline or ConsentButtons.Withdraw:
-                return await Answer(request, id, address, cancellation);
+                return await AnswerInvitation(request, id, address, cancellation);
             default:
-                return DeskResponse.To(address);
+                return DeskResponse.Redirect(address);
         }
     }
 
-    private async Task<DeskResponse> Answer(
+    private async Task<DeskResponse> AnswerInvitation(
         DeskRequest request,
         UpdateId id,
         string address,
         CancellationToken cancellation
     )
     {
-        var answer = request.Text("svar") switch
+        var answer = request.ReadText("svar") switch
         {
             ConsentButtons.Accept => ConsentAnswer.Accept,
             ConsentButtons.Withdraw => ConsentAnswer.Withdraw,
@@ -85,34 +85,34 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
         var outcome = await grains
             .Update(id)
             .Answer(
-                request.Command(),
+                request.CreateCommand(),
                 new(
                     request.Organisation,
                     answer,
-                    request.TextOrNull("ord", InvitationAnswerLimits.Comment),
-                    request.Number("versjon")
+                    request.ReadTextOrNull("ord", InvitationAnswerLimits.Comment),
+                    request.ReadNumber("versjon")
                 ),
                 cancellation
             );
         if (!outcome.Succeeded)
         {
             var isOvertaken = outcome.Refusal.Code == "consent.new_content";
-            return isOvertaken ? DeskResponse.To($"{address}?{Overtaken}=ja") : TooLate(address);
+            return isOvertaken ? DeskResponse.Redirect($"{address}?{Overtaken}=ja") : TooLateResponse(address);
         }
 
         // The item's page also lets them change the answer.
         return outcome.Value.Centres.First(centre => centre.Id == request.Organisation).Consent switch
         {
-            ConsentState.Accepted => TaskPages.AfterAccepting(request.At, id.Value),
-            ConsentState.Withdrawn => DeskResponse.To(address, UpdateMessages.ConsentWithdrawn),
-            _ => DeskResponse.To(address, SharedMessages.Declined),
+            ConsentState.Accepted => TaskPages.RedirectAfterAccepting(request.Context, id.Value),
+            ConsentState.Withdrawn => DeskResponse.Redirect(address, UpdateMessages.ConsentWithdrawn),
+            _ => DeskResponse.Redirect(address, SharedMessages.Declined),
         };
     }
 
     /// <summary>Says that nothing was recorded. What somebody wrote stays among their unsaved texts.</summary>
-    private static DeskResponse TooLate(string address) =>
-        DeskResponse.To(address, SharedMessages.TooLateToAnswer) with
+    private static DeskResponse TooLateResponse(string address) =>
+        DeskResponse.Redirect(address, SharedMessages.TooLateToAnswer) with
         {
-            HasSaved = false,
+            HasSavedText = false,
         };
 }

@@ -12,34 +12,34 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// </summary>
 internal static class LegacyUpdateForm
 {
-    /// <inheritdoc cref="Form.LegacyBase"/>
-    public static string? BaseOf(Field field, Form<UpdateContent> form, DeskRequest request)
+    /// <inheritdoc cref="Form.LegacyBaseDigest"/>
+    public static string? BaseDigestOf(Field field, Form<UpdateContent> form, DeskRequest request)
     {
         // The merge keeps the stored value if the base is what was sent, and replaces it if the base is what is stored.
-        return ReplacesStored(field, form, request) switch
+        return ReplacesStoredValue(field, form, request) switch
         {
-            true => field.Digest,
-            false => field.In(request.Form).Digest,
+            true => field.ValueDigest,
+            false => field.WithSubmittedValues(request.SubmittedFields).ValueDigest,
             null => null,
         };
     }
 
-    private static bool? ReplacesStored(Field field, Form<UpdateContent> form, DeskRequest request)
+    private static bool? ReplacesStoredValue(Field field, Form<UpdateContent> form, DeskRequest request)
     {
-        var picture = request.Text(PictureUploads.Id);
-        var hasOtherPicture = picture != request.Text("var-bilde");
+        var picture = request.ReadText(PictureUploads.Id);
+        var hasOtherPicture = picture != request.ReadText("var-bilde");
         return field.Name.Split('-', 2) switch
         {
             ["tittel" or "tekst", var language] => ReplacesText(language, form, request),
             ["tema" or "nettverk"] => !field
-                .In(request.Form)
-                .Values.ToHashSet()
-                .SetEquals(request.Text($"var-{field.Name}").Split(' ', StringSplitOptions.RemoveEmptyEntries)),
+                .WithSubmittedValues(request.SubmittedFields)
+                .StoredValues.ToHashSet()
+                .SetEquals(request.ReadText($"var-{field.Name}").Split(' ', StringSplitOptions.RemoveEmptyEntries)),
             ["bilde", "id"] => hasOtherPicture,
             // The description of the earlier picture must not end up under one that a colleague has chosen.
-            ["alt"] => hasOtherPicture || !request.Has(PictureUploads.Id) || picture == form[PictureUploads.Id].Shown,
-            ["slag"] or ["for", "hvem"] or ["lenke", _] when request.Has("var-slag") => MaterialOf(form.Bind(request))
-                != request.Text("var-slag"),
+            ["alt"] => hasOtherPicture || !request.HasField(PictureUploads.Id) || picture == form[PictureUploads.Id].DisplayValue,
+            ["slag"] or ["for", "hvem"] or ["lenke", _] when request.HasField("var-slag") => SerialiseMaterial(form.ApplySubmittedChanges(request))
+                != request.ReadText("var-slag"),
             ["nar"] => true,
             _ => null,
         };
@@ -50,19 +50,19 @@ internal static class LegacyUpdateForm
     {
         var title = $"tittel-{language}";
         var body = $"tekst-{language}";
-        var before = request.Text($"fra-{language}");
-        if (before == DigestOf(form[title].Read(request), request.Text(body, int.MaxValue)))
+        var before = request.ReadText($"fra-{language}");
+        if (before == DigestOf(form[title].ReadSubmittedText(request), request.ReadText(body, int.MaxValue)))
         {
             return false;
         }
 
-        return before == DigestOf(form[title].Shown, form[body].Shown) ? true : null;
+        return before == DigestOf(form[title].DisplayValue, form[body].DisplayValue) ? true : null;
     }
 
     private static string DigestOf(string title, string body) =>
-        title.Length + body.Length == 0 ? "" : Digests.Of($"{title}\n{body.ReplaceLineEndings("\n")}", length: 16);
+        title.Length + body.Length == 0 ? "" : Digests.ShortHash($"{title}\n{body.ReplaceLineEndings("\n")}", length: 16);
 
-    private static string MaterialOf(UpdateContent content)
+    private static string SerialiseMaterial(UpdateContent content)
     {
         var links = content.Media.Select(it =>
             string.Create(CultureInfo.InvariantCulture, $"{it.Kind} {it.Url} {it.Seconds} {it.HasCaptions}")

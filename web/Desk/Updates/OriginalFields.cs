@@ -12,39 +12,39 @@ internal static class OriginalFields
 {
     private const string DateName = "opprinnelig-dato";
 
-    public static Form<UpdateContent> Original(this Form<UpdateContent> form, UpdateView? saved, DeskWords words)
+    public static Form<UpdateContent> AddOriginalFields(this Form<UpdateContent> form, UpdateView? saved, DeskWords words)
     {
         var date = saved?.Published is null
-            ? Field.Date(words.OriginalDate, DateName, saved?.Content.OriginalDate)
+            ? Field.Date(words.OriginalDateLabel, DateName, saved?.Content.OriginalDate)
             : null;
-        return form.Folded(words.PublishedElsewhere)
-            .Text(UpdateContentFields.OriginalUrl, words.OriginalUrl, "opprinnelig-adresse")
-            .Add(date, (content, request) => content with { OriginalDate = DateIn(request) });
+        return form.BeginFold(words.PublishedElsewhereLabel)
+            .AddText(UpdateContentFields.OriginalUrl, words.OriginalUrlLabel, "opprinnelig-adresse")
+            .Add(date, (content, request) => content with { OriginalDate = ReadOriginalDate(request) });
     }
 
     /// <summary>An unreadable date becomes one that the grain refuses, so that an old text is not published as today's.</summary>
-    private static DateTimeOffset? DateIn(DeskRequest request) =>
-        request.TextOrNull(DateName) switch
+    private static DateTimeOffset? ReadOriginalDate(DeskRequest request) =>
+        request.ReadTextOrNull(DateName) switch
         {
             null => null,
-            var typed when HoursForm.Day(typed) is { Year: > 1 } day => NorwegianDates
-                .Midnight(day.ToDateTime(default))
+            var typed when HoursForm.ParseDate(typed) is { Year: > 1 } day => NorwegianDates
+                .StartOfDay(day.ToDateTime(default))
                 .ToUniversalTime(),
             _ => DateTimeOffset.UnixEpoch,
         };
 
     extension(DeskWords words)
     {
-        public string PublishedElsewhere =>
+        public string PublishedElsewhereLabel =>
             words["Først publisert et annet sted", "Først publisert ein annan stad", "First published elsewhere"];
-        public string OriginalUrl => words["Lenke til originalen", "Lenke til originalen", "Link to the original"];
-        public string OriginalDate =>
+        public string OriginalUrlLabel => words["Lenke til originalen", "Lenke til originalen", "Link to the original"];
+        public string OriginalDateLabel =>
             words[
                 "Opprinnelig dato (kan ikke endres etter publisering)",
                 "Opphavleg dato (kan ikkje endrast etter publisering)",
                 "Original date (cannot change after publication)"
             ];
-        public string IsMirrored =>
+        public string MirroredNotice =>
             words[
                 "Denne saken kom fra nettstedet deres. Dere kan endre emneord, tema og nettverk her. "
                     + "Når noen har endret noe annet, følger den ikke lenger rettinger der.",

@@ -11,22 +11,22 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of an organisation's list of updates.</summary>
-/// <param name="Sought">The search words or address; empty for none.</param>
-/// <param name="Status">The chosen status; null for an overview.</param>
+/// <param name="SearchText">The search words or address; empty for none.</param>
+/// <param name="StatusFilter">The chosen status; null for an overview.</param>
 /// <param name="Groups">The updates. A search gives one group, with updates of any status.</param>
-/// <param name="Older">The URL of the next page, if there is one.</param>
+/// <param name="NextPageUrl">The URL of the next page, if there is one.</param>
 public sealed record UpdateListModel(
-    string Sought,
-    UpdateStatus? Status,
+    string SearchText,
+    UpdateStatus? StatusFilter,
     ImmutableArray<UpdateGroup> Groups,
-    string? Older
+    string? NextPageUrl
 )
 {
     /// <summary>The owner of the sought update, if it is another centre's.</summary>
-    public OrganisationId? Elsewhere { get; init; }
+    public OrganisationId? OtherOwner { get; init; }
 
     /// <summary>True if the list has the updates of one source.</summary>
-    public bool IsOfSource { get; init; }
+    public bool IsFilteredBySource { get; init; }
 }
 
 /// <summary>Updates in a list.</summary>
@@ -36,7 +36,7 @@ public sealed record UpdateListModel(
 public sealed record UpdateGroup(UpdateStatus? Status, ImmutableArray<StaffUpdate> Updates, bool HasMore)
 {
     /// <summary>The cursor of the next page: planned updates are shown in another order.</summary>
-    public UpdateCursor? Last { get; init; }
+    public UpdateCursor? NextCursor { get; init; }
 }
 
 /// <summary>Lists and finds updates.</summary>
@@ -47,25 +47,25 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
     public static DeskMenuEntry Menu { get; } =
         new(2, links => links.Updates, at => at.Words.News)
         {
-            Help = it => [.. it.HelpWithNews, .. it.HelpWithSources],
+            HelpTopics = it => [.. it.HelpWithNews, .. it.HelpWithSources],
         };
 
     public static DeskMenuEntry MenuOfMembers { get; } =
         Menu with
         {
-            Help = it => it.HelpWithNews,
-            IsFor = at => at.IsMember,
+            HelpTopics = it => it.HelpWithNews,
+            IsVisibleTo = at => at.IsMember,
         };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
         new("itemsPage", "GET", DeskLinks.Routes.Updates, Role.Reader, List),
-        new("searchItems", "POST", DeskLinks.Routes.Updates, Role.Reader, List) { KeepsNothing = true, HasPersonalData = true },
+        new("searchItems", "POST", DeskLinks.Routes.Updates, Role.Reader, List) { KeepsNoUnsavedText = true, HasPersonalData = true },
     ];
 
     /// <summary>The keys of the statuses in URLs.</summary>
-    public static ImmutableArray<(string Key, UpdateStatus Status)> Statuses { get; } =
+    public static ImmutableArray<(string Key, UpdateStatus Status)> StatusUrlKeys { get; } =
     [
         ("planlagt", UpdateStatus.Planned),
         ("utkast", UpdateStatus.Draft),
@@ -76,56 +76,56 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
-        var sought = SearchForm.WordsIn(request);
-        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, last)
+        var sought = SearchForm.ReadSearchWords(request);
+        var before = PageQuery.ParseCursor<UpdateId>(request.Query["eldre"]) is var (dated, last)
             ? new UpdateCursor(dated, last)
             : null;
         if (SourceId.TryParse(request.Query["kilde"].ToString(), provider: null, out var source))
         {
-            return await renderer.Desk<OwnUpdatesPage>(
-                request.At,
-                await OfSource(request, source, before, cancellation)
+            return await renderer.RenderDeskPage<OwnUpdatesPage>(
+                request.Context,
+                await LoadBySource(request, source, before, cancellation)
             );
         }
 
-        var chosen = Statuses
+        var chosen = StatusUrlKeys
             .Where(status => status.Key == request.Query["vis"])
             .Select(status => (UpdateStatus?)status.Status)
             .FirstOrDefault();
         if (sought.Length > 0)
         {
-            var results = await Found(request, sought, before, cancellation);
-            return await renderer.Desk<OwnUpdatesPage>(request.At, results);
+            var results = await LoadSearchResults(request, sought, before, cancellation);
+            return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, results);
         }
 
         var model =
             chosen is not null || before is not null
-                ? await Page(request, chosen ?? UpdateStatus.Published, before, cancellation)
-                : await Overview(request, cancellation);
-        return await renderer.Desk<OwnUpdatesPage>(request.At, model);
+                ? await LoadByStatus(request, chosen ?? UpdateStatus.Published, before, cancellation)
+                : await LoadOverview(request, cancellation);
+        return await renderer.RenderDeskPage<OwnUpdatesPage>(request.Context, model);
     }
 
     /// <summary>What is planned, the newest drafts, and the newest published updates.</summary>
-    private async Task<UpdateListModel> Overview(DeskRequest request, CancellationToken cancellation)
+    private async Task<UpdateListModel> LoadOverview(DeskRequest request, CancellationToken cancellation)
     {
         var groups = await Task.WhenAll(
             new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(status =>
-                Group(request, new(request.Organisation, status, Words: null, Update: null), null, cancellation)
+                LoadGroup(request, new StaffUpdateFilter(request.Organisation, status, Words: null, Update: null), null, cancellation)
             )
         );
-        return new("", Status: null, [.. groups.Where(group => !group.Updates.IsEmpty)], Older: null);
+        return new("", StatusFilter: null, [.. groups.Where(group => !group.Updates.IsEmpty)], NextPageUrl: null);
     }
 
-    private async Task<UpdateListModel> Page(
+    private async Task<UpdateListModel> LoadByStatus(
         DeskRequest request,
         UpdateStatus status,
         UpdateCursor? before,
         CancellationToken cancellation
     )
     {
-        var group = await Group(
+        var group = await LoadGroup(
             request,
-            new(request.Organisation, status, Words: null, Update: null),
+            new StaffUpdateFilter(request.Organisation, status, Words: null, Update: null),
             before,
             cancellation
         );
@@ -133,11 +133,11 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             "",
             status,
             [group],
-            Older(request, group, $"vis={Statuses.First(known => known.Status == status).Key}&")
+            NextPageUrl(request, group, $"vis={StatusUrlKeys.First(known => known.Status == status).Key}&")
         );
     }
 
-    private async Task<UpdateListModel> OfSource(
+    private async Task<UpdateListModel> LoadBySource(
         DeskRequest request,
         SourceId source,
         UpdateCursor? before,
@@ -148,32 +148,32 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
         {
             Source = source,
         };
-        var group = await Group(request, filter, before, cancellation);
-        return new(Sought: "", Status: null, [group], Older(request, group, $"kilde={source}&")) { IsOfSource = true };
+        var group = await LoadGroup(request, filter, before, cancellation);
+        return new(SearchText: "", StatusFilter: null, [group], NextPageUrl(request, group, $"kilde={source}&")) { IsFilteredBySource = true };
     }
 
     /// <summary>The updates with the words, or the one with the address.</summary>
-    private async Task<UpdateListModel> Found(
+    private async Task<UpdateListModel> LoadSearchResults(
         DeskRequest request,
         string sought,
         UpdateCursor? before,
         CancellationToken cancellation
     )
     {
-        var address = await new UpdateAddresses(grains).Find(sought, cancellation);
+        var address = await new UpdateAddresses(grains).FindUpdateByUrl(sought, cancellation);
         StaffUpdateFilter filter = new(request.Organisation, null, address is null ? sought : null, address);
-        var group = await Group(request, filter, before, cancellation);
+        var group = await LoadGroup(request, filter, before, cancellation);
         var other =
             address is { } id && group.Updates.IsEmpty
                 ? (await grains.Update(id).Get(request.By, cancellation)).Value
                 : null;
-        return new(sought, null, [group], Older(request, group, filter: ""))
+        return new(sought, null, [group], NextPageUrl(request, group, filter: ""))
         {
-            Elsewhere = other?.Owner == request.Organisation ? null : other?.Owner,
+            OtherOwner = other?.Owner == request.Organisation ? null : other?.Owner,
         };
     }
 
-    private async Task<UpdateGroup> Group(
+    private async Task<UpdateGroup> LoadGroup(
         DeskRequest request,
         StaffUpdateFilter filter,
         UpdateCursor? before,
@@ -188,12 +188,12 @@ internal sealed class OwnUpdatePages(IGrainFactory grains, PageRenderer renderer
             found.Length > PageSize
         )
         {
-            Last = shown.IsEmpty ? null : shown[^1].Place,
+            NextCursor = shown.IsEmpty ? null : shown[^1].Place,
         };
     }
 
-    private static string? Older(DeskRequest request, UpdateGroup group, string filter) =>
-        group is { HasMore: true, Last: { } last }
-            ? $"{request.At.Links.Updates}?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
+    private static string? NextPageUrl(DeskRequest request, UpdateGroup group, string filter) =>
+        group is { HasMore: true, NextCursor: { } last }
+            ? $"{request.Context.Links.Updates}?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
             : null;
 }

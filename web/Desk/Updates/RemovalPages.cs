@@ -12,8 +12,8 @@ using static NetworkBackend.Web.Desk.Updates.AnnouncementPages;
 namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of a withdrawn update or deleted draft.</summary>
-/// <param name="ErasedAt">When a deleted draft is erased; null for a withdrawn update.</param>
-public sealed record RemovedUpdateModel(UpdateView Update, DateTimeOffset? ErasedAt);
+/// <param name="ScheduledErasureAt">When a deleted draft is erased; null for a withdrawn update.</param>
+public sealed record RemovedUpdateModel(UpdateView Update, DateTimeOffset? ScheduledErasureAt);
 
 /// <summary>Withdraws updates, deletes drafts, and brings both back.</summary>
 internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -22,45 +22,45 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     public ImmutableArray<DeskPage> Pages =>
     [
         new("removalPage", "GET", UpdateLinks.Route.Remove, Role.Editor,
-            UnlessAnnouncement(renderer.Shows<WithdrawPage, UpdateView>(Own))),
-        new("removeItem", "POST", UpdateLinks.Route.Remove, Role.Editor, With(Own, Remove)),
-        new("removedItemPage", "GET", UpdateLinks.Route.Removed, Role.Reader, ShowRemoved),
-        new("correctWithdrawal", "POST", UpdateLinks.Route.WithdrawalReason, Role.Editor, With(Own, CorrectReason)),
-        new("restoreItem", "POST", UpdateLinks.Route.Restore, Role.Editor, With(Own, Restore)),
-        new("copyItem", "POST", UpdateLinks.Route.Copy, Role.Editor,
-            UnlessAnnouncement(Copy)),
+            GuardAgainstAnnouncement(renderer.ShowHandler<WithdrawPage, UpdateView>(FindOwnUpdate))),
+        new("removeItem", "POST", UpdateLinks.Route.Remove, Role.Editor, Resolving(FindOwnUpdate, WithdrawDeleteOrErase)),
+        new("removedItemPage", "GET", UpdateLinks.Route.RemovedPage, Role.Reader, ShowRemoved),
+        new("correctWithdrawal", "POST", UpdateLinks.Route.WithdrawalReason, Role.Editor, Resolving(FindOwnUpdate, CorrectWithdrawalReason)),
+        new("restoreItem", "POST", UpdateLinks.Route.Restore, Role.Editor, Resolving(FindOwnUpdate, Restore)),
+        new("copyItem", "POST", UpdateLinks.Route.CopyToNewDraft, Role.Editor,
+            GuardAgainstAnnouncement(CopyToNewDraft)),
     ];
 
     /// <summary>Withdraws a published update, deletes a draft for some time, or erases one of them permanently.</summary>
-    private async Task<DeskResponse> Remove(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> WithdrawDeleteOrErase(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        if (await AnnouncementIn(request, cancellation) is { } announcement)
+        if (await FindAnnouncement(request, cancellation) is { } announcement)
         {
             return await EraseAnnouncement(request, announcement, cancellation);
         }
 
-        var erases = request.Has("slett");
+        var erases = request.HasField("slett");
         var outcome = erases
-            ? await Erase(request, update, cancellation)
-            : await Withdraw(request, update, cancellation);
+            ? await ErasePermanently(request, update, cancellation)
+            : await WithdrawOrDeleteDraft(request, update, cancellation);
         if (!outcome.Succeeded)
         {
-            return await renderer.Desk<WithdrawPage>(request.At.With(outcome.Refusal), update);
+            return await renderer.RenderDeskPage<WithdrawPage>(request.Context.WithError(outcome.Refusal), update);
         }
 
         if (erases && outcome.Value.Content.Texts.IsEmpty)
         {
-            return DeskResponse.To(request.At.Links.Updates, UpdateMessages.Erased);
+            return DeskResponse.Redirect(request.Context.Links.Updates, UpdateMessages.Erased);
         }
 
         // No message is needed, because that page says what has happened.
-        return DeskResponse.To(request.At.Links.Update(update.Id).Removed) with
+        return DeskResponse.Redirect(request.Context.Links.Update(update.Id).RemovedPage) with
         {
-            HasSaved = true,
+            HasSavedText = true,
         };
     }
 
-    private async Task<Outcome<UpdateView>> Withdraw(
+    private async Task<Outcome<UpdateView>> WithdrawOrDeleteDraft(
         DeskRequest request,
         UpdateView update,
         CancellationToken cancellation
@@ -71,12 +71,12 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         {
             // A colleague was faster.
             UpdateState.Withdrawn or UpdateState.Deleted => update,
-            UpdateState.Published => await grain.Withdraw(request.Command(), ReasonIn(request), cancellation),
-            _ => await grain.Delete(request.Command(expected: update.Version), cancellation),
+            UpdateState.Published => await grain.Withdraw(request.CreateCommand(), ReadReason(request), cancellation),
+            _ => await grain.Delete(request.CreateCommand(expected: update.Version), cancellation),
         };
     }
 
-    private async Task<Outcome<UpdateView>> Erase(
+    private async Task<Outcome<UpdateView>> ErasePermanently(
         DeskRequest request,
         UpdateView update,
         CancellationToken cancellation
@@ -86,21 +86,21 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         if (update.Published is null)
         {
             // Only in the version that was read, because it could be published meanwhile.
-            var command = request.Command(expected: update.Version);
-            return await grain.Erase(command, request.At.Words.DeletedAsDraft, cancellation);
+            var command = request.CreateCommand(expected: update.Version);
+            return await grain.Erase(command, request.Context.Words.DeletedAsDraft, cancellation);
         }
 
-        var erased = await grain.Erase(request.Command(), ReasonIn(request), cancellation);
+        var erased = await grain.Erase(request.CreateCommand(), ReadReason(request), cancellation);
         if (!erased.Succeeded || update.State != UpdateState.Withdrawn)
         {
             return erased;
         }
 
         // The reason for the earlier withdrawal can name the same person.
-        return await grain.Withdraw(request.Command(":reason"), ReasonIn(request), cancellation);
+        return await grain.Withdraw(request.CreateCommand(":reason"), ReadReason(request), cancellation);
     }
 
-    private static string ReasonIn(DeskRequest request) => request.Line("grunn", CommandTextLimits.WithdrawalReason);
+    private static string ReadReason(DeskRequest request) => request.ReadLine("grunn", CommandTextLimits.WithdrawalReason);
 
     private async Task<DeskResponse> EraseAnnouncement(
         DeskRequest request,
@@ -108,22 +108,22 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         CancellationToken cancellation
     )
     {
-        if (!request.Has(OnlyAnnouncement))
+        if (!request.HasField(OnlyAnnouncement))
         {
-            return await renderer.Desk<AnnouncementPage>(request.At, model);
+            return await renderer.RenderDeskPage<AnnouncementPage>(request.Context, model);
         }
 
-        var reason = request.At.Words.AnnouncementErased;
-        var erased = await grains.Update(model.Update.Id).Erase(request.Command(), reason, cancellation);
-        var done = model.Source.Activity is null
+        var reason = request.Context.Words.AnnouncementErased;
+        var erased = await grains.Update(model.Update.Id).Erase(request.CreateCommand(), reason, cancellation);
+        var done = model.AnnouncedSource.Activity is null
             ? UpdateMessages.JointTextAnnouncementErased
             : UpdateMessages.ActivityAnnouncementErased;
         return erased.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(model.Update.Id), done)
-            : await renderer.Desk<AnnouncementPage>(request.At.With(erased.Refusal), model);
+            ? DeskResponse.Redirect(request.Context.Links.Update(model.Update.Id), done)
+            : await renderer.RenderDeskPage<AnnouncementPage>(request.Context.WithError(erased.Refusal), model);
     }
 
-    private async Task<DeskResponse> CorrectReason(
+    private async Task<DeskResponse> CorrectWithdrawalReason(
         DeskRequest request,
         UpdateView update,
         CancellationToken cancellation
@@ -132,69 +132,69 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         var corrected =
             update.State != UpdateState.Withdrawn
                 ? update
-                : await grains.Update(update.Id).Withdraw(request.Command(), ReasonIn(request), cancellation);
+                : await grains.Update(update.Id).Withdraw(request.CreateCommand(), ReadReason(request), cancellation);
         return corrected.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(update.Id).Removed, SharedMessages.Saved)
-            : await Removed(request.With(corrected.Refusal), update, cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Update(update.Id).RemovedPage, SharedMessages.Saved)
+            : await RenderRemovedUpdate(request.WithError(corrected.Refusal), update, cancellation);
     }
 
     /// <summary>Shows the text of a withdrawn update or deleted draft.</summary>
     private async Task<DeskResponse> ShowRemoved(DeskRequest request, CancellationToken cancellation)
     {
-        var update = await Own(request, cancellation);
+        var update = await FindOwnUpdate(request, cancellation);
         return update is { State: UpdateState.Withdrawn or UpdateState.Deleted }
-            ? await Removed(request, update, cancellation)
-            : DeskResponse.To(update is null ? request.At.Links.Updates : request.At.Links.Update(update.Id));
+            ? await RenderRemovedUpdate(request, update, cancellation)
+            : DeskResponse.Redirect(update is null ? request.Context.Links.Updates : request.Context.Links.Update(update.Id));
     }
 
     private async Task<DeskResponse> Restore(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        var restored = await grains.Update(update.Id).Restore(request.Command(), cancellation);
+        var restored = await grains.Update(update.Id).Restore(request.CreateCommand(), cancellation);
         return restored.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(update.Id))
-            : await Removed(request.With(restored.Refusal), update, cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Update(update.Id))
+            : await RenderRemovedUpdate(request.WithError(restored.Refusal), update, cancellation);
     }
 
     /// <summary>
     /// Creates a draft with the content of a withdrawn update. It has an id of its own, because other programs have deleted their copies of the old one and
     /// would not accept it again.
     /// </summary>
-    private async Task<DeskResponse> Copy(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> CopyToNewDraft(DeskRequest request, CancellationToken cancellation)
     {
-        if (await Own(request, cancellation) is not { State: UpdateState.Withdrawn } update)
+        if (await FindOwnUpdate(request, cancellation) is not { State: UpdateState.Withdrawn } update)
         {
-            return DeskResponse.To(request.At.Links.Updates);
+            return DeskResponse.Redirect(request.Context.Links.Updates);
         }
 
-        UpdateDraft copy = new(request.Organisation, new(Texts: [], Topics: [], Tags: [], Networks: []), Invite: [])
+        UpdateDraft copy = new(request.Organisation, new UpdateContent(Texts: [], Topics: [], Tags: [], Networks: []), Invite: [])
         {
             CopyOf = update.Id,
         };
-        var id = request.Made<UpdateId>("upd");
-        var drafted = await grains.Update(id).Draft(request.Command(), copy, cancellation);
+        var id = request.DeriveId<UpdateId>("upd");
+        var drafted = await grains.Update(id).Draft(request.CreateCommand(), copy, cancellation);
         return drafted.Succeeded
-            ? DeskResponse.To(request.At.Links.Update(id), SharedMessages.Saved)
-            : await Removed(request.With(drafted.Refusal), update, cancellation);
+            ? DeskResponse.Redirect(request.Context.Links.Update(id), SharedMessages.Saved)
+            : await RenderRemovedUpdate(request.WithError(drafted.Refusal), update, cancellation);
     }
 
-    private async Task<DeskResponse> Removed(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> RenderRemovedUpdate(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        if (await AnnouncementIn(request, cancellation) is { } announcement)
+        if (await FindAnnouncement(request, cancellation) is { } announcement)
         {
-            return await renderer.Desk<AnnouncementPage>(request.At, announcement);
+            return await renderer.RenderDeskPage<AnnouncementPage>(request.Context, announcement);
         }
 
         var deleted =
             update.State == UpdateState.Deleted
                 ? (await grains.Update(update.Id).GetDeleted(request.By, cancellation)).Value
                 : null;
-        return await renderer.Desk<RemovedUpdatePage>(request.At, new RemovedUpdateModel(update, deleted?.ErasedAt));
+        return await renderer.RenderDeskPage<RemovedUpdatePage>(request.Context, new RemovedUpdateModel(update, deleted?.ErasedAt));
     }
 
     /// <summary>The organisation's own update, also if it is deleted; null if it is another one's, or merged.</summary>
-    private async Task<UpdateView?> Own(DeskRequest request, CancellationToken cancellation)
+    private async Task<UpdateView?> FindOwnUpdate(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<UpdateId>() is not { } id)
+        if (request.RouteId<UpdateId>() is not { } id)
         {
             return null;
         }

@@ -10,7 +10,7 @@ internal static class SharingWords
         // Others may read a message on a locked phone, so these name no centre and no subject.
         public string HereIsYourLink(string link) => words[
             $"Hei! Her er lenken din: {link}", $"Hei! Her er lenka di: {link}", $"Hello! Here is your link: {link}"];
-        public string WeHaveAsked(string link) => words[
+        public string QuestionForYou(string link) => words[
             $"Hei! Vi har et spørsmål til dere: {link}",
             $"Hei! Vi har eit spørsmål til dykk: {link}",
             $"Hello! We have a question for you: {link}"];

@@ -5,13 +5,13 @@ using NetworkBackend.Web.Desk.Layout;
 
 namespace NetworkBackend.Web.Desk.Updates;
 
-/// <summary>Tells the page after a form which translations stayed as they were, although their original was changed.</summary>
+/// <summary>Passes to the page after a form which translations stayed as they were, although their original was changed.</summary>
 internal static class UnchangedTranslations
 {
     private const string Parameter = "uendret";
 
     /// <summary>Adds their languages to the address of that page. The original is the first text.</summary>
-    public static string AddTo(string address, ImmutableArray<UpdateText> before, ImmutableArray<UpdateText> after)
+    public static string AddToUrl(string address, ImmutableArray<UpdateText> before, ImmutableArray<UpdateText> after)
     {
         var isChanged =
             before is [var original, ..] && after.Any(it => it.Language == original.Language && it != original);
@@ -19,9 +19,9 @@ internal static class UnchangedTranslations
         return unchanged.Aggregate(address, (url, text) => QueryHelpers.AddQueryString(url, Parameter, text.Language));
     }
 
-    public static ImmutableArray<string> In(DeskContext at)
+    public static ImmutableArray<string> ReadFromUrl(DeskContext at)
     {
-        var query = QueryHelpers.ParseQuery(at.Address.Split('?', 2).ElementAtOrDefault(1));
+        var query = QueryHelpers.ParseQuery(at.PageUrl.Split('?', 2).ElementAtOrDefault(1));
         return [.. UpdateForm.AllLanguages.Where(it => query.GetValueOrDefault(Parameter).Contains(it))];
     }
 }

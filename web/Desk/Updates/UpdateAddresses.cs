@@ -12,29 +12,29 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
     private static readonly string[] ids = ["?p=", "?page_id=", "?attachment_id="];
 
     /// <summary>The update; null if the text is no such URL.</summary>
-    public async Task<UpdateId?> Find(string typed, CancellationToken cancellation) =>
-        IdIn(typed)
+    public async Task<UpdateId?> FindUpdateByUrl(string typed, CancellationToken cancellation) =>
+        ExtractUpdateId(typed)
         ?? (
-            AddressOf(typed) is { } address
-            && await grains.PageQueries.MovedTo(PathOf(address), address.IdnHost, false, cancellation) is { } there
-                ? IdIn(there)
+            ParseUrl(typed) is { } address
+            && await grains.PageQueries.MovedTo(LegacyPathOf(address), address.IdnHost, false, cancellation) is { } there
+                ? ExtractUpdateId(there)
                 : null
         );
 
     /// <summary>The id at the end of a part of the URL, because links are shared with parameters behind it.</summary>
-    private static UpdateId? IdIn(string address) =>
+    private static UpdateId? ExtractUpdateId(string address) =>
         address
             .Split(separators)
-            .Select(part => SiteLinks.IdIn<UpdateId>(part, "upd"))
+            .Select(part => SiteLinks.ExtractId<UpdateId>(part, "upd"))
             .FirstOrDefault(id => id is not null);
 
     /// <summary>The path on an earlier website, as <c>MovedTo</c> expects it.</summary>
-    private static string PathOf(Uri address) =>
+    private static string LegacyPathOf(Uri address) =>
         Uri.UnescapeDataString(address.AbsolutePath).TrimEnd('/')
         + (ids.Any(it => address.Query.StartsWith(it, StringComparison.Ordinal)) ? address.Query : "");
 
     /// <summary>The URL, also without its beginning; null for plain words.</summary>
-    private static Uri? AddressOf(string typed)
+    private static Uri? ParseUrl(string typed)
     {
         if (!typed.Contains('/', StringComparison.Ordinal) || typed.Any(char.IsWhiteSpace))
         {

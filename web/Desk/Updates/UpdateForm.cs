@@ -26,72 +26,72 @@ internal static class UpdateForm
     /// <param name="typed">The request with what was typed, which can be in further languages.</param>
     /// <param name="saved">The stored update; null for a new one.</param>
     /// <param name="networks">The networks that the organisation is a member of.</param>
-    public static Form<UpdateContent> Of(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
+    public static Form<UpdateContent> Build(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
     {
         var content = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
-        var words = typed.At.Words;
+        var words = typed.Context.Words;
         var isOut = saved?.State == UpdateState.Published;
         Form<UpdateContent> form = new(content)
         {
-            Version = saved?.Version ?? 0,
-            Stream = ("update", $"{saved?.Id}"),
-            History = isOut
+            StoredVersion = saved?.Version ?? 0,
+            EventStreamKey = ("update", $"{saved?.Id}"),
+            VersionHistoryKey = isOut
                 ? new(DraftVersions.Name, $"{saved?.Id}", DraftVersions.Published)
                 : new(DraftVersions.Name, $"{saved?.Id}"),
             IsPublic = isOut || saved?.PublishAt is not null,
-            Publishes = it =>
-                !OnlyShows(it) && (isOut || PublicationIn(it, saved) is { IsNow: true } or { At: not null }),
+            IsPublicAfter = it =>
+                !IsNonSavingButton(it) && (isOut || ReadPublication(it, saved) is { IsNow: true } or { At: not null }),
             Files = content.Files,
         };
-        if (saved is not null && !typed.Has(FormMerge.Base) && !typed.Has(form.VersionName))
+        if (saved is not null && !typed.HasField(FormMerge.Base) && !typed.HasField(form.VersionFieldName))
         {
-            form.LegacyBase = field => LegacyUpdateForm.BaseOf(field, form, typed);
+            form.LegacyBaseDigest = field => LegacyUpdateForm.BaseDigestOf(field, form, typed);
         }
 
         var added = AllLanguages.Where(it =>
-            typed.Has($"tittel-{it}") || typed.Has($"tekst-{it}") || typed.Text("sprak") == it
+            typed.HasField($"tittel-{it}") || typed.HasField($"tekst-{it}") || typed.ReadText("sprak") == it
         );
         UpdateText[] texts =
         [
             .. content
-                .Texts.DefaultIfEmpty(Blank(typed.At.LanguageOfNewText))
+                .Texts.DefaultIfEmpty(Blank(typed.Context.LanguageOfNewText))
                 .UnionBy(added.Select(Blank), it => it.Language),
         ];
         var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
         var hasFixedAudience =
             isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
-        return form.AddEach(
+        return form.AddFields(
                 texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)),
-                (updateContent, request) => updateContent with { Texts = TextsIn(request, texts, form) }
+                (updateContent, request) => updateContent with { Texts = ReadTexts(request, texts, form) }
             )
-            .Folded(words.LanguagesAndMore)
-            .Text(UpdateContentFields.Byline, words.Byline, "skrevet-av")
-            .Tags(UpdateContentFields.Tags, words)
-            .Topics(typed.At, content.Topics, (it, topics) => it with { Topics = topics })
+            .BeginFold(words.LanguagesAndMore)
+            .AddText(UpdateContentFields.Byline, words.Byline, "skrevet-av")
+            .AddTags(UpdateContentFields.Tags, words)
+            .AddTopics(typed.Context, content.Topics, (it, topics) => it with { Topics = topics })
             .Add(
                 Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with
                 {
-                    Fold = Form.Unplaced,
+                    FoldTitle = Form.Unplaced,
                 },
                 (updateContent, request) =>
                     updateContent with
                     {
                         Networks =
                         [
-                            .. Ticked(request, form["nettverk"], Ids(updateContent)).Select(id => new NetworkId(id)),
+                            .. ReadTickedValues(request, form["nettverk"], Ids(updateContent)).Select(id => new NetworkId(id)),
                         ],
                     }
             )
-            .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced }, (updateContent, request) =>
+            .Add(hasFixedAudience ? null : membersOnly with { FoldTitle = Form.Unplaced }, (updateContent, request) =>
                 updateContent with
                 {
-                    Audience = request.Has(MembersOnly) ? Audience.Members : Audience.Public,
+                    Audience = request.HasField(MembersOnly) ? Audience.Members : Audience.Public,
                 }
             )
             .Add(isOut ? null : Field.DateTime(words.PublishLater, "nar", saved?.PublishAt))
-            .Original(saved, words)
-            .Folded(words.IsMaterial)
-            .Materials(content, typed);
+            .AddOriginalFields(saved, words)
+            .BeginFold(words.IsMaterial)
+            .AddMaterialFields(content, typed);
 
         static UpdateText Blank(string language) => new(language, "", "");
 
@@ -109,23 +109,23 @@ internal static class UpdateForm
             title with
             {
                 IsRequired = isOnly,
-                Language = language,
+                TextLanguage = language,
             },
             body with
             {
                 Type = InputType.Editor,
-                Language = language,
+                TextLanguage = language,
             },
         ];
     }
 
     /// <summary>True for the buttons that save nothing: the preview, another language, and moving a picture.</summary>
-    public static bool OnlyShows(DeskRequest request) =>
-        request.Button == UpdateButtons.Preview || request.Has("sprak") || request.Has(PictureOrder.Move);
+    public static bool IsNonSavingButton(DeskRequest request) =>
+        request.PressedButton == UpdateButtons.Preview || request.HasField("sprak") || request.HasField(PictureOrder.Move);
 
     /// <summary>When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time is removed.</summary>
-    public static Publication? PublicationIn(DeskRequest request, UpdateView? saved) =>
-        (request.Button, request.Time("nar")) switch
+    public static Publication? ReadPublication(DeskRequest request, UpdateView? saved) =>
+        (request.PressedButton, request.ReadTime("nar")) switch
         {
             (UpdateButtons.Publish, { } time) => new(time),
             (UpdateButtons.Publish or UpdateButtons.PublishNow, _) => Publication.Now,
@@ -135,7 +135,7 @@ internal static class UpdateForm
         };
 
     /// <summary>A language without title and text is none.</summary>
-    private static ImmutableArray<UpdateText> TextsIn(DeskRequest request, UpdateText[] texts, Form form)
+    private static ImmutableArray<UpdateText> ReadTexts(DeskRequest request, UpdateText[] texts, Form form)
     {
         var typed = texts.Select(text =>
             text with
@@ -146,10 +146,10 @@ internal static class UpdateForm
         );
         return [.. typed.Where(it => it.Title.Length + it.Body.Length > 0)];
 
-        string Read(string name) => form[name].IsChangedIn(request) ? form[name].Read(request) : form[name].Shown;
+        string Read(string name) => form[name].IsChangedIn(request) ? form[name].ReadSubmittedText(request) : form[name].DisplayValue;
     }
 
     /// <summary>The ticked values, those from before first and in their order.</summary>
-    private static IEnumerable<string> Ticked(DeskRequest request, Field boxes, IEnumerable<string> before) =>
-        before.Union(boxes.Options.Select(it => it.Value)).Where(request.Form[boxes.Name].Contains);
+    private static IEnumerable<string> ReadTickedValues(DeskRequest request, Field boxes, IEnumerable<string> before) =>
+        before.Union(boxes.Options.Select(it => it.Value)).Where(request.SubmittedFields[boxes.Name].Contains);
 }

@@ -19,33 +19,33 @@ namespace NetworkBackend.Web.Desk.Updates;
 
 /// <summary>The model of an update's edit form.</summary>
 /// <param name="Id">The update's id.</param>
-/// <param name="Saved">The stored update; null for a new one.</param>
-/// <param name="Unattended">The centres for which nobody can answer at the desk.</param>
-/// <param name="Preview">What was typed, to show it as it will look; else null.</param>
+/// <param name="StoredUpdate">The stored update; null for a new one.</param>
+/// <param name="UnattendedCentres">The centres for which nobody can answer at the desk.</param>
+/// <param name="PreviewContent">What was typed, to show it as it will look; else null.</param>
 public sealed record UpdateFormModel(
     UpdateId Id,
-    UpdateView? Saved,
+    UpdateView? StoredUpdate,
     Form<UpdateContent> Form,
-    ImmutableArray<OrganisationId> Unattended,
-    UpdateContent? Preview = null
+    ImmutableArray<OrganisationId> UnattendedCentres,
+    UpdateContent? PreviewContent = null
 ) : IFormModel<UpdateContent>
 {
     public required GalleryForm Gallery { get; init; }
 
     /// <summary>True if other centres have their names on it, so that the writer has to say what a change is.</summary>
-    public bool HasOtherNames => Saved?.Centres.Any(it => it.Consent == ConsentState.Accepted) == true;
+    public bool HasCoPublishers => StoredUpdate?.Centres.Any(it => it.Consent == ConsentState.Accepted) == true;
 
     /// <summary>The networks that it can name.</summary>
     public NetworkChoice Networks { get; init; } = NetworkChoice.None;
 
     /// <summary>True if the writer came to write with others, so that the form begins with whom to ask.</summary>
-    public bool IsJoint { get; init; }
+    public bool StartsWithCoPublishers { get; init; }
 }
 
 /// <summary>Writes, publishes and edits an organisation's updates.</summary>
 internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
 {
-    /// <summary>The query parameter for <see cref="UpdateFormModel.IsJoint"/>.</summary>
+    /// <summary>The query parameter for <see cref="UpdateFormModel.StartsWithCoPublishers"/>.</summary>
     public const string Joint = "felles";
 
     /// <summary>The query parameter after a form that asked other centres.</summary>
@@ -53,31 +53,31 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
     public ImmutableArray<DeskPage> Pages =>
         [
-            new("newItem", "GET", DeskLinks.Routes.NewUpdate, Role.Editor, Begin),
-            new("itemPage", "GET", UpdateLinks.Route, Role.Reader, With<UpdateId>(Show)),
+            new("newItem", "GET", DeskLinks.Routes.NewUpdate, Role.Editor, RedirectToNewDraft),
+            new("itemPage", "GET", UpdateLinks.Route, Role.Reader, Resolving<UpdateId>(Show)),
             new("saveItem", "POST", UpdateLinks.Route, Role.Editor, Save)
             {
-                Buttons =
+                AllowedButtonValues =
                 [
                     UpdateButtons.Publish,
                     UpdateButtons.PublishNow,
                     UpdateButtons.Unschedule,
                     UpdateButtons.Preview,
                 ],
-                TakesFiles = true,
+                AcceptsFileUploads = true,
             },
         ];
 
     /// <summary>Redirects to a new id, under which the input is kept until it is saved.</summary>
-    private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> RedirectToNewDraft(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.At.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty)
+        if (request.Context.IsMember && (await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation)).IsEmpty)
         {
-            return await renderer.Desk<NoOpenNetworkPage>(request.At);
+            return await renderer.RenderDeskPage<NoOpenNetworkPage>(request.Context);
         }
 
-        var query = request.Query.ContainsKey(Joint) ? $"?{Joint}=ja" : NetworkChoice.QueryOf(request);
-        return DeskResponse.To($"{request.At.Links.Update(new(DeskRequest.NewId("upd")))}{query}");
+        var query = request.Query.ContainsKey(Joint) ? $"?{Joint}=ja" : NetworkChoice.NetworkQueryString(request);
+        return DeskResponse.Redirect($"{request.Context.Links.Update(new(DeskRequest.NewRandomId("upd")))}{query}");
     }
 
     private async Task<DeskResponse> Show(DeskRequest request, UpdateId id, CancellationToken cancellation)
@@ -85,11 +85,11 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var found = await grains.Update(id).Get(request.By, cancellation);
         if (
             found.Value?.Owner == request.Organisation
-            && await AnnouncementIn(request, cancellation) is { } announcement
+            && await FindAnnouncement(request, cancellation) is { } announcement
         )
         {
-            await MarkRead(request, announcement.Update, cancellation);
-            return await renderer.Desk<AnnouncementPage>(request.At, announcement);
+            await MarkAnswersAsRead(request, announcement.Update, cancellation);
+            return await renderer.RenderDeskPage<AnnouncementPage>(request.Context, announcement);
         }
 
         if (
@@ -97,57 +97,57 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == request.Organisation)
         )
         {
-            return DeskResponse.To(request.At.Links.Update(id).Removed);
+            return DeskResponse.Redirect(request.Context.Links.Update(id).RemovedPage);
         }
 
         if (found is { Succeeded: false, Refusal.Kind: not RefusalKind.NotFound })
         {
-            return DeskResponse.To(request.At.Links.Updates);
+            return DeskResponse.Redirect(request.Context.Links.Updates);
         }
 
         if (
             found.Succeeded
             && (
                 found.Value.Owner != request.Organisation
-                || !request.At.MayEdit
+                || !request.Context.MayEdit
                 || found.Value.State == UpdateState.Merged
             )
         )
         {
             return found.Value.Content.Texts.IsEmpty
-                ? DeskResponse.To(request.At.Links.Updates)
-                : await Shown(request, found.Value, cancellation);
+                ? DeskResponse.Redirect(request.Context.Links.Updates)
+                : await ShowOthersUpdate(request, found.Value, cancellation);
         }
 
-        await MarkRead(request, found.Value, cancellation);
-        return await renderer.Desk<UpdateFormPage>(
-            WithQuestions(request, found.Value),
-            await Load(request, cancellation)
+        await MarkAnswersAsRead(request, found.Value, cancellation);
+        return await renderer.RenderDeskPage<UpdateFormPage>(
+            WithAskedCentresMessage(request, found.Value),
+            await LoadFormModel(request, cancellation)
         );
     }
 
     private async Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation)
     {
-        if (await AnnouncementIn(request, cancellation) is not { } announcement)
+        if (await FindAnnouncement(request, cancellation) is not { } announcement)
         {
-            return await editor.Saves<UpdateFormPage, UpdateFormModel>(Load, Write)(request, cancellation);
+            return await editor.SaveHandler<UpdateFormPage, UpdateFormModel>(LoadFormModel, SaveUpdate)(request, cancellation);
         }
 
-        if (!request.Has(OnlyAnnouncement) || request.Button != UpdateButtons.Publish)
+        if (!request.HasField(OnlyAnnouncement) || request.PressedButton != UpdateButtons.Publish)
         {
-            return DeskResponse.To(announcement.AddressOfSource(request.At));
+            return DeskResponse.Redirect(announcement.AddressOfSource(request.Context));
         }
 
-        var published = await grains.Update(announcement.Update.Id).Publish(request.Command(), cancellation);
+        var published = await grains.Update(announcement.Update.Id).Publish(request.CreateCommand(), cancellation);
         return published.Succeeded
-            ? DeskResponse.To(request.Path, UpdateMessages.Published)
-            : await renderer.Desk<AnnouncementPage>(request.At.With(published.Refusal), announcement);
+            ? DeskResponse.Redirect(request.Path, UpdateMessages.Published)
+            : await renderer.RenderDeskPage<AnnouncementPage>(request.Context.WithError(published.Refusal), announcement);
     }
 
     /// <summary>Adds to the success message which centres are asked now.</summary>
-    private static DeskContext WithQuestions(DeskRequest request, UpdateView? update)
+    private static DeskContext WithAskedCentresMessage(DeskRequest request, UpdateView? update)
     {
-        var words = request.At.Words;
+        var words = request.Context.Words;
         ImmutableArray<OrganisationId> asked =
         [
             .. (update?.Centres ?? [])
@@ -156,37 +156,37 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         ];
         if (request.Query.ContainsKey(InvitationPages.TakenBack))
         {
-            return request.At with { Done = words.QuestionTakenBack };
+            return request.Context with { SuccessMessage = words.QuestionTakenBack };
         }
 
-        if (request.At.Done is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty)
+        if (request.Context.SuccessMessage is { } done && request.Query.ContainsKey(Asked) && !asked.IsEmpty)
         {
-            return request.At with { Done = $"{done} {words.AreAsked(request.At.Site.Together(asked), asked.Length)}" };
+            return request.Context with { SuccessMessage = $"{done} {words.AwaitingAnswerFrom(request.Context.Site.JoinNames(asked), asked.Length)}" };
         }
 
-        return request.At;
+        return request.Context;
     }
 
     /// <summary>Whoever opens an item has read the others' answers or corrections, which then leave the list of tasks.</summary>
-    private async Task MarkRead(DeskRequest request, UpdateView? update, CancellationToken cancellation)
+    private async Task MarkAnswersAsRead(DeskRequest request, UpdateView? update, CancellationToken cancellation)
     {
-        if (update is not null && request.At.MayEdit && update.Unread.Contains(request.Organisation))
+        if (update is not null && request.Context.MayEdit && update.Unread.Contains(request.Organisation))
         {
-            var command = request.Command(string.Create(CultureInfo.InvariantCulture, $":read-{update.Version}"));
+            var command = request.CreateCommand(string.Create(CultureInfo.InvariantCulture, $":read-{update.Version}"));
             await grains.Update(update.Id).Read(command, request.Organisation, cancellation);
         }
     }
 
-    private async Task<UpdateFormModel?> Load(DeskRequest request, CancellationToken cancellation)
+    private async Task<UpdateFormModel?> LoadFormModel(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<UpdateId>() is not { } id)
+        if (request.RouteId<UpdateId>() is not { } id)
         {
             return null;
         }
 
         var saved = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
-        var networks = await NetworkChoice.Among(request, open, saved?.Content.Networks, cancellation);
+        var networks = await NetworkChoice.LoadAmong(request, open, saved?.Content.Networks, cancellation);
         var gallery = await GalleryForm.Load(
             request,
             $"{request.Path}#{id}",
@@ -194,46 +194,46 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             cancellation
         );
         var form = UpdateForm
-            .Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
-            .AddEach(gallery.Fields);
+            .Build(await UnsavedForms.WithUnsavedText(request, $"{request.Path}#{id}"), saved, networks)
+            .AddFields(gallery.Fields);
         ImmutableArray<OrganisationId> named = [.. saved?.Centres.Select(it => it.Id) ?? []];
         return new(id, saved, form, await grains.UpdateQueries.Unattended(named, cancellation))
         {
-            IsJoint = request.Query.ContainsKey(Joint),
+            StartsWithCoPublishers = request.Query.ContainsKey(Joint),
             Networks = networks,
             Gallery = gallery,
         };
     }
 
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, UpdateFormModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> SaveUpdate(SubmittedEdit edit, UpdateFormModel model, CancellationToken cancellation)
     {
-        var request = edit.Request;
+        var request = edit.MergedRequest;
         var update = grains.Update(model.Id);
-        var publishes = edit.Request.Button is UpdateButtons.Publish or UpdateButtons.PublishNow;
-        var content = model.Form.Bind(request).WithPictures(model.Gallery.Pictures(edit)) with { Files = edit.Files };
-        if (UpdateForm.OnlyShows(request))
+        var publishes = edit.MergedRequest.PressedButton is UpdateButtons.Publish or UpdateButtons.PublishNow;
+        var content = model.Form.ApplySubmittedChanges(request).WithPictures(model.Gallery.ReadPictures(edit)) with { Files = edit.Files };
+        if (UpdateForm.IsNonSavingButton(request))
         {
-            return await renderer.Desk<UpdateFormPage>(
-                request.At,
+            return await renderer.RenderDeskPage<UpdateFormPage>(
+                request.Context,
                 model with
                 {
-                    Preview = request.Button == UpdateButtons.Preview ? content : null,
+                    PreviewContent = request.PressedButton == UpdateButtons.Preview ? content : null,
                 }
             );
         }
 
-        if (request.At.Conflicts.IsEmpty && model.Gallery.Undescribed(edit) is { } undescribed)
+        if (request.Context.MergeConflicts.IsEmpty && model.Gallery.CheckAltTexts(edit) is { } undescribed)
         {
             return undescribed;
         }
 
-        var change = ChangeIn(request, content, model.Saved) with
+        var change = ChangeFromStored(request, content, model.StoredUpdate) with
         {
-            AltTexts = model.Gallery.AltTexts(edit),
+            AltTexts = model.Gallery.ReadAltTexts(edit),
             RequiresBody = publishes,
         };
         var invited = change.InviteMembers.AddRange(change.Invite ?? []);
-        if (content.Audience == Audience.Public && model.Networks.ForJoint(request, invited) is { } national)
+        if (content.Audience == Audience.Public && model.Networks.NetworkForJointItem(request, invited) is { } national)
         {
             content = content with { Networks = [.. content.Networks.Union([national])] };
         }
@@ -255,41 +255,41 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             RequiresBody = publishes,
         };
         var saved =
-            request.Text("nar").Length > 0 && request.Time("nar") is null
-                ? DeskWords.Unreadable(request.At.Words.GiveTime)
+            request.ReadText("nar").Length > 0 && request.ReadTime("nar") is null
+                ? DeskWords.InvalidInputRefusal(request.Context.Words.GiveTime)
                 : await (
-                    model.Saved is null
-                        ? update.Draft(request.Command(), draft, cancellation)
+                    model.StoredUpdate is null
+                        ? update.Draft(request.CreateCommand(), draft, cancellation)
                         : update.Revise(edit.Command, change, cancellation)
                 );
         var address =
-            !invited.IsEmpty || request.Text("endring") == UpdateForm.NewContent
+            !invited.IsEmpty || request.ReadText("endring") == UpdateForm.NewContent
                 ? $"{request.Path}?{Asked}=ja"
                 : request.Path;
-        address = UnchangedTranslations.AddTo(address, model.Saved?.Content.Texts ?? [], content.Texts);
+        address = UnchangedTranslations.AddToUrl(address, model.StoredUpdate?.Content.Texts ?? [], content.Texts);
         if (saved.Succeeded)
         {
-            await model.Gallery.EraseDiscarded(edit, cancellation);
+            await model.Gallery.EraseDiscardedUploads(edit, cancellation);
         }
 
         return saved.Select(view =>
-            DeskResponse.To(
+            DeskResponse.Redirect(
                 address,
                 view switch
                 {
                     { PublishAt: not null } => UpdateMessages.Scheduled,
                     _ when publishes => UpdateMessages.Published,
-                    _ => request.Text("nar").Length > 0 ? UpdateMessages.NotScheduled : SharedMessages.Saved,
+                    _ => request.ReadText("nar").Length > 0 ? UpdateMessages.NotScheduled : SharedMessages.Saved,
                 }
             )
         );
     }
 
     /// <summary>What differs from the stored update. The rest is left out, so that it is not checked again.</summary>
-    private static UpdateChange ChangeIn(DeskRequest request, UpdateContent typed, UpdateView? saved)
+    private static UpdateChange ChangeFromStored(DeskRequest request, UpdateContent typed, UpdateView? saved)
     {
         var stored = saved?.Content ?? new(Texts: [], Topics: [], Tags: [], Networks: []);
-        var asked = request.Centres("spor").Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
+        var asked = request.TickedCentres("spor").Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
         return new(
             Changed(it => it.Texts),
             Changed(it => it.Topics),
@@ -308,13 +308,13 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             Material = typed.Material == stored.Material ? null : typed.Material,
             IsNoMaterial = typed.Material is null && stored.Material is not null,
             Kind =
-                request.Text("endring") == UpdateForm.Correction
+                request.ReadText("endring") == UpdateForm.Correction
                     ? UpdateChangeKind.Correction
                     : UpdateChangeKind.NewContent,
-            IsKindUndecided = !request.Has("endring"),
-            Then = UpdateForm.PublicationIn(request, saved),
-            ErasesEarlier = request.ErasesEarlier,
-            InviteMembers = request.Members("spor"),
+            IsKindUndecided = !request.HasField("endring"),
+            Then = UpdateForm.ReadPublication(request, saved),
+            ErasesEarlier = request.ErasesEarlierVersions,
+            InviteMembers = request.TickedMembers("spor"),
             Audience = typed.Audience == stored.Audience ? null : typed.Audience,
         };
 
@@ -322,9 +322,9 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             part(typed).SequenceEqual(part(stored)) ? null : [.. part(typed)];
     }
 
-    private async Task<DeskResponse> Shown(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowOthersUpdate(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
-        await MarkRead(request, update, cancellation);
+        await MarkAnswersAsRead(request, update, cancellation);
         var grain = grains.Update(update.Id);
         var hasChanged = update.Unconfirmed.Any(it => it.Centre == request.Organisation);
         var accepted = hasChanged
@@ -333,10 +333,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var changes = await Task.WhenAll(
             (await grain.ChangesFor(request.By, request.Organisation, cancellation))
                 .OrEmpty()
-                .Select(async it => it with { Runs = await grains.VersionQueries.AsRead(it.Runs, cancellation) })
+                .Select(async it => it with { Runs = await grains.VersionQueries.ToReadableChanges(it.Runs, cancellation) })
         );
-        var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken) ? request.At.Words.HasNewContent : null;
-        InvitationModel model = new(update, accepted, [.. changes], await AnnouncementIn(request, cancellation));
-        return await renderer.Desk<InvitationPage>(request.At.With(overtaken), model);
+        var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken) ? request.Context.Words.HasNewContent : null;
+        InvitationModel model = new(update, accepted, [.. changes], await FindAnnouncement(request, cancellation));
+        return await renderer.RenderDeskPage<InvitationPage>(request.Context.WithError(overtaken), model);
     }
 }

@@ -35,12 +35,12 @@ internal static class UpdateListWords
             "You have not written any updates yet."];
 
         /// <summary>The result for the address of another centre's update.</summary>
-        public string BelongsTo(string centre) => words[
+        public string BelongsToCentre(string centre) => words[
             $"Saken er til {centre}. Bare de kan endre den.",
             $"Saka er til {centre}. Berre dei kan endre ho.",
             $"This update belongs to {centre}. Only they can change it."];
 
-        public string Of(UpdateStatus status) => status switch
+        public string LabelOf(UpdateStatus status) => status switch
         {
             UpdateStatus.Draft => words["Utkast", "Utkast", "Draft"],
             UpdateStatus.Planned => words["Planlagt", "Planlagt", "Scheduled"],

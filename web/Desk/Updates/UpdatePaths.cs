@@ -9,7 +9,7 @@ internal static class UpdatePaths
 {
     extension(DeskLinks links)
     {
-        public string Updates => $"{links.Home}/saker";
+        public string Updates => $"{links.HomePath}/saker";
 
         public string NewUpdate => $"{links.Updates}/{DeskLinks.New}";
 
@@ -24,17 +24,17 @@ internal sealed record UpdateLinks(string Path) : DeskAddress(Path)
 {
     public static UpdateLinks Route { get; } = DeskLinks.Routes.Update(new("{id}"));
 
-    public string Answer => $"{Path}/svar";
+    public string AnswerInvitation => $"{Path}/svar";
 
     public string Remove => $"{Path}/fjern";
 
-    public string Removed => $"{Path}/fjernet";
+    public string RemovedPage => $"{Path}/fjernet";
 
     public string WithdrawalReason => $"{Path}/grunn";
 
     public string Restore => $"{Path}/tilbake";
 
-    public string Copy => $"{Path}/ny";
+    public string CopyToNewDraft => $"{Path}/ny";
 
     public string Versions => $"{Path}/versjoner";
 

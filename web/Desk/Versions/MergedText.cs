@@ -5,19 +5,19 @@ using NetworkBackend.Outcomes;
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>A text with the changes of two people.</summary>
-/// <param name="Both">The text. Where both changed the same paragraph, it has that of the caller, and then that of the other.</param>
-/// <param name="Mine">The same with the caller's paragraphs alone.</param>
-/// <param name="Theirs">The same with the other's paragraphs alone.</param>
-/// <param name="Places">Those paragraphs.</param>
+/// <param name="WithBoth">The text. Where both changed the same paragraph, it has that of the caller, and then that of the other.</param>
+/// <param name="WithMine">The same with the caller's paragraphs alone.</param>
+/// <param name="WithTheirs">The same with the other's paragraphs alone.</param>
+/// <param name="ConflictingParagraphs">Those paragraphs.</param>
 internal sealed record MergedText(
-    string Both,
-    string Mine,
-    string Theirs,
-    ImmutableArray<(string Mine, string Theirs)> Places
+    string WithBoth,
+    string WithMine,
+    string WithTheirs,
+    ImmutableArray<(string Mine, string Theirs)> ConflictingParagraphs
 )
 {
     /// <summary>Merges a comparison. Words of two people in one sentence make no sense, so a conflict has whole paragraphs, as each wrote them.</summary>
-    public static MergedText Of(ImmutableArray<DifferencePart> parts)
+    public static MergedText FromDifferences(ImmutableArray<DifferencePart> parts)
     {
         StringBuilder both = new(),
             allMine = new(),

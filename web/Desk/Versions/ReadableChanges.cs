@@ -13,29 +13,29 @@ internal static partial class ReadableChanges
     extension(IVersionQueries queries)
     {
         /// <summary>Returns the changes without the marks of Markdown. If only these changed, they stay.</summary>
-        public Task<ImmutableArray<DifferenceRun>> AsRead(
+        public Task<ImmutableArray<DifferenceRun>> ToReadableChanges(
             ImmutableArray<DifferenceRun> changes,
             CancellationToken cancellation
-        ) => queries.CompareAsRead(Without(RunKind.Added, changes), Without(RunKind.Removed, changes), cancellation);
+        ) => queries.CompareAsPlainText(TextWithoutRuns(RunKind.Added, changes), TextWithoutRuns(RunKind.Removed, changes), cancellation);
 
         /// <summary>The same for two texts.</summary>
-        public Task<ImmutableArray<DifferenceRun>> CompareAsRead(
+        public Task<ImmutableArray<DifferenceRun>> CompareAsPlainText(
             string before,
             string after,
             CancellationToken cancellation
         ) =>
-            (Lines(before), Lines(after)) is var (was, current) && was != current
+            (ToPlainText(before), ToPlainText(after)) is var (was, current) && was != current
                 ? queries.Compare(was, current, cancellation)
                 : queries.Compare(before, after, cancellation);
     }
 
     /// <summary>The plain text. A row of a table is one line, because a changed figure means nothing without its row.</summary>
-    public static string Lines(string markdown) =>
-        PlainTextRenderer.Render(CellBorder().Replace(HtmlSanitizer.RenderMarkdown(markdown), " | "));
+    public static string ToPlainText(string markdown) =>
+        PlainTextRenderer.Render(TableCellBoundaryPattern().Replace(HtmlSanitizer.RenderMarkdown(markdown), " | "));
 
-    private static string Without(RunKind kind, ImmutableArray<DifferenceRun> changes) =>
+    private static string TextWithoutRuns(RunKind kind, ImmutableArray<DifferenceRun> changes) =>
         string.Concat(changes.Where(it => it.Kind != kind).Select(it => it.Text));
 
     [GeneratedRegex(@"</t[dh]>\s*<t[dh]\b[^>]*>")]
-    private static partial Regex CellBorder();
+    private static partial Regex TableCellBoundaryPattern();
 }

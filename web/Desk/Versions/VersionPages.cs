@@ -11,42 +11,42 @@ using static NetworkBackend.Web.Desk.Layout.DeskHandlers;
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>A version with the name of its author.</summary>
-/// <param name="Author">The author's name; null for the operator and for programs.</param>
-public sealed record NamedVersion(VersionInList Version, string? Author);
+/// <param name="AuthorName">The author's name; null for the operator and for programs.</param>
+public sealed record VersionWithAuthor(VersionInList Version, string? AuthorName);
 
 /// <summary>The model of the list of versions.</summary>
 /// <param name="Title">The title of what was written.</param>
-/// <param name="Address">Its page.</param>
-/// <param name="Here">The path of the list.</param>
-/// <param name="Now">The number of the current version.</param>
+/// <param name="TextPageUrl">Its page.</param>
+/// <param name="ListPaths">The path of the list.</param>
+/// <param name="CurrentVersion">The number of the current version.</param>
 /// <param name="Versions">The versions, newest first.</param>
-/// <param name="Older">The number before which the next page begins; null on the last.</param>
+/// <param name="NextPageBefore">The number before which the next page begins; null on the last.</param>
 public sealed record VersionListModel(
     string Title,
-    string Address,
-    HistoryLinks Here,
-    long Now,
-    ImmutableArray<NamedVersion> Versions,
-    long? Older
+    string TextPageUrl,
+    HistoryLinks ListPaths,
+    long CurrentVersion,
+    ImmutableArray<VersionWithAuthor> Versions,
+    long? NextPageBefore
 );
 
 /// <summary>The model of one version.</summary>
 /// <param name="Title">The title of what was written.</param>
-/// <param name="Here">The path of the list.</param>
-/// <param name="Now">The number of the current version.</param>
-/// <param name="Changes">Its fields, each with what changed since the version before.</param>
-/// <param name="MayTakeBack">True if it can become the current one again.</param>
+/// <param name="ListPaths">The path of the list.</param>
+/// <param name="CurrentVersion">The number of the current version.</param>
+/// <param name="ChangesByField">Its fields, each with what changed since the version before.</param>
+/// <param name="MayRestore">True if it can become the current one again.</param>
 public sealed record VersionModel(
     string Title,
-    HistoryLinks Here,
-    long Now,
-    NamedVersion Version,
-    ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> Changes,
-    bool MayTakeBack
+    HistoryLinks ListPaths,
+    long CurrentVersion,
+    VersionWithAuthor Version,
+    ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> ChangesByField,
+    bool MayRestore
 );
 
 /// <summary>Shows the earlier versions of what several people write, and takes one back. Only for those who may write it.</summary>
-internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFactory grains, PageRenderer renderer)
+internal sealed class VersionPages(IEnumerable<IVersionedTextKind> kinds, IGrainFactory grains, PageRenderer renderer)
     : IDeskSection
 {
     private const int AtOnce = 50;
@@ -54,9 +54,9 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
     [
-        new("versionsPage", "GET", HistoryLinks.Route, Role.Editor, With(Find, List)),
-        new("versionPage", "GET", HistoryLinks.Route.Version("{versjon}"), Role.Editor, With(Find, Show)),
-        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, With(Find, TakeBack)) { Publishes = Public },
+        new("versionsPage", "GET", HistoryLinks.Route, Role.Editor, Resolving(FindText, List)),
+        new("versionPage", "GET", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, Show)),
+        new("takeBackVersion", "POST", HistoryLinks.Route.Version("{versjon}"), Role.Editor, Resolving(FindText, RestoreVersion)) { FindPublicTexts = LoadTextsToPublish },
     ];
 
     private async Task<DeskResponse> List(DeskRequest request, VersionedText text, CancellationToken cancellation)
@@ -68,106 +68,106 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
             out var number
         );
         var before = hasCursor ? number : long.MaxValue;
-        var found = await Named(request, [.. await text.Before(before, AtOnce + 1)], cancellation);
+        var found = await WithAuthorNames(request, [.. await text.ListVersionsBefore(before, AtOnce + 1)], cancellation);
         long? older = found.Length > AtOnce ? found[AtOnce - 1].Version.Number : null;
         VersionListModel list = new(
             text.Title,
-            text.Address,
-            KeyIn(request).AddressAt(request.At),
-            text.Now,
+            text.DeskPageUrl,
+            ReadHistoryKey(request).LinksFor(request.Context),
+            text.CurrentVersion,
             [.. found.Take(AtOnce)],
             older
         );
-        return await renderer.Desk<VersionListPage>(request.At, list);
+        return await renderer.RenderDeskPage<VersionListPage>(request.Context, list);
     }
 
     private async Task<DeskResponse> Show(DeskRequest request, VersionedText text, CancellationToken cancellation)
     {
-        var number = request.NumberInPath("versjon") ?? 0;
-        var found = await Named(request, [.. await text.Before(number + 1L, 2)], cancellation);
+        var number = request.RouteNumber("versjon") ?? 0;
+        var found = await WithAuthorNames(request, [.. await text.ListVersionsBefore(number + 1L, 2)], cancellation);
         if (found.IsEmpty || found[0].Version.Number != number)
         {
-            return request.ToSection();
+            return request.RedirectToSection();
         }
 
-        var fields = (await text.Read(number))?.Fields ?? [];
-        var before = found is [_, var older] ? await text.Read(older.Version.Number) : null;
+        var fields = (await text.ReadVersion(number))?.Fields ?? [];
+        var before = found is [_, var older] ? await text.ReadVersion(older.Version.Number) : null;
         List<(string, ImmutableArray<DifferenceRun>)> changes = [];
         foreach (var field in fields)
         {
             // Without a text before it, nothing of it is marked as new.
-            var old = before?.Fields.FirstOrDefault(it => it.Name == field.Name)?.Shown ?? field.Shown;
+            var old = before?.Fields.FirstOrDefault(it => it.Name == field.Name)?.DisplayValue ?? field.DisplayValue;
             changes.Add(
                 (
                     field.Label,
-                    old == field.Shown
-                        ? [new(RunKind.Kept, field.Shown)]
-                        : await grains.VersionQueries.CompareAsRead(old, field.Shown, cancellation)
+                    old == field.DisplayValue
+                        ? [new(RunKind.Kept, field.DisplayValue)]
+                        : await grains.VersionQueries.CompareAsPlainText(old, field.DisplayValue, cancellation)
                 )
             );
         }
 
-        var mayTakeBack = text.IsOpen && number != text.Now && !fields.IsEmpty;
+        var mayTakeBack = text.IsEditable && number != text.CurrentVersion && !fields.IsEmpty;
         VersionModel model = new(
             text.Title,
-            KeyIn(request).AddressAt(request.At),
-            text.Now,
+            ReadHistoryKey(request).LinksFor(request.Context),
+            text.CurrentVersion,
             found[0],
             [.. changes],
             mayTakeBack
         );
-        return await renderer.Desk<VersionPage>(request.At, model);
+        return await renderer.RenderDeskPage<VersionPage>(request.Context, model);
     }
 
-    private async Task<DeskResponse> TakeBack(DeskRequest request, VersionedText text, CancellationToken cancellation)
+    private async Task<DeskResponse> RestoreVersion(DeskRequest request, VersionedText text, CancellationToken cancellation)
     {
         if (
-            !text.IsOpen
-            || request.NumberInPath("versjon") is not { } number
-            || await text.Read(number) is not { } earlier
+            !text.IsEditable
+            || request.RouteNumber("versjon") is not { } number
+            || await text.ReadVersion(number) is not { } earlier
         )
         {
             return await Show(request, text, cancellation);
         }
 
         // Somebody who has not seen the current text must not replace it. A repeated request gets its first answer all the same.
-        return await earlier.TakeBack(
-            request.Command(),
-            request.Number("versjon") == text.Now ? text.Expected : -1
+        return await earlier.RestoreAsNewVersion(
+            request.CreateCommand(),
+            request.ReadNumber("versjon") == text.CurrentVersion ? text.ExpectedVersion : -1
         ) switch
         {
-            null => DeskResponse.To(text.Address, SharedMessages.Saved),
+            null => DeskResponse.Redirect(text.DeskPageUrl, SharedMessages.Saved),
             { Kind: RefusalKind.Stale } => await Show(
-                request.With(request.At.Words.ChangedSinceYouLooked),
+                request.WithError(request.Context.Words.ChangedSinceYouLooked),
                 text,
                 cancellation
             ),
-            var refusal => await Show(request.With(refusal), text, cancellation),
+            var refusal => await Show(request.WithError(refusal), text, cancellation),
         };
     }
 
-    private Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation) =>
-        kinds.Find(request, KeyIn(request), cancellation);
+    private Task<VersionedText?> FindText(DeskRequest request, CancellationToken cancellation) =>
+        kinds.FindVersionedText(request, ReadHistoryKey(request), cancellation);
 
-    private async Task<ImmutableArray<NamedVersion>> Named(
+    private async Task<ImmutableArray<VersionWithAuthor>> WithAuthorNames(
         DeskRequest request,
         ImmutableArray<VersionInList> versions,
         CancellationToken cancellation
     )
     {
-        var colleagues = await new Authors(grains).Of(request, cancellation);
-        return [.. versions.Select(one => new NamedVersion(one, Authors.NameOf(one.By, colleagues, request.At)))];
+        var colleagues = await new AuthorNameLookup(grains).LoadColleagueNames(request, cancellation);
+        return [.. versions.Select(one => new VersionWithAuthor(one, AuthorNameLookup.NameOf(one.By, colleagues, request.Context)))];
     }
 
-    private static HistoryKey KeyIn(DeskRequest request) =>
-        new(request.Values["slag"], request.Values["id"], request.Values["del"]);
+    private static HistoryKey ReadHistoryKey(DeskRequest request) =>
+        new(request.RouteValues["slag"], request.RouteValues["id"], request.RouteValues["del"]);
 
     /// <summary>An earlier version that becomes the current one of something public.</summary>
-    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation) =>
-        request.NumberInPath("versjon") is { } number && await Find(request, cancellation) is { IsPublic: true } text
-            ? PublicForm.Of(
-                [.. (await text.Read(text.Now))?.Fields.Select(field => field.Shown) ?? []],
-                (await text.Read(number))?.Fields.Select(field => field.Shown) ?? []
+    private async Task<TextsToPublish?> LoadTextsToPublish(DeskRequest request, CancellationToken cancellation) =>
+        request.RouteNumber("versjon") is { } number && await FindText(request, cancellation) is { IsPublic: true } text
+            ? TextsToPublish.Of(
+                [.. (await text.ReadVersion(text.CurrentVersion))?.Fields.Select(field => field.DisplayValue) ?? []],
+                (await text.ReadVersion(number))?.Fields.Select(field => field.DisplayValue) ?? []
             )
             : null;
 }

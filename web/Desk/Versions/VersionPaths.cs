@@ -11,7 +11,7 @@ internal static class VersionPaths
     extension(DeskLinks links)
     {
         public HistoryLinks History(string kind, string id, string part) =>
-            new($"{links.Home}/{Segment}/{kind}/{id}/{part}");
+            new($"{links.HomePath}/{Segment}/{kind}/{id}/{part}");
     }
 }
 

@@ -51,29 +51,29 @@ internal static class VersionWords
         public string Fine => words["Det er greit", "Det er greitt", "That is fine"];
 
         /// <summary>Says who replaced the organisation's text; null for somebody without an organisation.</summary>
-        public string ReplacedBy(string? name) => (name ?? NorwegianDates.Capital(words.Somebody))
+        public string ReplacedByNotice(string? name) => (name ?? NorwegianDates.Capitalise(words.Somebody))
             + words[
                 " valgte sin egen tekst i stedet for deres",
                 " valde sin eigen tekst i staden for dykkar",
                 " chose their own text instead of yours"];
 
         /// <summary>Says who changed what the caller has changed, too, and when.</summary>
-        public string ChangedBy(Authorship? author, ImmutableDictionary<PersonId, string> colleagues, DeskContext at)
+        public string ConcurrentChangeNotice(Authorship? author, ImmutableDictionary<PersonId, string> colleagues, DeskContext at)
         {
             if (author is null)
             {
                 return words.ChangedMeanwhile;
             }
 
-            var time = NorwegianDates.Local(author.At);
-            var when = time.Date == NorwegianDates.Local(at.Site.Now).Date
-                ? words[$"kl. {time:HH.mm}", $"kl. {time:HH.mm}", $"at {NorwegianDates.Clock(time, words)}"]
-                : NorwegianDates.DayAndTime(author.At, at.Site.Words, at.Site.Now);
-            return Authors.IsOwn(author, at) ? words[
+            var time = NorwegianDates.ToLocal(author.At);
+            var when = time.Date == NorwegianDates.ToLocal(at.Site.Now).Date
+                ? words[$"kl. {time:HH.mm}", $"kl. {time:HH.mm}", $"at {NorwegianDates.FormatTime(time, words)}"]
+                : NorwegianDates.FormatDateAndTime(author.At, at.Site.Words, at.Site.Now);
+            return AuthorNameLookup.IsCaller(author, at) ? words[
                 $"Du har selv lagret her {when}.",
                 $"Du har sjølv lagra her {when}.",
                 $"You saved here yourself, {when}."]
-                : (Authors.NameOf(author, colleagues, at) ?? NorwegianDates.Capital(words.Somebody))
+                : (AuthorNameLookup.NameOf(author, colleagues, at) ?? NorwegianDates.Capitalise(words.Somebody))
                     + words[
                         $" lagret her mens du skrev, {when}.",
                         $" lagra her medan du skreiv, {when}.",

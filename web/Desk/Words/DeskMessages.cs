@@ -21,7 +21,7 @@ internal static partial class DeskMessages
 
     static DeskMessages()
     {
-        AddAll(all);
+        AddAllImplementations(all);
         Done = SuccessMessages().ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
         Refusals = all.SelectMany(it => it.Refusals).ToFrozenDictionary(it => it.Key, StringComparer.Ordinal);
     }
@@ -35,7 +35,7 @@ internal static partial class DeskMessages
     private static partial IEnumerable<DeskMessage> SuccessMessages();
 
     [ForEachImplementation(typeof(IDeskMessages), nameof(Add))]
-    private static partial void AddAll(List<IDeskMessages> messages);
+    private static partial void AddAllImplementations(List<IDeskMessages> messages);
 
     private static void Add<T>(List<IDeskMessages> messages) where T : IDeskMessages, new() => messages.Add(new T());
 }

@@ -16,12 +16,12 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     private static readonly DeskWords english = new("en");
 
     /// <summary>Returns the texts in a language; the default is Bokmål.</summary>
-    public static DeskWords In(string language) => language switch { "nn" => nynorsk, "en" => english, _ => bokmal };
+    public static DeskWords ForLanguage(string language) => language switch { "nn" => nynorsk, "en" => english, _ => bokmal };
 
     /// <summary>Input that cannot be read, with a message that is already in the language of the interface.</summary>
-    internal static Refusal Unreadable(string message) => new(RefusalKind.Invalid, Code: "", message);
+    internal static Refusal InvalidInputRefusal(string message) => new(RefusalKind.Invalid, Code: "", message);
 
-    internal Refusal UnknownButton => Unreadable(this[
+    internal Refusal UnknownButton => InvalidInputRefusal(this[
         "Ingenting er endret. Åpne siden på nytt, og trykk på en av knappene der.",
         "Ingenting er endra. Opne sida på nytt, og trykk på ein av knappane der.",
         "Nothing has changed. Open the page again, and press one of its buttons."]);
@@ -132,13 +132,13 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     internal TaskPhrases ForTasks => new(Language);
 
     /// <summary>Returns the success message for a key in <see cref="DeskResponse.DoneParameter"/>; null for others.</summary>
-    public string? DoneOf(string key) => Of(DeskMessages.Done, key);
+    public string? SuccessMessageFor(string key) => FindMessage(DeskMessages.Done, key);
 
     /// <summary>Returns the message for a public error code; null if there is none.</summary>
-    public string? RefusalOf(string code) => Of(DeskMessages.Refusals, code);
+    public string? RefusalMessageFor(string code) => FindMessage(DeskMessages.Refusals, code);
 
     /// <summary>Returns the message for a refusal: by its code, else by its kind, else the API's English text, without its marks for code.</summary>
-    public string RefusalOf(Refusal refusal) => RefusalOf(refusal.Code) ?? refusal.Kind switch
+    public string RefusalMessageFor(Refusal refusal) => RefusalMessageFor(refusal.Code) ?? refusal.Kind switch
     {
         _ when refusal.Code.Length == 0 => refusal.Detail,
         RefusalKind.NotFound => this["Dette finnes ikke lenger.", "Dette finst ikkje lenger.", "This no longer exists."],
@@ -160,10 +160,10 @@ public sealed class DeskWords(string language) : InterfaceWords(language)
     };
 
     /// <summary>Returns the message for a field that is too long.</summary>
-    internal string TooLong(FieldTooLongException exception) =>
-        $"{this["Noe av det du skrev, er for langt. Det er plass til", "Noko av det du skreiv, er for langt. Det er plass til", "Something that you wrote is too long. There is room for"]} {exception.Most} "
-        + (exception.IsList ? this["linjer", "linjer", "lines"] : this["tegn på hvert sted", "teikn på kvar stad", "characters in each field"]) + ".";
+    internal string FieldTooLongMessage(FieldTooLongException exception) =>
+        $"{this["Noe av det du skrev, er for langt. Det er plass til", "Noko av det du skreiv, er for langt. Det er plass til", "Something that you wrote is too long. There is room for"]} {exception.Limit} "
+        + (exception.HasTooManyLines ? this["linjer", "linjer", "lines"] : this["tegn på hvert sted", "teikn på kvar stad", "characters in each field"]) + ".";
 
-    private string? Of(FrozenDictionary<string, DeskMessage> messages, string key) =>
+    private string? FindMessage(FrozenDictionary<string, DeskMessage> messages, string key) =>
         messages.TryGetValue(key, out var message) ? this[message.Bokmal, message.Nynorsk, message.English] : null;
 }

@@ -24,6 +24,6 @@ internal sealed record Enclosure(string Url, string MediaType, long? Length, int
                 .Media.Where(it => it.MediaType is not null)
                 .OrderByDescending(it => it.Kind == MediaKind.Sound)
                 .Select(it => new Enclosure(it.Url, it.MediaType!, it.Length, it.Seconds, null)),
-            .. entry.Files.Select(it => new Enclosure(site + FileUrls.Of(it), it.MediaType, it.Length, null, it.Name)),
+            .. entry.Files.Select(it => new Enclosure(site + FileUrls.LatestVersionPath(it), it.MediaType, it.Length, null, it.Name)),
         ];
 }

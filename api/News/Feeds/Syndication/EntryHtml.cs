@@ -11,7 +11,7 @@ internal static class EntryHtml
 {
     public static string RenderBylineAndFigures(SyndicatedEntry entry, string language, string site)
     {
-        var words = SiteWords.In(language);
+        var words = SiteWords.ForLanguage(language);
         var byline = entry.Byline is { } writer ? $"<p>{EscapeHtml(words.BylineOf(writer))}</p>" : "";
         return byline + RenderFigures(entry.Figures(), site, words);
     }
@@ -22,13 +22,13 @@ internal static class EntryHtml
     private static string RenderFigures(Figure figure, string site, SiteWords words)
     {
         var picture = figure.Picture;
-        var credit = figure.Credit is null ? "" : $" <small>{EscapeHtml(words.CreditOf(figure.Credit))}</small>";
+        var credit = figure.Credit is null ? "" : $" <small>{EscapeHtml(words.PhotoCreditOf(figure.Credit))}</small>";
         var caption = figure.HasText ? $"<figcaption>{EscapeHtml(figure.Caption ?? "")}{credit}</figcaption>" : "";
         var size = string.Create(
             CultureInfo.InvariantCulture,
             $"width=\"{picture.Width}\" height=\"{picture.Height}\""
         );
-        var address = EscapeHtml(site + PictureUrls.Of(picture));
+        var address = EscapeHtml(site + PictureUrls.PathOf(picture));
         return $"<figure><img src=\"{address}\" alt=\"{EscapeHtml(picture.Caption.Alt)}\" {size} loading=\"lazy\">{caption}</figure>";
     }
 

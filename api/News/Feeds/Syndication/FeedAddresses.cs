@@ -47,12 +47,12 @@ internal sealed record FeedAddresses(string Site)
 
     /// <summary>The URL of an update's page on the site, optionally in a given language.</summary>
     public string UrlOf(UpdateId update, string? language = null) =>
-        $"{Site}{new SiteLinks(Prefix).Of(update, null)}{(language is null ? "" : $"?lang={language}")}";
+        $"{Site}{new SiteLinks(Prefix).PathOf(update, null)}{(language is null ? "" : $"?lang={language}")}";
 
     /// <summary>The URL of the page that an announcement is about; null for other updates.</summary>
-    public string? AnnouncedPageUrlOf(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).Of(source);
+    public string? AnnouncedPageUrlOf(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).PathOf(source);
 
     /// <summary>The URL of a centre's or member's page on the site.</summary>
     public string UrlOf(SyndicatedParty party) =>
-        Site + (party.IsMember ? new SiteLinks(Prefix).OfMember(party.Id) : new SiteLinks(Prefix).Of(party.Id));
+        Site + (party.IsMember ? new SiteLinks(Prefix).PathOfMember(party.Id) : new SiteLinks(Prefix).PathOf(party.Id));
 }

@@ -17,7 +17,7 @@ internal static class FeedHtmlPages
     /// <summary>The page of a list.</summary>
     public static byte[] Render(FeedOutput output)
     {
-        var words = SiteWords.In(output.Words.Language);
+        var words = SiteWords.ForLanguage(output.Words.Language);
         StringBuilder main = new($"<h1>{HtmlEncode(output.Title)}</h1>\n");
         foreach (var entry in output.Entries)
         {
@@ -42,11 +42,11 @@ internal static class FeedHtmlPages
     {
         var followingWords = FollowingWords.ForLanguage(words.Language);
         var alternates = RenderAutodiscoveryLinks(words.All, format => addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, format));
-        var site = SiteWords.In(words.Language);
+        var site = SiteWords.ForLanguage(words.Language);
         SiteLinks links = new(site.Prefix);
-        var calendar = $"/calendars/all.ics{links.LanguageQuery}";
+        var calendar = $"/calendars/all.ics{links.LanguageQueryString}";
         var subscription = HtmlEncode($"webcal://{addresses.Site.Split("://")[^1]}{calendar}");
-        var address = HtmlEncode(addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQuery);
+        var address = HtmlEncode(addresses.UrlOf(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQueryString);
         var opml = $"{HtmlEncode(addresses.Site)}/feeds.opml";
         var centres = RenderFeedList(followingWords.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
         var networks = RenderFeedList(followingWords.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
@@ -89,7 +89,7 @@ internal static class FeedHtmlPages
     /// <summary>Links to the pages of feeds, below a heading.</summary>
     private static string RenderFeedList(string title, IEnumerable<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
-        var query = new SiteLinks(SiteWords.In(words.Language).Prefix).LanguageQuery;
+        var query = new SiteLinks(SiteWords.ForLanguage(words.Language).Prefix).LanguageQueryString;
         var items = string.Concat(
             feeds.Select(it =>
                 $"<li><a href=\"{HtmlEncode(addresses.UrlOf(it.Feed, FeedFormat.Html))}{query}\">{HtmlEncode(NameOf(it, words))}</a></li>\n"
@@ -101,8 +101,8 @@ internal static class FeedHtmlPages
     /// <summary>The name of a feed as the site says it. In feed readers it has its own, shorter title.</summary>
     private static string NameOf(NamedFeed feed, FeedWords words) =>
         feed.Feed == NetworkBackend.Feeds.FeedId.Joint
-            ? SiteWords.In(words.Language).JointNews
-            : NorwegianDates.Capital(words.TitleOf(feed));
+            ? SiteWords.ForLanguage(words.Language).JointNews
+            : NorwegianDates.Capitalise(words.TitleOf(feed));
 
     private static string NameOf(FeedFormat format)
     {
@@ -140,7 +140,7 @@ internal static class FeedHtmlPages
         return $"""
             <article class="card">
             <h2><a href="{HtmlEncode(item.Address)}">{item.MarkedTitle}</a></h2>
-            <p>{item.MarkedText(words)}{date}</p>
+            <p>{item.TextWithLanguageMarks(words)}{date}</p>
             </article>
 
             """;
@@ -158,7 +158,7 @@ internal static class FeedHtmlPages
     private static string RenderGallery(FeedOutputEntry entry, FeedWords words) =>
         entry.Figures.IsEmpty
             ? ""
-            : $"<div class=\"gallery\" lang=\"no\">{EntryHtml.RenderFigures(entry.Figures, site: "", SiteWords.In(words.Language))}</div>\n";
+            : $"<div class=\"gallery\" lang=\"no\">{EntryHtml.RenderFigures(entry.Figures, site: "", SiteWords.ForLanguage(words.Language))}</div>\n";
 
     private static string RenderByline(SyndicatedEntry entry, FeedWords words)
     {
@@ -199,14 +199,14 @@ internal static class FeedHtmlPages
     /// <param name="main">The HTML of the main content.</param>
     private static byte[] RenderPage(string language, string title, string head, string main)
     {
-        var words = SiteWords.In(language);
+        var words = SiteWords.ForLanguage(language);
         return Encoding.UTF8.GetBytes(
             $"<!doctype html>\n<html lang=\"{words.Language}\">\n<head>\n<meta charset=\"utf-8\">\n"
                 + $"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>{HtmlEncode(title)}</title>\n"
-                + $"<link rel=\"icon\" type=\"image/svg+xml\" href=\"/site/icon.svg\">\n<link rel=\"stylesheet\" href=\"{SiteFiles.Style}\">\n{head}</head>\n<body>\n"
-                + PageFrame.Top(words, words.SiteName, "", IndexPathIn)
+                + $"<link rel=\"icon\" type=\"image/svg+xml\" href=\"/site/icon.svg\">\n<link rel=\"stylesheet\" href=\"{SiteFiles.StyleSheetUrl}\">\n{head}</head>\n<body>\n"
+                + PageFrame.HeaderHtml(words, words.SiteName, "", IndexPathIn)
                 + $"<main id=\"innhold\" lang=\"{language}\"><div class=\"plain wrap text\">\n{main}</div></main>\n"
-                + PageFrame.Bottom(words, IndexPathIn)
+                + PageFrame.FooterHtml(words, IndexPathIn)
                 + "</body>\n</html>\n"
         );
     }

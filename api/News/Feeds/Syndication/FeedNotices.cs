@@ -19,7 +19,7 @@ internal static class FeedNotices
         );
         foreach (var centre in closedCentres)
         {
-            var notice = FeedOutputEntry.Of(ListNotices.Closed(centre, at), request);
+            var notice = FeedOutputEntry.Of(ListNotices.ClosedCentreNotice(centre, at), request);
             var newer = output.Entries.TakeWhile(it => it.Appeared > notice.Appeared).Count();
             output = output with
             {
@@ -37,7 +37,7 @@ internal static class FeedNotices
 
         return output with
         {
-            Entries = [FeedOutputEntry.Of(ListNotices.Placeholder(at), request)],
+            Entries = [FeedOutputEntry.Of(ListNotices.EmptyListPlaceholder(at), request)],
         };
     }
 }

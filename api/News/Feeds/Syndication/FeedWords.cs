@@ -69,7 +69,7 @@ internal sealed record FeedWords(
         // A tag, a word or a place cannot begin a title: "nær Hamar" does not say what the list is.
         var needsHeading = feed == FeedId.All && selection is { Centres: [], Members: [], Networks: [], Topics: [] };
         string[] heading = needsHeading ? [All] : joinedCentres;
-        return [.. heading, .. site.SubjectsOf(selection, Language, Near)];
+        return [.. heading, .. site.FilterLabelsOf(selection, Language, Near)];
     }
 
     /// <summary>The title of a selection, such as "Felles saker: KBT og VÅRRES, håp".</summary>

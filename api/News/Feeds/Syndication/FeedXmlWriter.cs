@@ -15,7 +15,7 @@ internal sealed class FeedXmlWriter : IDisposable
     public FeedXmlWriter() =>
         xml = XmlWriter.Create(
             written,
-            new()
+            new XmlWriterSettings()
             {
                 Encoding = new UTF8Encoding(false),
                 Indent = true,
@@ -84,7 +84,7 @@ internal sealed class FeedXmlWriter : IDisposable
         spaces.TryAdd("media", "http://search.yahoo.com/mrss/");
         StartElement(
             "media:content",
-            ("url", site + PictureUrls.Of(figure.Picture)),
+            ("url", site + PictureUrls.PathOf(figure.Picture)),
             ("type", "image/jpeg"),
             ("medium", "image")
         );

@@ -49,7 +49,7 @@ internal static class JsonFeed
             ContentHtml: entry.Html,
             ContentText: entry.Html is null ? entry.Summary : null,
             Summary: entry.Html is null || entry.Summary.Length == 0 ? null : entry.Summary,
-            Image: entry.Figures is [var lead, ..] ? site + PictureUrls.Of(lead.Picture) : null,
+            Image: entry.Figures is [var lead, ..] ? site + PictureUrls.PathOf(lead.Picture) : null,
             DatePublished: entry.Published,
             DateModified: entry.Modified,
             Authors: entry.Authors,

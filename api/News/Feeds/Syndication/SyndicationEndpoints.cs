@@ -253,7 +253,7 @@ internal sealed class SyndicationEndpoints : IEndpoints
     {
         if (await grains.SyndicationQueries.Entry(id, http.RequestAborted) is not null)
         {
-            return pages.PageResultAt(new SiteLinks("").Of(id, null));
+            return pages.PageResultAt(new SiteLinks("").PathOf(id, null));
         }
 
         var update = await grains.Update(id).Get(Caller.Public, http.RequestAborted);

@@ -39,7 +39,7 @@ internal static class ContactRemovals
     {
         if (
             ErasureStatement(removal, context.Now) is not { } statement
-            || activity.Seats.FindRegistration(new(removal.Subject)) is not { } seat
+            || activity.Seats.FindRegistration(new RegistrationId(removal.Subject)) is not { } seat
         )
         {
             return Decision.AlreadySo;

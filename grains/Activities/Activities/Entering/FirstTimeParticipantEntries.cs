@@ -51,7 +51,7 @@ internal sealed class FirstTimeParticipantEntries(
 
             var first = await lookup.FindFirstRegistration(same.Select(it => it.Registration), command.By, cancellation);
             var getsMail = sent.Details!.Email is not null && first is not { IsKnownToCaller: true };
-            return await registrar.Add(command, new(person, sent, IsRegisteredByOther: true, first, getsMail), cancellation);
+            return await registrar.Add(command, new NewParticipant(person, sent, IsRegisteredByOther: true, first, getsMail), cancellation);
         }
     }
 
@@ -145,7 +145,7 @@ internal sealed class FirstTimeParticipantEntries(
         var corrected = who with { Details = details, Organisation = who.Organisation ?? sent.Organisation };
         var remember = Registrants.UpdateLastSent(who.Registration, corrected.Organisation, registrants.DigestSentFields(sent));
         var identify = registrants.AssignExternalId(who, person, added.ExternalId!, isMerged: registration.EnteredWith is null);
-        var outcome = await links.StoreCorrection(command, new(who, corrected, [remember, .. identify]), cancellation);
+        var outcome = await links.StoreCorrection(command, new RegistrantCorrection(who, corrected, [remember, .. identify]), cancellation);
         return outcome.Select(it => it with { WasThere = true });
     }
 

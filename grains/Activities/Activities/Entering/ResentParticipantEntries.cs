@@ -164,7 +164,7 @@ internal sealed class ResentParticipantEntries(
             Organisation = newOrganisation ?? who.Organisation,
         };
         var remember = Registrants.UpdateLastSent(registration.Id, corrected.Organisation, after);
-        var outcome = await links.StoreCorrection(command, new(who, corrected, [remember]), cancellation);
+        var outcome = await links.StoreCorrection(command, new RegistrantCorrection(who, corrected, [remember]), cancellation);
         return outcome.Select(it => it with { WasThere = true });
     }
 

@@ -44,7 +44,7 @@ internal sealed class ParticipantCorrections(
             return invalid;
         }
 
-        var outcome = await links.StoreCorrection(command, new(who, corrected, ExtraStatements: [], party), cancellation);
+        var outcome = await links.StoreCorrection(command, new RegistrantCorrection(who, corrected, ExtraStatements: [], party), cancellation);
         var access = activity.ParticipantAccessFor(command.By);
         return access.CanReadParticipants ? outcome : outcome.Select(it => access.WithOnlySentDetails(sent, it));
     }
@@ -70,7 +70,7 @@ internal sealed class ParticipantCorrections(
         var cancelled = await activity.RecordDecision(
             recorded,
             it => it.CancelRegistration(id, isOwn, activity.Now),
-            new([], forget),
+            new AppendExtras([], forget),
             cancellation
         );
         if (cancelled.Refusal == ActivityRefusals.CountsStay)

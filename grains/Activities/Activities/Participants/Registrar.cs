@@ -72,7 +72,7 @@ internal sealed class Registrar(
         {
             var earlier = isForOther ? await registrants.Find(activity.Id, person, cancellation) : [];
             var first = await lookup.FindFirstRegistration(earlier, by, cancellation);
-            return await Add(command, new(person, registration, isForOther, first, GetsLinkByMail: false), cancellation);
+            return await Add(command, new NewParticipant(person, registration, isForOther, first, GetsLinkByMail: false), cancellation);
         });
     }
 
@@ -158,7 +158,7 @@ internal sealed class Registrar(
             var outcome = await activity.RecordDecision(
                 AnonymiseCommand(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first),
-                new([], [Registrants.Insert(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
+                new AppendExtras([], [Registrants.Insert(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
                 cancellation
             );
 

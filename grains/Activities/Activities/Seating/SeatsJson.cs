@@ -17,7 +17,7 @@ internal sealed class SeatsJson : JsonConverter<Seats>
     public override void Write(Utf8JsonWriter writer, Seats value, JsonSerializerOptions options) =>
         JsonSerializer.Serialize(
             writer,
-            new StoredSeats(new(ToSnapshot(value.Physical), ToSnapshot(value.Digital)), [.. value.All.Values]),
+            new StoredSeats(new SeatPlanSnapshot(ToSnapshot(value.Physical), ToSnapshot(value.Digital)), [.. value.All.Values]),
             options
         );
 

@@ -45,7 +45,7 @@ internal sealed record SignInLinkRequest(string? ReturnPath, bool IsFromSession,
         }
 
         var mailedLink = newLink ?? linked[0].LastRequestedLink!;
-        var counted = recent.Add(new(mailedLink.SignInKeyId, At, IsFromSession));
+        var counted = recent.Add(new CountedMail(mailedLink.SignInKeyId, At, IsFromSession));
         return linked.Select(it => it with { CountedMails = counted }).ToImmutableArray();
     }
 

@@ -133,7 +133,7 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         );
 
     private static SignInMailbox ReadMailbox(IRow row) =>
-        new(new(row.Text("id")), new(row.Text("person")), new(row.Text("organisation")), row.Text("address"))
+        new(new SignInAddressId(row.Text("id")), new PersonId(row.Text("person")), new OrganisationId(row.Text("organisation")), row.Text("address"))
         {
             State = Enum.Parse<SignInAddressState>(row.Text("state"), ignoreCase: true),
             Language = row.Text("language"),

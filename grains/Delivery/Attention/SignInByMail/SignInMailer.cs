@@ -41,7 +41,7 @@ internal sealed class SignInMailer(
 
     public async Task<WrittenMail> WriteMail(QueuedMail mail, CancellationToken cancellation)
     {
-        if (await mailboxes.Find(new(mail.RecipientKey), cancellation) is not { } mailbox)
+        if (await mailboxes.Find(new SignInAddressId(mail.RecipientKey), cancellation) is not { } mailbox)
         {
             return WrittenMail.Unneeded;
         }

@@ -172,7 +172,7 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     private Task<ImmutableArray<NamedFeed>> ListCentreFeeds(string after, long limit, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-            row => AddNames(FeedId.OfCentre(new(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
+            row => AddNames(FeedId.OfCentre(new OrganisationId(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
             cancellation
         );
 

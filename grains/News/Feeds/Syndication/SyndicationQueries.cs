@@ -70,7 +70,7 @@ internal sealed class SyndicationQueries(
         CancellationToken cancellation
     ) =>
         await entries.AddNames(
-            await stored.ListOlderEntries(new(feed, Selection.All, new(before), limit), withBodies: true, cancellation),
+            await stored.ListOlderEntries(new FeedQuery(feed, Selection.All, new FeedCursor(before), limit), withBodies: true, cancellation),
             cancellation
         );
 
@@ -82,7 +82,7 @@ internal sealed class SyndicationQueries(
         CancellationToken cancellation
     )
     {
-        FeedQuery query = new(feed, selection, new(Arrival: before), limit);
+        FeedQuery query = new(feed, selection, new FeedCursor(Arrival: before), limit);
         var (rows, next) = await pager.ReadPageByArrival(query, withBodies: true, cancellation);
         return new(await entries.AddNames(rows, cancellation), next?.Arrival);
     }

@@ -121,10 +121,10 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
                 .. from parts in labels[false]
                 where UpdateLabels.IsSelectable(parts[0])
                 let since = isOld ? 0 : long.Parse(parts[2], CultureInfo.InvariantCulture)
-                select new HeldLabel(Shared(new(parts[0], parts[1])), Math.Max(joined, since)),
+                select new HeldLabel(Shared(new NewsLabel(parts[0], parts[1])), Math.Max(joined, since)),
                 .. ofNews,
             ],
-            FormerLabels = [.. labels[true].Select(it => Shared(new(it[0][UpdateLabels.Former.Length..], it[1])))],
+            FormerLabels = [.. labels[true].Select(it => Shared(new NewsLabel(it[0][UpdateLabels.Former.Length..], it[1])))],
             ChangedAt = row.TimeOrNull("changed"),
             HasLeftFeed = row.Bool("gone"),
             HasHadOtherTexts = row.Long("revision") > 1 || row.Text("redactions") != "[]",

@@ -16,12 +16,12 @@ internal sealed class NewsSelector(NewsIndexes indexes, Selector selector, ISear
         ImmutableArray<Criterion> criteria = [.. selected.Select(UpdateLabels.ToLabelCriterion), .. CriteriaOf(feed)];
         if (feed.MembersOf is null && !criteria.Any(it => it.AdmitsMemberOnlyItems))
         {
-            criteria = criteria.Add(new(NewsLabel.PublishedByAnyCentre.Kind, NewsLabel.PublishedByAnyCentre.Value));
+            criteria = criteria.Add(new Criterion(NewsLabel.PublishedByAnyCentre.Kind, NewsLabel.PublishedByAnyCentre.Value));
         }
 
         if (selection.WithoutActivities)
         {
-            criteria = criteria.Add(new(NewsLabel.NotActivityAnnouncement.Kind, NewsLabel.NotActivityAnnouncement.Value));
+            criteria = criteria.Add(new Criterion(NewsLabel.NotActivityAnnouncement.Kind, NewsLabel.NotActivityAnnouncement.Value));
         }
 
         return new(
@@ -150,7 +150,7 @@ internal sealed class NewsQuery(
         await foreach (var (id, published) in words!.LatestMatches(criteria, selection.From, until, cancellation))
         {
             if (
-                index.Items.GetValueOrDefault(new(id))?.ArrivalMatching(criteria) is { } arrival
+                index.Items.GetValueOrDefault(new UpdateId(id))?.ArrivalMatching(criteria) is { } arrival
                 && arrival.SortKey.CompareTo(last.SortKey) < 0
                 && selection.Covers(arrival.Item.FirstPublishedAt)
             )

@@ -14,7 +14,7 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
     /// <summary>Sends the request, and repeats it at the new URL if the hub has moved.</summary>
     public async Task RequestSubscription(AdvertisedHub offer, string callback, string secret, CancellationToken cancellation)
     {
-        if (!PublicAddresses.HasWebSchemeAndPort(new(offer.Hub)))
+        if (!PublicAddresses.HasWebSchemeAndPort(new Uri(offer.Hub)))
         {
             return;
         }
@@ -23,7 +23,7 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
         within.CancelAfter(timeout);
         try
         {
-            using var response = await PostSubscriptionRequest(new(offer.Hub), offer, callback, secret, within.Token);
+            using var response = await PostSubscriptionRequest(new Uri(offer.Hub), offer, callback, secret, within.Token);
             var isRedirect =
                 response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect;
             if (!isRedirect || response.Headers.Location is not { } location)

@@ -1,3 +1,4 @@
+using System.Xml;
 using System.Globalization;
 using System.Xml.Linq;
 using DocumentFormat.OpenXml.Packaging;
@@ -33,7 +34,7 @@ internal static class CoreProperties
         using var stream = part.GetStream(FileMode.Create);
         using var writer = System.Xml.XmlWriter.Create(
             stream,
-            new() { Encoding = new System.Text.UTF8Encoding(false) }
+            new XmlWriterSettings() { Encoding = new System.Text.UTF8Encoding(false) }
         );
         properties.Save(writer);
     }

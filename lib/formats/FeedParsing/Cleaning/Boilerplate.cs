@@ -151,7 +151,7 @@ internal static partial class Boilerplate
             return false;
         }
 
-        var target = Links.ResolveTarget(link.GetAttribute("href"), new(item));
+        var target = Links.ResolveTarget(link.GetAttribute("href"), new Uri(item));
         return target is null || NormalisePageUrl(target) == NormalisePageUrl(Links.RemoveTracking(item));
     }
 

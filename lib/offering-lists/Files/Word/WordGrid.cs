@@ -23,7 +23,7 @@ internal sealed class WordGrid(WordCell[] widest)
 
         var cells = widest
             .Select(column =>
-                row.Where(it => OverlapWidth(it, column) > 0).DefaultIfEmpty(new("", 0, 0)).MaxBy(it => OverlapWidth(it, column))
+                row.Where(it => OverlapWidth(it, column) > 0).DefaultIfEmpty(new WordCell("", 0, 0)).MaxBy(it => OverlapWidth(it, column))
             )
             .ToArray();
         var texts = cells.Select(

@@ -28,24 +28,24 @@ public class KeepingOthersOut(RunningGateway gateway)
                     role.ToString().ToLowerInvariant()
                 );
         List<string> otherwise = [];
-        foreach (var page in gateway.DeskPages.OrderBy(it => it.Name == "signOut"))
+        foreach (var page in gateway.DeskPages.OrderBy(it => it.PermissionName == "signOut"))
         {
-            var may = page.Least == Role.None || (page.IsOfAnOrganisation && isOwn && role >= page.Least);
+            var may = page.MinimumRole == Role.None || (page.BelongsToOrganisation && isOwn && role >= page.MinimumRole);
             var (status, address) = await Ask(visitor, page, centre);
             if (
                 may
                     == (
                         status is 401 or 403
                         || (
-                            page.Least != Role.None
+                            page.MinimumRole != Role.None
                             && address.StartsWith("/logg-inn", StringComparison.Ordinal)
-                            && page.Name != "signOut"
+                            && page.PermissionName != "signOut"
                         )
                     )
                 && !CountsAsGuess(page)
             )
             {
-                otherwise.Add($"{page.Name}: {status} {address}");
+                otherwise.Add($"{page.PermissionName}: {status} {address}");
             }
         }
 
@@ -94,16 +94,16 @@ public class KeepingOthersOut(RunningGateway gateway)
     }
 
     /// <summary>What everybody may try, and nobody gets in with.</summary>
-    private static bool CountsAsGuess(DeskPage page) => page.Name is "signIn" or "signInWithPasskey" or "signInToDemo";
+    private static bool CountsAsGuess(DeskPage page) => page.PermissionName is "signIn" or "signInWithPasskey" or "signInToDemo";
 
     private static Task<(int Status, string Address)> Ask(Visitor visitor, DeskPage page, string centre)
     {
         var address = page
-            .Pattern.Replace("{organisation}", centre, StringComparison.Ordinal)
+            .RoutePattern.Replace("{organisation}", centre, StringComparison.Ordinal)
             .Replace("{id}", "xyz", StringComparison.Ordinal);
-        HttpRequestMessage request = new(new(page.Method), address);
+        HttpRequestMessage request = new(new(page.HttpMethodName), address);
         request.Headers.Add("Accept", "text/html");
-        if (page.Method == "POST")
+        if (page.HttpMethodName == "POST")
         {
             request.Content = new FormUrlEncodedContent([]);
         }

@@ -28,13 +28,13 @@ internal sealed record Listed(
 
     public string Path => new Uri(Page).AbsolutePath;
 
-    public DateOnly Day => DateOnly.FromDateTime(NorwegianDates.Local(Starts));
+    public DateOnly Day => DateOnly.FromDateTime(NorwegianDates.ToLocal(Starts));
 
     /// <summary>As a list by day shows it.</summary>
-    public string Row => $"{(WholeDays ? "" : NorwegianDates.Machine(Starts))} {Path} {State}";
+    public string Row => $"{(WholeDays ? "" : NorwegianDates.FormatRfc3339(Starts))} {Path} {State}";
 
     public bool Touches(DateOnly from, DateOnly until) =>
-        Day <= until && Ends > NorwegianDates.Midnight(from.ToDateTime(default));
+        Day <= until && Ends > NorwegianDates.StartOfDay(from.ToDateTime(default));
 
     public string Entry(string? owner) => AgendaOutputs.Entry(owner!, Starts, Ends, State);
 }
@@ -43,7 +43,7 @@ internal sealed record Listed(
 internal sealed class AgendaOutputs(RunningGateway gateway)
 {
     public static string Entry(string owner, DateTimeOffset starts, DateTimeOffset ends, string state) =>
-        $"{NorwegianDates.Machine(starts)} {NorwegianDates.Machine(ends)} {owner} {state}";
+        $"{NorwegianDates.FormatRfc3339(starts)} {NorwegianDates.FormatRfc3339(ends)} {owner} {state}";
 
     public async Task<Listed[]> Api(string address)
     {
@@ -101,8 +101,8 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     {
         var calendar = Ical.Net.Calendar.Load(Encoding.UTF8.GetString(file))!;
         var (begins, ends) = (
-            NorwegianDates.Midnight(from.ToDateTime(default)),
-            NorwegianDates.Midnight(until.AddDays(1).ToDateTime(default))
+            NorwegianDates.StartOfDay(from.ToDateTime(default)),
+            NorwegianDates.StartOfDay(until.AddDays(1).ToDateTime(default))
         );
         return
         [
@@ -128,7 +128,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     }
 
     private static DateTimeOffset Instant(CalDateTime time) =>
-        time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.Midnight(time.Date.ToDateTime(default));
+        time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.StartOfDay(time.Date.ToDateTime(default));
 
     private static string Row(IElement row)
     {

@@ -90,7 +90,7 @@ public class AgreeingOnWhatIsOn
     {
         for (var week = monday; week < monday.AddDays(RandomNetwork.Days); week = week.AddDays(7))
         {
-            var address = week == monday ? "/tilbud" : $"/tilbud?uke={PageQuery.NameOf(week)}";
+            var address = week == monday ? "/tilbud" : $"/tilbud?uke={PageQuery.ToQueryValue(week)}";
             Same(
                 coming.Where(it => it.Touches(week, week.AddDays(6))).Select(it => it.Row),
                 await outputs.Rows(address),
@@ -186,7 +186,7 @@ public class AgreeingOnWhatIsOn
         {
             if (dates.Take(6).FirstOrDefault(it => it.State == "on") is { } on)
             {
-                Assert.Equal($"{NorwegianDates.Machine(on.Starts)} on", await outputs.Event($"/tilbud/{dates.Key}"));
+                Assert.Equal($"{NorwegianDates.FormatRfc3339(on.Starts)} on", await outputs.Event($"/tilbud/{dates.Key}"));
             }
         }
 
@@ -195,7 +195,7 @@ public class AgreeingOnWhatIsOn
             Assert.Equal(
                 next.WholeDays || next.State == "ring-first"
                     ? null
-                    : $"{NorwegianDates.Machine(next.Starts)} {next.State}",
+                    : $"{NorwegianDates.FormatRfc3339(next.Starts)} {next.State}",
                 await outputs.Event(next.Path)
             );
         }
@@ -217,7 +217,7 @@ public class AgreeingOnWhatIsOn
     internal sealed class MondayMorning(FreshDatabase database, DateOnly monday) : RunningGateway
     {
         public SetClock Clock { get; } =
-            new(NorwegianDates.Midnight(monday.ToDateTime(default)).AddHours(7).ToUniversalTime());
+            new(NorwegianDates.StartOfDay(monday.ToDateTime(default)).AddHours(7).ToUniversalTime());
 
         internal override GatewayOptions Options =>
             new()

@@ -62,13 +62,13 @@ public class ThePermissionsDocument(RunningGateway gateway)
         text.Append(Desk);
         foreach (
             var page in gateway
-                .DeskPages.OrderBy(it => it.Pattern, StringComparer.Ordinal)
-                .ThenBy(it => it.Method, StringComparer.Ordinal)
+                .DeskPages.OrderBy(it => it.RoutePattern, StringComparer.Ordinal)
+                .ThenBy(it => it.HttpMethodName, StringComparer.Ordinal)
         )
         {
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"| {page.Name} | `{page.Method} {page.Pattern}` | {(page.Least == Role.None ? "everybody" : page.Least.ToString().ToLowerInvariant())} |\n"
+                $"| {page.PermissionName} | `{page.HttpMethodName} {page.RoutePattern}` | {(page.MinimumRole == Role.None ? "everybody" : page.MinimumRole.ToString().ToLowerInvariant())} |\n"
             );
         }
 

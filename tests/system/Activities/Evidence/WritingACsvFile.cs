@@ -23,7 +23,7 @@ public class WritingACsvFile
     public async Task is_read_as_it_was_meant_by_a_program_that_knows_nothing_of_it()
     {
         var rows = await PythonsCsv.Read(
-            CsvFile.Of(["name", "number"], names.Select(it => new object[] { it.Name, -7L }))
+            CsvFile.ToBytes(["name", "number"], names.Select(it => new object[] { it.Name, -7L }))
         );
 
         Assert.Equal(["name", "number"], rows[0]);
@@ -36,7 +36,7 @@ public class WritingACsvFile
         Assert.Equal(
             "name,number\r\n\"Senteret \"\"Håp\"\"\",12\r\n",
             Encoding.UTF8.GetString(
-                CsvFile.Of(
+                CsvFile.ToBytes(
                     ["name", "number"],
                     [
                         ["Senteret \"Håp\"", 12],
@@ -48,7 +48,7 @@ public class WritingACsvFile
     [Fact]
     public void is_opened_by_Excel_with_Norwegian_settings()
     {
-        var file = CsvFile.ForExcel(
+        var file = CsvFile.ToExcelBytes(
             ["År", "Navn"],
             [
                 [2027, "Kafé; =1+1"],
@@ -63,7 +63,7 @@ public class WritingACsvFile
     public void begins_no_formula_wherever_it_is_split(char separator)
     {
         var file = Encoding.UTF8.GetString(
-            CsvFile.Of(["name", "other"], names.Select(it => new object[] { it.Name, it.Name }))
+            CsvFile.ToBytes(["name", "other"], names.Select(it => new object[] { it.Name, it.Name }))
         );
         var parts = file.Split(separator, '\r', '\n').Select(it => it.Trim('"', ' ', '\u00A0', '\u200B')).ToArray();
         Assert.True(parts.Length > names.Length);

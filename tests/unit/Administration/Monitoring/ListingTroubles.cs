@@ -54,9 +54,9 @@ public class ListingTroubles
     {
         SiloView dead = new("silo", SiloState.Dead, Version: null, Started: null, Grains: null);
         ProxyFaults faults = new(TestClock.Provider);
-        faults.Note(ProxyFault.Host);
+        faults.RecordFault(ProxyFault.Host);
 
-        var troubles = faults.AddTo(TroubleRules.FindTroubles(healthy with { Silos = [dead] }, now)).ToArray();
+        var troubles = faults.AddToTroubles(TroubleRules.FindTroubles(healthy with { Silos = [dead] }, now)).ToArray();
 
         Assert.Equal([TroubleKind.SiloLost, TroubleKind.ProxyMisconfigured], troubles);
         Assert.DoesNotContain(troubles, it => it.IsUrgent());

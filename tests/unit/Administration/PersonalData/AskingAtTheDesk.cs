@@ -17,7 +17,7 @@ public class AskingAtTheDesk
         }
 
         var passages = MarkedPassage
-            .In(
+            .ExtractPassages(
                 text,
                 [
                     Found(FindingKind.EmailAddress, "a@mail.example"),
@@ -33,7 +33,7 @@ public class AskingAtTheDesk
         );
         Assert.Equal(
             ["912 34 567", "913 34 567", "a@mail.example"],
-            passages.SelectMany(it => it.Marks.Select(mark => it.Text[mark.From..mark.To]))
+            passages.SelectMany(it => it.FindingRanges.Select(mark => it.Text[mark.From..mark.To]))
         );
     }
 }

@@ -12,15 +12,15 @@ public class MergingTwoTexts
     [InlineData("En.\n\nTo.", "To.", "En.\n\nTo.", "To.")]
     public void joins_changes_to_different_paragraphs(string before, string mine, string theirs, string both)
     {
-        var merged = MergedText.Of(SectionHistory.CompareThreeWay(before, mine, theirs));
-        Assert.Equal(both, merged.Both);
-        Assert.Empty(merged.Places);
+        var merged = MergedText.FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs));
+        Assert.Equal(both, merged.WithBoth);
+        Assert.Empty(merged.ConflictingParagraphs);
     }
 
     [Fact]
     public void keeps_the_whole_paragraphs_of_both_where_they_collide()
     {
-        var merged = MergedText.Of(
+        var merged = MergedText.FromDifferences(
             SectionHistory.CompareThreeWay(
                 "Først.\n\nVi sier ja til loven.\n\nTil slutt.",
                 "Først.\n\nVi sier nei til loven.\n\nTil slutt.",
@@ -28,16 +28,16 @@ public class MergingTwoTexts
             )
         );
 
-        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.Both);
-        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nTil slutt.", merged.Mine);
-        Assert.Equal("Først.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.Theirs);
-        Assert.Equal(("Vi sier nei til loven.", "Vi sier kanskje til loven."), Assert.Single(merged.Places));
+        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.WithBoth);
+        Assert.Equal("Først.\n\nVi sier nei til loven.\n\nTil slutt.", merged.WithMine);
+        Assert.Equal("Først.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.WithTheirs);
+        Assert.Equal(("Vi sier nei til loven.", "Vi sier kanskje til loven."), Assert.Single(merged.ConflictingParagraphs));
     }
 
     [Fact]
     public void shows_a_paragraph_as_each_wrote_it_and_keeps_changes_elsewhere()
     {
-        var merged = MergedText.Of(
+        var merged = MergedText.FromDifferences(
             SectionHistory.CompareThreeWay(
                 "Fem sentre.\n\nMindre tvang.",
                 "Seks sentre.\n\nMye mindre tvang i helse.",
@@ -45,8 +45,8 @@ public class MergingTwoTexts
             )
         );
 
-        Assert.Equal(("Mye mindre tvang i helse.", "Mindre tvang fullt ut."), Assert.Single(merged.Places));
-        Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.Theirs);
+        Assert.Equal(("Mye mindre tvang i helse.", "Mindre tvang fullt ut."), Assert.Single(merged.ConflictingParagraphs));
+        Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.WithTheirs);
     }
 
     [Theory]
@@ -58,7 +58,7 @@ public class MergingTwoTexts
     {
         var parts = SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts());
 
-        Assert.Equal(conflicts, MergedText.Of(parts).Places.Length);
+        Assert.Equal(conflicts, MergedText.FromDifferences(parts).ConflictingParagraphs.Length);
     }
 
     /// <summary>Nothing of two texts that were begun at the same time may be lost.</summary>
@@ -66,7 +66,7 @@ public class MergingTwoTexts
     public void keeps_two_texts_that_have_nothing_in_common() =>
         Assert.Equal(
             "Min tekst.\n\nDeres tekst.",
-            MergedText.Of(SectionHistory.CompareThreeWay("", "Min tekst.", "Deres tekst.")).Both
+            MergedText.FromDifferences(SectionHistory.CompareThreeWay("", "Min tekst.", "Deres tekst.")).WithBoth
         );
 
     /// <summary>Whatever two people write, the form has each of their new words.</summary>
@@ -82,7 +82,7 @@ public class MergingTwoTexts
             var before = Text();
             var mine = $"{Text()}mitt{Text()}";
             var theirs = $"{Text()}deres{Text()}";
-            var both = MergedText.Of(SectionHistory.CompareThreeWay(before, mine, theirs)).Both;
+            var both = MergedText.FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs)).WithBoth;
             Assert.Contains("mitt", both, StringComparison.Ordinal);
             Assert.Contains("deres", both, StringComparison.Ordinal);
         }

@@ -11,12 +11,12 @@ public class WritingLengths
     [InlineData("12 min", 720, "12:00")]
     [InlineData("1:02:03", 3723, "1:02:03")]
     public void is_read_as_people_write_it(string typed, int seconds, string shown) =>
-        Assert.Equal((seconds, shown), (MaterialWords.Seconds(typed), MaterialWords.Clock(seconds)));
+        Assert.Equal((seconds, shown), (MaterialWords.ParseDuration(typed), MaterialWords.FormatDuration(seconds)));
 
     [Theory]
     [InlineData("")]
     [InlineData("en time")]
     [InlineData("0:00")]
     [InlineData("1:2:3:4")]
-    public void is_unknown_otherwise(string typed) => Assert.Null(MaterialWords.Seconds(typed));
+    public void is_unknown_otherwise(string typed) => Assert.Null(MaterialWords.ParseDuration(typed));
 }

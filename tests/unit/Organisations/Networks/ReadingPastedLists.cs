@@ -26,11 +26,11 @@ public class ReadingPastedLists
     [InlineData("Lia,Kommune,Innlandet")]
     [InlineData("Lia;910000005")]
     public void names_an_unknown_cell_or_a_wrong_number_before_adding(string line) =>
-        Assert.NotNull(Assert.Single(Read(line)).Problem);
+        Assert.NotNull(Assert.Single(Read(line)).ErrorMessage);
 
     [Fact]
     public void counts_a_repeated_organisation_once_and_names_a_clash_of_ids() =>
-        Assert.Equal([true, false], Read("Hå kommune", "- Hå  kommune", "Ha kommune").Select(it => it.Problem is null));
+        Assert.Equal([true, false], Read("Hå kommune", "- Hå  kommune", "Ha kommune").Select(it => it.ErrorMessage is null));
 
     [Theory]
     [InlineData("1. Håp|2)\tJobb", "Håp|Jobb")]
@@ -41,8 +41,8 @@ public class ReadingPastedLists
     [InlineData("a) Håp|b) Jobb", "Håp|Jobb")]
     [InlineData("Vi skal:|1. Håpe|2. Jobbe", "Håpe|Jobbe")]
     public void numbers_goals_once(string pasted, string shown) =>
-        Assert.Equal(shown, string.Join('|', NumberedGoals.WithoutLabels([.. pasted.Split('|')])));
+        Assert.Equal(shown, string.Join('|', NumberedGoals.WithoutNumbersOrBullets([.. pasted.Split('|')])));
 
     private static IEnumerable<ListedOrganisation> Read(params string[] lines) =>
-        ListedOrganisation.ReadAll(lines, "ngo", new Dictionary<OrganisationId, string>(), DeskWords.In("nb"));
+        ListedOrganisation.ParseLines(lines, "ngo", new Dictionary<OrganisationId, string>(), DeskWords.ForLanguage("nb"));
 }

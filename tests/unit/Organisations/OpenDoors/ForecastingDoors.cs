@@ -7,7 +7,7 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Tests.OpenDoors;
 
-/// <summary>What a gateway's <see cref="DoorCopy"/> says, from a forecast alone.</summary>
+/// <summary>What a gateway's <see cref="OpeningHoursSnapshot"/> says, from a forecast alone.</summary>
 public class ForecastingDoors
 {
     private static readonly DayOfWeek[] everyDay = Enum.GetValues<DayOfWeek>();
@@ -23,7 +23,7 @@ public class ForecastingDoors
         var read = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
         var houses = Houses(DateOnly.FromDateTime(read.Date));
         var confirmed = read + DoorForecast.RenewedAfter;
-        var copy = Copy(houses, read) with { Confirmed = confirmed };
+        var copy = Copy(houses, read) with { ConfirmedAt = confirmed };
         for (
             var now = read;
             now < confirmed + DoorForecast.TrustedFor;
@@ -31,10 +31,10 @@ public class ForecastingDoors
         )
         {
             OpenCentres street = new(houses, now);
-            Assert.Equal(street.InDisplayOrder.AsEnumerable(), copy.Doors(now));
+            Assert.Equal(street.InDisplayOrder.AsEnumerable(), copy.CentreStatusesAt(now));
             Assert.Equal(
                 street.ByDistanceFrom(NetworkBackend.Places.PlaceNames.FindByNameOrPostcode("Elverum")[0]).AsEnumerable(),
-                copy.Near("elverum", now)!.Doors
+                copy.CentresNear("elverum", now)!.Doors
             );
         }
     }
@@ -43,7 +43,7 @@ public class ForecastingDoors
     public void calls_no_door_open_or_closed_after_a_day()
     {
         var now = TestClock.OrdinaryDay;
-        var doors = Copy(Houses(new(2026, 11, 3)), now).Doors(now + DoorForecast.TrustedFor);
+        var doors = Copy(Houses(new(2026, 11, 3)), now).CentreStatusesAt(now + DoorForecast.TrustedFor);
         Assert.All(doors, door =>
             Assert.Equal(
                 (door.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
@@ -59,7 +59,7 @@ public class ForecastingDoors
     {
         var now = TestClock.OrdinaryDay;
         var houses = Houses(new(2026, 11, 3));
-        var later = Copy(houses, now).Of(new("closing"), new(SiteWords.Bokmal, "", "/", now.AddDays(3)));
+        var later = Copy(houses, now).StatusAndHoursOf(new("closing"), new(SiteWords.Bokmal, "", "/", now.AddDays(3)));
         Assert.Equal(Enumerable.Range(6, 7), later.Days.Select(it => it.Date.Day));
         Assert.DoesNotContain(later.Exceptions, it => it.Date < new DateOnly(2026, 11, 6));
     }
@@ -75,8 +75,8 @@ public class ForecastingDoors
             Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes))
         );
 
-    private static DoorCopy Copy(CentreWithHours[] houses, DateTimeOffset now) =>
-        new(new SiteContext(SiteWords.Bokmal, "", "/", now), OpeningForecasts.Compute(houses, now), Change: 7, now);
+    private static OpeningHoursSnapshot Copy(CentreWithHours[] houses, DateTimeOffset now) =>
+        new(new SiteContext(SiteWords.Bokmal, "", "/", now), OpeningForecasts.Compute(houses, now), LastChange: 7, now);
 
     private static CentreWithHours[] Houses(DateOnly today)
     {

@@ -66,7 +66,7 @@ public sealed class ReadingASelection
         InlineData("kurs #2", "kurs #2")
     ]
     public void typed_tags_are_split_at_commas_and_between_hashtags(string line, string tags) =>
-        Assert.Equal(tags.Split('|'), TypedTags.Split(line));
+        Assert.Equal(tags.Split('|'), TagLineParser.SplitIntoTags(line));
 
     [Theory]
     [InlineData("https://example.org/feeds/joint.rss?topic=hope&limit=5", "joint")]

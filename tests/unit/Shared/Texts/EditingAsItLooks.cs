@@ -100,7 +100,7 @@ public partial class EditingAsItLooks
                 ["tekst-nn~html"] = "{",
             }
         );
-        var applied = EditedTexts.Applied(form)!;
+        var applied = EditedTexts.ApplyEditsToForm(form)!;
         Assert.Equal(["tittel", "tekst-nb", "tekst-nn"], applied.Keys);
         Assert.Equal(("Null.\n\n_To._", "Ein."), (applied["tekst-nb"].ToString(), applied["tekst-nn"].ToString()));
     }
@@ -109,7 +109,7 @@ public partial class EditingAsItLooks
     public void is_converted_only_for_editors_and_within_their_limits()
     {
         static IFormCollection? Sent(string name, string text, IEnumerable<object> parts) =>
-            EditedTexts.Applied(
+            EditedTexts.ApplyEditsToForm(
                 new FormCollection(new() { [name] = text, [$"{name}~html"] = JsonSerializer.Serialize(parts) })
             );
 
@@ -123,14 +123,14 @@ public partial class EditingAsItLooks
     public void has_no_line_feed_that_does_not_show() =>
         Assert.DoesNotContain(
             '\n',
-            EditedTexts.Html("Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |")
+            EditedTexts.RenderEditableHtml("Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |")
         );
 
     [Fact]
     public void numbers_each_part() =>
         Assert.Equal(
             "<p data-part=\"0\">En</p><ul data-part=\"1\"><li>to</li></ul><div data-part=\"2\"><p>Tre</p><ul><li>fire</li></ul></div>",
-            Shown(EditedTexts.Html("En\n\n- to\n\nTre\n- fire")).Replace("data", " data", StringComparison.Ordinal)
+            Shown(EditedTexts.RenderEditableHtml("En\n\n- to\n\nTre\n- fire")).Replace("data", " data", StringComparison.Ordinal)
         );
 
     private static string Shown(string html) => White().Replace(html, "");

@@ -23,7 +23,7 @@ public class MergingAList
         {
             var saved = Saved(before, edits.Mine, edits.Theirs);
             var conflict = Amendment.MergeThreeWay(before, edits.Mine, edits.Theirs).Conflict;
-            Assert.Equal(edits, (saved.Mine, saved.Theirs));
+            Assert.Equal(edits, (saved.WithMine, saved.WithTheirs));
             Assert.Contains("ikke", conflict?.CurrentText, StringComparison.Ordinal);
         });
     }
@@ -39,12 +39,12 @@ public class MergingAList
         var (before, one, other) = Edits(marked);
         var both = Written(marked, " ikke", " ikke");
 
-        Assert.Equal(both, Saved(before, one, other).Both);
+        Assert.Equal(both, Saved(before, one, other).WithBoth);
         Assert.Equal(new(both, Conflict: null), Amendment.MergeThreeWay(before, one, other));
     }
 
     private static MergedText Saved(string before, string mine, string theirs) =>
-        MergedText.Of(SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()));
+        MergedText.FromDifferences(SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts()));
 
     private static (string Before, string One, string Other) Edits(string marked) =>
         (Written(marked, "", ""), Written(marked, " ikke", ""), Written(marked, "", " ikke"));

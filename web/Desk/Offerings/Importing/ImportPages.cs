@@ -22,88 +22,88 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     public ImmutableArray<DeskPage> Pages =>
         [
             new("offeringListPage", "GET", DeskLinks.Routes.ImportOfferings, Role.Editor, Show),
-            new("importOfferings", "POST", DeskLinks.Routes.ImportOfferings, Role.Editor, Answer)
+            new("importOfferings", "POST", DeskLinks.Routes.ImportOfferings, Role.Editor, PreviewOrImport)
             {
-                Publishes = Public,
-                Buttons = ImportButtons.All,
+                FindPublicTexts = ReadTextsToPublish,
+                AllowedButtonValues = ImportButtons.All,
             },
         ];
 
     /// <summary>An empty page, or the list that somebody has not finished.</summary>
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        var unsaved = await UnsavedForms.WithText(request, $"{request.Path}#");
-        return await renderer.Desk<ImportPage>(
-            request.At,
-            unsaved.Has("liste") ? (await Read(unsaved, cancellation)).List : ImportedList.None
+        var unsaved = await UnsavedForms.WithUnsavedText(request, $"{request.Path}#");
+        return await renderer.RenderDeskPage<ImportPage>(
+            request.Context,
+            unsaved.HasField("liste") ? (await ReadList(unsaved, cancellation)).List : ImportedList.None
         );
     }
 
-    private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
+    private async Task<DeskResponse> PreviewOrImport(DeskRequest request, CancellationToken cancellation)
     {
-        var (list, error) = await Read(request, cancellation);
-        var button = request.Button;
+        var (list, error) = await ReadList(request, cancellation);
+        var button = request.PressedButton;
         if (error is not null || button is not (ImportButtons.Publish or ImportButtons.Draft))
         {
-            return await Page(request.At.With(error), list);
+            return await RenderPreview(request.Context.WithError(error), list);
         }
 
-        if (list.IsStored)
+        if (list.IsAlreadyImported)
         {
-            return (await Page(request.At with { Done = request.At.Words.ListIsStored }, list)) with
+            return (await RenderPreview(request.Context with { SuccessMessage = request.Context.Words.ListIsStored }, list)) with
             {
-                HasSaved = true,
+                HasSavedText = true,
             };
         }
 
         if (!list.Rows.Any(row => row.State == ImportedState.Ready))
         {
-            return await Page(request.At.With(request.At.Words.NothingToSave), list);
+            return await RenderPreview(request.Context.WithError(request.Context.Words.NothingToSave), list);
         }
 
-        if (request.Has("lest") && !list.WasShown(request.Text("lest"), request.Text("vist")))
+        if (request.HasField("lest") && !list.WasPreviewed(request.ReadText("lest"), request.ReadText("vist")))
         {
-            return await Page(request.At.With(request.At.Words.LookOnceMore), list);
+            return await RenderPreview(request.Context.WithError(request.Context.Words.LookOnceMore), list);
         }
 
         var offerings = list
             .Rows.Where(row => row.IsIncludedInImport)
-            .Select(row => new ListedOffering(request.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
+            .Select(row => new ListedOffering(request.DeriveId<OfferingId>("off", $":{row.Number}"), row.Facts!));
         var results = await grains
             .OfferingImport(request.Organisation)
-            .Import(request.Command(), [.. offerings], button == ImportButtons.Publish, cancellation);
+            .Import(request.CreateCommand(), [.. offerings], button == ImportButtons.Publish, cancellation);
         list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.WithImportResult(result)) };
         var number = results.Count(result => result.Succeeded);
-        var page = await Page(
+        var page = await RenderPreview(
             number == 0
-                ? request.At
-                : request.At with
+                ? request.Context
+                : request.Context with
                 {
-                    Done = request.At.Words.ListSaved(number, button == ImportButtons.Publish),
+                    SuccessMessage = request.Context.Words.ListSavedMessage(number, button == ImportButtons.Publish),
                 },
             list
         );
-        return page with { HasSaved = !list.Rows.Any(row => row.State == ImportedState.Asked) };
+        return page with { HasSavedText = !list.Rows.Any(row => row.State == ImportedState.Asked) };
     }
 
     /// <summary>Reads the file, or the text with its corrections.</summary>
-    private async Task<(ImportedList List, string? Error)> Read(DeskRequest request, CancellationToken cancellation)
+    private async Task<(ImportedList List, string? Error)> ReadList(DeskRequest request, CancellationToken cancellation)
     {
-        var words = request.At.Words;
+        var words = request.Context.Words;
         ListFile? file = null;
-        if (request.Form.Files["fil"] is { Length: > 0 } chosen)
+        if (request.SubmittedFields.Files["fil"] is { Length: > 0 } chosen)
         {
             (file, var wrong) =
                 chosen.Length > ListFiles.Largest
                     ? (null, ListFileError.TooLarge)
-                    : ListFiles.Read((await request.File("fil", cancellation))!);
+                    : ListFiles.Read((await request.ReadFile("fil", cancellation))!);
             if (wrong is { } error)
             {
-                return (ImportedList.None, words.Of(error));
+                return (ImportedList.None, words.DescribeFileError(error));
             }
         }
 
-        var text = (file?.TableText ?? request.Text("liste", ListFiles.Largest))
+        var text = (file?.TableText ?? request.ReadText("liste", ListFiles.Largest))
             .ReplaceLineEndings("\n")
             .Replace("\0", "", StringComparison.Ordinal)
             .Trim('\uFEFF');
@@ -112,11 +112,11 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         {
             _ when string.IsNullOrWhiteSpace(text) => words.NoListYet,
             null => words.NoHeadings,
-            { IsTooLong: true } => words.Of(ListFileError.TooManyRows),
-            { Rows.IsEmpty: true } => string.Join(' ', words.NotesOn(table, file).Prepend(words.NoRowsBelow)),
+            { IsTooLong: true } => words.DescribeFileError(ListFileError.TooManyRows),
+            { Rows.IsEmpty: true } => string.Join(' ', words.DescribeAssumptionsAndOmissions(table, file).Prepend(words.NoRowsBelow)),
             _ => null,
         };
-        var list = ImportedList.None with { Text = text };
+        var list = ImportedList.None with { SourceText = text };
         if (lack is not null)
         {
             return (list, lack);
@@ -124,13 +124,13 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
 
         var filled = list with
         {
-            Notes = [.. words.NotesOn(table!, file)],
-            Rows = await Rows(request, list, table!, cancellation),
+            NotesOnUnreadParts = [.. words.DescribeAssumptionsAndOmissions(table!, file)],
+            Rows = await ReadRows(request, list, table!, cancellation),
         };
         return (filled, null);
     }
 
-    private async Task<ImmutableArray<ImportedRow>> Rows(
+    private async Task<ImmutableArray<ImportedRow>> ReadRows(
         DeskRequest request,
         ImportedList list,
         ListedTable table,
@@ -138,27 +138,27 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     )
     {
         // Corrections are by row number: those of another text would go to other rows.
-        var isSame = !request.Has("lest") || request.Text("lest") == list.Digest;
+        var isSame = !request.HasField("lest") || request.ReadText("lest") == list.SourceTextDigest;
         RowReader reader = new(
             table,
-            request.At.WrittenLanguage,
-            request.At.Site.Today,
-            request.Choice("komme", OfferingAccess.ContactFirst)
+            request.Context.WrittenLanguage,
+            request.Context.Site.Today,
+            request.ReadChoice("komme", OfferingAccess.ContactFirst)
         );
         var rows = table
             .Rows.Select(row =>
-                (Row: row, Fields: isSame ? Corrected(request, row.Number, reader.CorrectableFieldsOf(row)) : reader.CorrectableFieldsOf(row))
+                (Row: row, Fields: isSame ? ApplyCorrections(request, row.Number, reader.CorrectableFieldsOf(row)) : reader.CorrectableFieldsOf(row))
             )
             .ToArray();
         var centre = (await grains.CentreQueries.Shown(request.Organisation, cancellation))?.Profile;
         var named = rows.SelectMany(one => reader.TownNamesToLookUp(one.Row, one.Fields)).Concat(RowPlaceResolver.TownNamesToLookUp(centre));
-        RowPlaceResolver places = new(centre, await ListedTowns.Find(grains, request, named, cancellation));
+        RowPlaceResolver places = new(centre, await ListedTowns.LookUpTowns(grains, request, named, cancellation));
 
         // What the list calls off is left out until somebody who has seen the preview takes it in.
-        var ticked = isSame ? request.Form["uten"] : default;
+        var ticked = isSame ? request.SubmittedFields["uten"] : default;
         bool IsLeftOut(ImportedRow row) =>
             ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
-            || (!(isSame && request.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
+            || (!(isSame && request.HasField("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
         var read = rows.Select(one => reader.ToImportedRow(one.Row, one.Fields, places))
             .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row)
@@ -169,11 +169,11 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         return read.WithResults(matches, (row, match) => row.WithComparisonResult(match));
     }
 
-    private static RowFields Corrected(DeskRequest request, int number, RowFields listed)
+    private static RowFields ApplyCorrections(DeskRequest request, int number, RowFields listed)
     {
         string Of(string field, string value) =>
-            request.Has(ImportedList.NameOf(field, number))
-                ? request.Line(ImportedList.NameOf(field, number), ListFiles.Largest)
+            request.HasField(ImportedList.InputName(field, number))
+                ? request.ReadLine(ImportedList.InputName(field, number), ListFiles.Largest)
                 : value;
         return new(
             Of("navn", listed.Title),
@@ -181,42 +181,42 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             Of("sted", listed.Place),
             Of("by", listed.Town),
             Of("pris", listed.Price),
-            request.Choice(ImportedList.NameOf("slag", number), listed.Kind)
+            request.ReadChoice(ImportedList.InputName("slag", number), listed.Kind)
         );
     }
 
-    private async Task<PublicForm?> Public(DeskRequest request, CancellationToken cancellation)
+    private async Task<TextsToPublish?> ReadTextsToPublish(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Button != ImportButtons.Publish)
+        if (request.PressedButton != ImportButtons.Publish)
         {
             return null;
         }
 
-        var (list, _) = await Read(request, cancellation);
+        var (list, _) = await ReadList(request, cancellation);
         var texts = list
             .Rows.Where(row => row.State == ImportedState.Ready)
             .Select(row =>
                 new[]
                 {
-                    PublicForm.TextOf(row.Facts!.Texts[0]),
+                    TextsToPublish.JoinTitleAndBody(row.Facts!.Texts[0]),
                     row.Facts.Price,
                     row.Facts.Place.Venue,
                     row.Facts.Place.Address,
                 }
             )
             .Select(parts => string.Join("\n\n", parts.OfType<string>()));
-        return PublicForm.Of([], texts);
+        return TextsToPublish.Of([], texts);
     }
 
     /// <summary>Shows the list as it was read. Corrections in the form may be those of another list, so the rows show their own.</summary>
-    private Task<DeskResponse> Page(DeskContext at, ImportedList list)
+    private Task<DeskResponse> RenderPreview(DeskContext at, ImportedList list)
     {
-        var fields = at.Form.Where(it => it.Key is "komme" or PersonalDataQuestion.Confirmed).ToDictionary();
-        fields["liste"] = list.Text;
+        var fields = at.SubmittedFields.Where(it => it.Key is "komme" or PersonalDataQuestion.Confirmed).ToDictionary();
+        fields["liste"] = list.SourceText;
         fields["uten"] = list
             .Rows.Where(it => it.State == ImportedState.LeftOut)
             .Select(it => $"{it.Number}")
             .ToArray();
-        return renderer.Desk<ImportPage>(at with { Form = new FormCollection(fields) }, list);
+        return renderer.RenderDeskPage<ImportPage>(at with { SubmittedFields = new FormCollection(fields) }, list);
     }
 }

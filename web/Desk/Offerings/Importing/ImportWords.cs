@@ -99,10 +99,10 @@ internal static class ImportWords
             "Det står ingenting under overskriftene.",
             "There is nothing below the headings."];
 
-        public string Row(string name) => words[$"Rad {name}", $"Rad {name}", $"Row {name}"];
+        public string RowLabel(string name) => words[$"Rad {name}", $"Rad {name}", $"Row {name}"];
 
         /// <summary>Says what was read, e.g. "12 rader er lest. 2 trenger svar."</summary>
-        public string RowsRead(int all, int asked) =>
+        public string RowsReadText(int all, int asked) =>
             (all == 1
                 ? words["Én rad er lest.", "Éi rad er lesen.", "We read one row."]
                 : words[$"{all} rader er lest.", $"{all} rader er lesne.", $"We read {all} rows."])
@@ -113,18 +113,18 @@ internal static class ImportWords
                 _ => words[$" {asked} trenger svar.", $" {asked} treng svar.", $" {asked} need an answer."],
             };
 
-        public string PublishSome(int number) => words[
+        public string PublishCountLabel(int number) => words[
             $"Publiser {number} tilbud",
             $"Publiser {number} tilbod",
             number == 1 ? "Publish 1 offering" : $"Publish {number} offerings"];
 
-        public string ListSaved(int number, bool isPublished) => isPublished
+        public string ListSavedMessage(int number, bool isPublished) => isPublished
             ? words[$"{number} tilbud er publisert.", $"{number} tilbod er publiserte.", $"Offerings published: {number}."] : words[
                     $"{number} tilbud er lagret som utkast.",
                     $"{number} tilbod er lagra som utkast.",
                     $"Offerings saved as drafts: {number}."];
 
-        public string Of(ListFileError error) => error switch
+        public string DescribeFileError(ListFileError error) => error switch
         {
             ListFileError.TooLarge => words[
                 "Filen er for stor. Den kan være på 2 MB.",
@@ -165,26 +165,26 @@ internal static class ImportWords
         };
 
         /// <summary>Says the first and the last day, e.g. "Fra tirsdag 5. januar 2027"; null if there is neither.</summary>
-        public string? PeriodRead(WeeklyTimes times, SiteWords site)
+        public string? DescribePeriod(WeeklyTimes times, SiteWords site)
         {
             string Day(DateOnly day) =>
-                string.Create(CultureInfo.InvariantCulture, $"{site.Of(day.DayOfWeek)} {NorwegianDates.DayAlone(day.ToDateTime(default), words)} {day.Year}");
+                string.Create(CultureInfo.InvariantCulture, $"{site.NameOfWeekday(day.DayOfWeek)} {NorwegianDates.FormatDateWithoutYear(day.ToDateTime(default), words)} {day.Year}");
             var first = times.From is { } from ? $"{words["fra", "frå", "from"]} {Day(from)}" : "";
             var last = times.Until is { } until ? $"{words["til og med", "til og med", "until"]} {Day(until)}" : "";
-            return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capital(period) : null;
+            return $"{first} {last}".Trim() is { Length: > 0 } period ? NorwegianDates.Capitalise(period) : null;
         }
 
         /// <summary>Says all times, e.g. "Annenhver tirsdag 18–20".</summary>
-        public string TimesRead(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
-            : NorwegianDates.Capital(string.Join(", ", times.Times.Select(time =>
+        public string DescribeWeeklyTimes(WeeklyTimes times, SiteWords site) => times.Times.IsEmpty ? words.OnRequest
+            : NorwegianDates.Capitalise(string.Join(", ", times.Times.Select(time =>
             {
-                var named = words.InARow([.. time.Days.Select(site.Of)]);
+                var named = words.JoinWithAnd([.. time.Days.Select(site.NameOfWeekday)]);
                 var often = time.OfMonth switch
                 {
                     null => $"{(time.Every == 1 ? words["hver", "kvar", "every"] : words["annenhver", "annakvar", "every other"])} {named}",
-                    { } week => $"{words.Ordinal(week)} {named} {words["i måneden", "i månaden", "of the month"]}",
+                    { } week => $"{words.OrdinalOf(week)} {named} {words["i måneden", "i månaden", "of the month"]}",
                 };
-                var clocks = NorwegianDates.Clocks(time.Starts, time.Ends, words);
+                var clocks = NorwegianDates.FormatTimeRange(time.Starts, time.Ends, words);
                 return time switch
                 {
                     _ when time.Ends > time.Starts => $"{often} {clocks}",

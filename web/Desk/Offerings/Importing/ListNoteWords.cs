@@ -15,7 +15,7 @@ internal static class ListNoteWords
 
     extension(DeskWords words)
     {
-        public IEnumerable<string> NotesOn(ListedTable table, ListFile? file)
+        public IEnumerable<string> DescribeAssumptionsAndOmissions(ListedTable table, ListFile? file)
         {
             var unseen = file?.HiddenParts ?? HiddenTableParts.None;
             (string Start, IEnumerable<string> Named, string End)[] notes =
@@ -31,32 +31,32 @@ internal static class ListNoteWords
                 (words[
                     "Skjulte rader blir ikke tatt med:",
                     "Skjulte rader blir ikkje tekne med:",
-                    "Hidden rows are left out:"], unseen.RowNumbers.Select(Number), ""),
+                    "Hidden rows are left out:"], unseen.RowNumbers.Select(FormatRowNumber), ""),
                 (words[
                     "Skjulte kolonner blir ikke tatt med:",
                     "Skjulte kolonnar blir ikkje tekne med:",
-                    "Hidden columns are left out:"], unseen.ColumnIndexes.Select(Column), ""),
+                    "Hidden columns are left out:"], unseen.ColumnIndexes.Select(ColumnLetters), ""),
                 (words[
                     "Skjult tekst blir ikke tatt med. Den står i rad",
                     "Skjult tekst blir ikkje teken med. Han står i rad",
                     "Hidden text is left out. It is in row"],
-                    unseen.RowsWithHiddenText.Select(Number), ""),
+                    unseen.RowsWithHiddenText.Select(FormatRowNumber), ""),
                 (words[
                     "Overstrøket tekst blir ikke tatt med. Den står i rad",
                     "Overstroken tekst blir ikkje teken med. Han står i rad",
                     "Text that is struck through is left out. It is in row"],
-                    table.StruckRowNumbers.Select(Number), ""),
+                    table.StruckRowNumbers.Select(FormatRowNumber), ""),
                 (words[
                     "Disse kolonnene blir ikke brukt:",
                     "Desse kolonnane blir ikkje brukte:",
-                    "These columns are not used:"], table.UnknownHeadings.Select(Short), ""),
+                    "These columns are not used:"], table.UnknownHeadings.Select(Shorten), ""),
                 (words[
                     "Dette står utenfor tabellen, og blir ikke brukt:",
                     "Dette står utanfor tabellen, og blir ikkje brukt:",
                     "This is outside the table, and is not used:"],
-                    table.TextsOutsideList.Union(file?.SurroundingParagraphs ?? []).Select(words.Quoted), ""),
+                    table.TextsOutsideList.Union(file?.SurroundingParagraphs ?? []).Select(words.ShortenAndQuote), ""),
             ];
-            var sentences = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.Several([.. it.Named])}.{it.End}");
+            var sentences = notes.Where(it => it.Named.Any()).Select(it => $"{it.Start} {words.JoinFirstFew([.. it.Named])}.{it.End}");
             return !unseen.HasStrikethroughRules ? sentences : sentences.Prepend(words[
                 "Arket har en regel som stryker over tekst (betinget formatering). Vi ser ikke hvor. Kryss av for «Ikke ta med» ved det som er overstrøket.",
                 "Arket har ein regel som stryk over tekst (vilkårsformatering). Vi ser ikkje kvar. Kryss av for «Ikkje ta med» ved det som er overstroke.",
@@ -64,7 +64,7 @@ internal static class ListNoteWords
                 + "‘Leave out’ by anything that is struck through."]);
         }
 
-        public string Of(RowRemark remark)
+        public string DescribeRemark(RowRemark remark)
         {
             var about = remark.About;
             return remark.Kind switch
@@ -98,7 +98,7 @@ internal static class ListNoteWords
                         "Dette har ingen overskrift, og blir ikke tatt med: ",
                         "Dette har inga overskrift, og blir ikkje teke med: ",
                         "This has no heading, and is left out: "]
-                    + $"{words.Several([.. about.Select(words.Quoted)])}.",
+                    + $"{words.JoinFirstFew([.. about.Select(words.ShortenAndQuote)])}.",
                 RemarkKind.CalledOff => words[
                     $"Det står «{about[0]}» i listen.",
                     $"Det står «{about[0]}» i lista.",
@@ -110,19 +110,19 @@ internal static class ListNoteWords
             };
         }
 
-        private string Quoted(string text) => words.Quote(Short(text));
+        private string ShortenAndQuote(string text) => words.InQuotationMarks(Shorten(text));
 
-        private string Several(string[] all) => string.Join(", ", all.Take(MostNamed))
+        private string JoinFirstFew(string[] all) => string.Join(", ", all.Take(MostNamed))
             + (all.Length > MostNamed ? words[
                 $" og {all.Length - MostNamed} til",
                 $" og {all.Length - MostNamed} til",
                 $" and {all.Length - MostNamed} more"] : "");
     }
 
-    private static string Number(int row) => row.ToString(CultureInfo.InvariantCulture);
+    private static string FormatRowNumber(int row) => row.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>The letters by which spreadsheets call a column.</summary>
-    private static string Column(int index) => $"{(index < Letters ? "" : Column((index / Letters) - 1))}{(char)('A' + (index % Letters))}";
+    private static string ColumnLetters(int index) => $"{(index < Letters ? "" : ColumnLetters((index / Letters) - 1))}{(char)('A' + (index % Letters))}";
 
-    private static string Short(string text) => text.Length > LongestQuote ? $"{text[..LongestQuote]}…" : text;
+    private static string Shorten(string text) => text.Length > LongestQuote ? $"{text[..LongestQuote]}…" : text;
 }

@@ -8,10 +8,10 @@ internal static class ListQuestionWords
 {
     extension(DeskWords words)
     {
-        public string Of(RowQuestion question)
+        public string DescribeRowQuestion(RowQuestion question)
         {
             var about = question.About;
-            var choices = string.Join(words[" eller ", " eller ", " or "], about.Skip(1).Select(words.Quote));
+            var choices = string.Join(words[" eller ", " eller ", " or "], about.Skip(1).Select(words.InQuotationMarks));
             return question.Kind switch
             {
                 Unclear.NoDay => words[

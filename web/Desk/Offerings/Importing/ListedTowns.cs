@@ -10,14 +10,14 @@ internal static class ListedTowns
     private const int AtOnce = 8;
 
     /// <summary>The answers for the texts that are towns. Each text is a call to a grain; a row has only a few.</summary>
-    public static async Task<Dictionary<string, KnownTown>> Find(
+    public static async Task<Dictionary<string, KnownTown>> LookUpTowns(
         IGrainFactory grains,
         DeskRequest request,
         IEnumerable<string> texts,
         CancellationToken cancellation
     )
     {
-        Task<DoorsFromPlace?> Ask(string text) => grains.DoorQueries.Near(text, request.At.Site.Now, cancellation);
+        Task<DoorsFromPlace?> Ask(string text) => grains.DoorQueries.Near(text, request.Context.Site.Now, cancellation);
         int? Distance(DoorsFromPlace? from) =>
             from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
 

@@ -170,7 +170,7 @@ internal static class AtomParser
 
         try
         {
-            return CharacterReferences.RemoveForbiddenCharacters(FeedText.Decode(Convert.FromBase64String(text.Text), null, new()), new());
+            return CharacterReferences.RemoveForbiddenCharacters(FeedText.Decode(Convert.FromBase64String(text.Text), null, new FlawList()), new FlawList());
         }
         catch (FormatException)
         {

@@ -23,7 +23,7 @@ internal static partial class FeedHeading
     /// <summary>Normalises white space in text without markup.</summary>
     public static string? CollapseWhiteSpace(string? text)
     {
-        var line = text is null ? "" : WhiteSpacePattern().Replace(CharacterReferences.RemoveForbiddenCharacters(text, new()), " ").Trim();
+        var line = text is null ? "" : WhiteSpacePattern().Replace(CharacterReferences.RemoveForbiddenCharacters(text, new FlawList()), " ").Trim();
         return line.Length == 0 ? null : line;
     }
 
@@ -36,7 +36,7 @@ internal static partial class FeedHeading
     private static string WithoutTags(string html)
     {
         StringBuilder text = new();
-        MarkupReader reader = new(html, new(), asHtml: true);
+        MarkupReader reader = new(html, new FlawList(), asHtml: true);
         string? shift = null;
         while (reader.ReadToken() is { } token)
         {

@@ -191,7 +191,7 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
 
         if (attributes.Count < MostAttributes)
         {
-            attributes.Add(new(name, value));
+            attributes.Add(new KeyValuePair<string, string>(name, value));
         }
         else
         {

@@ -93,9 +93,9 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
 
         var outcome = (await Grain.PreviewSave(old, oneSeat, shape, default)).Value!;
 
-        AffectedPeople unnamed = new(outcome.Activity, outcome.Affected, Mailed: [], ToRing: [], HasMail: true);
-        ChangePreview preview = new(outcome.Activity, outcome, unnamed, Reason: "");
-        Assert.Equal((2, 0), (preview.Losing.Length, preview.Choosing));
+        AffectedPeople unnamed = new(outcome.Activity, outcome.Affected, ToEmail: [], ToCall: [], CanSendMail: true);
+        ChangePreview preview = new(outcome.Activity, outcome, unnamed, TypedReason: "");
+        Assert.Equal((2, 0), (preview.LosingSeats.Length, preview.MustChooseAgainCount));
         Assert.Single(outcome.Affected, it => it.HasEmail);
     }
 

@@ -36,7 +36,7 @@ public class SigningInAnOldSession(AgeingSessions gateway)
     public async Task the_obsolete_links_permit_only_a_leaders_session_to_answer(string role, bool isPermitted)
     {
         using var visitor = await Visitor.For(gateway, await gateway.Centre(), role);
-        var key = PastedLink.CodeIn(visitor.Cookies);
+        var key = PastedLink.ExtractCode(visitor.Cookies);
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         var caller = (await grains.ApiKey(KeyId.In(key)!.Value).Authenticate(key, default)).Value!;
 

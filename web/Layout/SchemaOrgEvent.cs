@@ -8,7 +8,7 @@ namespace NetworkBackend.Web.Layout;
 /// <param name="Ends">When it ends.</param>
 /// <param name="Url">The URL of its page.</param>
 /// <param name="Organisers">Who organises it.</param>
-internal sealed record EventData(
+internal sealed record SchemaOrgEvent(
     string Name,
     DateTimeOffset Starts,
     DateTimeOffset Ends,
@@ -21,19 +21,19 @@ internal sealed record EventData(
     public string? Description { get; init; }
 
     /// <summary>The schema.org status.</summary>
-    public string Status { get; init; } = "EventScheduled";
+    public string SchemaOrgStatus { get; init; } = "EventScheduled";
 
     /// <summary>The name of the place; null if people take part online only.</summary>
-    public string? Place { get; init; }
+    public string? PlaceName { get; init; }
 
     /// <summary>The address of the place. Search engines ignore events without one.</summary>
-    public string? Address { get; init; }
+    public string? PlaceAddress { get; init; }
 
     /// <summary>The URL for people who take part online; null if nobody can.</summary>
-    public string? OnlineAt { get; init; }
+    public string? OnlineUrl { get; init; }
 
     /// <summary>Returns the JSON-LD, with <c>&lt;</c> escaped.</summary>
-    public string Write(SiteContext at)
+    public string ToJsonLd(SiteContext at)
     {
         Dictionary<string, object?> properties = new()
         {
@@ -41,12 +41,12 @@ internal sealed record EventData(
             ["@type"] = "Event",
             ["name"] = Name,
             ["description"] = Description,
-            ["startDate"] = NorwegianDates.Machine(Starts),
-            ["endDate"] = NorwegianDates.Machine(Ends),
+            ["startDate"] = NorwegianDates.FormatRfc3339(Starts),
+            ["endDate"] = NorwegianDates.FormatRfc3339(Ends),
             ["url"] = Url,
-            ["eventStatus"] = $"https://schema.org/{Status}",
+            ["eventStatus"] = $"https://schema.org/{SchemaOrgStatus}",
             ["eventAttendanceMode"] = $"https://schema.org/{AttendanceMode}EventAttendanceMode",
-            ["location"] = (AtThePlace, Online) switch
+            ["location"] = (PhysicalLocation, VirtualLocation) switch
             {
                 ({ } room, { } link) => new[] { room, link },
                 var (room, link) => room ?? link,
@@ -55,7 +55,7 @@ internal sealed record EventData(
             {
                 ["@type"] = "Organization",
                 ["name"] = at.NameOf(id),
-                ["url"] = $"{at.Host}{at.PageOf(id)}",
+                ["url"] = $"{at.PublicOrigin}{at.PagePathOf(id)}",
             }),
         };
         return JsonSerializer.Serialize(properties.Where(it => it.Value is not null).ToDictionary());
@@ -64,21 +64,21 @@ internal sealed record EventData(
     private string AttendanceMode =>
         this switch
         {
-            { OnlineAt: null } => "Offline",
-            { Place: null } => "Online",
+            { OnlineUrl: null } => "Offline",
+            { PlaceName: null } => "Online",
             _ => "Mixed",
         };
 
-    private Dictionary<string, string>? AtThePlace =>
-        Place is null
+    private Dictionary<string, string>? PhysicalLocation =>
+        PlaceName is null
             ? null
             : new()
             {
                 ["@type"] = "Place",
-                ["name"] = Place,
-                ["address"] = Address ?? SomewhereInNorway,
+                ["name"] = PlaceName,
+                ["address"] = PlaceAddress ?? SomewhereInNorway,
             };
 
-    private Dictionary<string, string>? Online =>
-        OnlineAt is null ? null : new() { ["@type"] = "VirtualLocation", ["url"] = OnlineAt };
+    private Dictionary<string, string>? VirtualLocation =>
+        OnlineUrl is null ? null : new() { ["@type"] = "VirtualLocation", ["url"] = OnlineUrl };
 }

@@ -8,10 +8,10 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>Makes an activity of one date of an offering, because that date needs seats.</summary>
-internal static class OfferingDates
+internal static class OfferingDateActivity
 {
     /// <summary>Fills the form for a new activity with what the offering says. Without one in the query string, it stays empty.</summary>
-    public static async Task<DeskRequest> Begin(
+    public static async Task<DeskRequest> PrefillForm(
         IGrainFactory grains,
         DeskRequest request,
         CancellationToken cancellation
@@ -19,7 +19,7 @@ internal static class OfferingDates
     {
         if (
             !OfferingId.TryFrom(request.Query["tilbud"], out var id)
-            || HoursForm.Day(request.Query["dag"].ToString()) is not { } day
+            || HoursForm.ParseDate(request.Query["dag"].ToString()) is not { } day
             || (await grains.Offering(id).Get(request.By, cancellation)).Value is not { } offering
             || offering.Owner != request.Organisation
         )
@@ -27,7 +27,7 @@ internal static class OfferingDates
             return request;
         }
 
-        var midnight = NorwegianDates.Midnight(day.ToDateTime(default));
+        var midnight = NorwegianDates.StartOfDay(day.ToDateTime(default));
         var days = await grains.OfferingQueries.DaysOf(
             request.By,
             request.Organisation,
@@ -44,10 +44,10 @@ internal static class OfferingDates
             ("tilbud", id.Value),
             ("tittel", text?.Title),
             ("om", text?.Body),
-            ("fra", Field.Local(date?.Starts)),
-            ("til", Field.Local(date?.Ends)),
+            ("fra", Field.FormatLocalTime(date?.Starts)),
+            ("til", Field.FormatLocalTime(date?.Ends)),
             ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
-            (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ValueOf(place.Location)),
+            (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ToFormValue(place.Location)),
             ("adgang", nameof(OfferingAccess.SignUp)),
         ];
         return request.WithFields(fields);

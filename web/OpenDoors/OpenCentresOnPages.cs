@@ -6,12 +6,12 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.OpenDoors;
 
 /// <summary>Pages that say what is open must not be served after it has changed.</summary>
-internal static class DoorsOnPages
+internal static class OpenCentresOnPages
 {
-    /// <summary>Lets a page say until when it is right: until the first of the doors on it changes.</summary>
-    public static SitePage RightUntilChange(this SitePage page, params ReadOnlySpan<Door> doors)
+    /// <summary>Sets until when a page is valid: until the first of the centres on it changes its opening status.</summary>
+    public static SitePage ValidUntilStatusChanges(this SitePage page, params ReadOnlySpan<Door> doors)
     {
-        var until = page.RightUntil;
+        var until = page.ValidUntil;
         foreach (var door in doors)
         {
             until = until is null || door.ChangesAt < until ? door.ChangesAt : until;
@@ -19,7 +19,7 @@ internal static class DoorsOnPages
 
         return page with
         {
-            RightUntil = until,
+            ValidUntil = until,
         };
     }
 
@@ -29,45 +29,45 @@ internal static class DoorsOnPages
     /// <param name="at">The context.</param>
     /// <param name="typed">What was written; null for nothing.</param>
     /// <param name="near">The place that it seems to name; null for none.</param>
-    public static async Task<SitePage?> HelpInstead(
+    public static async Task<SitePage?> RedirectIfSeekingHelp(
         this IGrainFactory grains,
         SiteContext at,
         string? typed,
         DoorsFromPlace? near,
         CancellationToken cancellation
     ) =>
-        MayAskForHelp(typed, near)
+        MightBeSeekingHelp(typed, near)
         && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
             ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}")
             : null;
 
     /// <summary>True if a text is not just the name of a place.</summary>
-    public static bool MayAskForHelp([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
-        typed is not null && (near is null or { IsGuess: true } || IsSentence(typed));
+    public static bool MightBeSeekingHelp([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
+        typed is not null && (near is null or { IsGuess: true } || LooksLikeSentence(typed));
 
     /// <summary>The first centre that is open and has a telephone; null if there is none.</summary>
-    public static OtherTelephone? AnsweringNow(ImmutableArray<Door> doors) =>
+    public static OtherTelephone? FirstOpenTelephone(ImmutableArray<Door> doors) =>
         doors.FirstOrDefault(it => it.State == DoorState.Open && it.Telephone is not null)
             is { Telephone: { } number } open
             ? new(open.Centre, number)
             : null;
 
-    /// <summary>The nearest doors that people can go to. If all of them are closed, the nearest open one takes the last place.</summary>
+    /// <summary>The nearest centres that people can visit. If all of them are closed, the nearest open one takes the last place.</summary>
     /// <param name="doors">All doors, nearest first.</param>
     /// <param name="most">How many there is room for.</param>
-    public static ImmutableArray<Door> Nearest(ImmutableArray<Door> doors, int most)
+    public static ImmutableArray<Door> NearestToVisit(ImmutableArray<Door> doors, int most)
     {
-        var all = Split(doors).ToVisit;
+        var all = SplitByVisitOrCall(doors).ToVisit;
         var near = all[..Math.Min(most, all.Length)];
         return near.Any(it => it.CanWalkIn) || all.FirstOrDefault(it => it.CanWalkIn) is not { } open
             ? near
             : near.SetItem(most - 1, open);
     }
 
-    /// <summary>The doors that people can go to, and those that they can only call.</summary>
-    public static (ImmutableArray<Door> ToVisit, ImmutableArray<Door> ToCall) Split(ImmutableArray<Door> doors) =>
+    /// <summary>The centres that people can visit, and those that they can only call.</summary>
+    public static (ImmutableArray<Door> ToVisit, ImmutableArray<Door> ToCall) SplitByVisitOrCall(ImmutableArray<Door> doors) =>
         (doors.RemoveAll(it => !it.TakesVisitors), doors.RemoveAll(it => it.TakesVisitors));
 
     /// <summary>"Krise i Hamar" names a place and asks for help too. Numbers are those of an address, also 113.</summary>
-    private static bool IsSentence(string typed) => typed.Count(char.IsWhiteSpace) > 1 && !typed.Any(char.IsAsciiDigit);
+    private static bool LooksLikeSentence(string typed) => typed.Count(char.IsWhiteSpace) > 1 && !typed.Any(char.IsAsciiDigit);
 }

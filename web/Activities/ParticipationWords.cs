@@ -7,17 +7,17 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Web.Activities;
 
 /// <summary>Says when and where an activity is, and how many seats it has left.</summary>
-internal static class TakingPart
+internal static class ParticipationWords
 {
     extension(SiteWords words)
     {
-        public string JustCome => words["Bare kom", "Berre kom", "Just come"];
+        public string DropInLabel => words["Bare kom", "Berre kom", "Just come"];
         public string WhereYouAre => words["Der du er, på nett", "Der du er, på nett", "Online, wherever you are"];
-        public string UnderWay => words["pågår", "i gang", "under way"];
+        public string UnderWayLabel => words["pågår", "i gang", "under way"];
         public string Until => words["til", "til", "until"];
 
         /// <summary>Where somebody has to go, with the street if it is known; null if nothing is.</summary>
-        public string? WhereTo(OccurrencePlace place) =>
+        public string? DescribeDestination(OccurrencePlace place) =>
             (place.Line ?? place.Town, place.IsOnline) switch
             {
                 (null, true) => words.Online,
@@ -26,15 +26,15 @@ internal static class TakingPart
             };
 
         /// <summary>When it is, with all its days; null if only a period is known.</summary>
-        public string? TimesOf(ActivityView activity, DateTimeOffset now) =>
+        public string? DescribeTimes(ActivityView activity, DateTimeOffset now) =>
             activity is { Starts: { } starts, Ends: { } ends }
-                ? words.Meetings(activity, now) ?? NorwegianDates.Span(starts, ends, words, now)
+                ? words.DescribeCourseMeetings(activity, now) ?? NorwegianDates.FormatDateTimeRange(starts, ends, words, now)
                 : null;
 
         /// <summary>
         /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20 til 26. oktober"; null for others.
         /// </summary>
-        private string? Meetings(ActivityView activity, DateTimeOffset now)
+        private string? DescribeCourseMeetings(ActivityView activity, DateTimeOffset now)
         {
             var days = activity.CourseDays;
             if (
@@ -46,23 +46,23 @@ internal static class TakingPart
             }
 
             return $"{days.Length} {words["ganger", "gonger", "sessions"]}, "
-                + $"{NorwegianDates.Span(days[0].Starts, days[0].Ends, words, now)} "
-                + $"{words.Until} {NorwegianDates.Day(days[^1].Ends - ActivityView.Night, words, now)}";
+                + $"{NorwegianDates.FormatDateTimeRange(days[0].Starts, days[0].Ends, words, now)} "
+                + $"{words.Until} {NorwegianDates.FormatDate(days[^1].Ends - ActivityView.Night, words, now)}";
 
             static int Nights(DateTimeOffset from, DateTimeOffset to) =>
-                (NorwegianDates.Local(to).Date - NorwegianDates.Local(from).Date).Days;
+                (NorwegianDates.ToLocal(to).Date - NorwegianDates.ToLocal(from).Date).Days;
         }
 
         /// <summary>Says that it was moved, until it begins; null for others.</summary>
-        public string? Moved(ActivityView activity, DateTimeOffset now) =>
+        public string? MovedNotice(ActivityView activity, DateTimeOffset now) =>
             activity
                 is { MovedFrom: { } was, State: ActivityState.Confirmed or ActivityState.Open or ActivityState.Full }
             && activity.Starts > now
-                ? $"{words["Flyttet fra", "Flytta frå", "Moved from"]} {NorwegianDates.DayAndTime(was, words, now)}."
+                ? $"{words["Flyttet fra", "Flytta frå", "Moved from"]} {NorwegianDates.FormatDateAndTime(was, words, now)}."
                 : null;
 
         /// <summary>How many seats are left, e.g. "4 plasser igjen"; null if there is no limit.</summary>
-        public string? SeatsLeft(ActivityView activity)
+        public string? SeatsLeftText(ActivityView activity)
         {
             if (
                 activity.Profile.SignUpUrl is not null
@@ -73,7 +73,7 @@ internal static class TakingPart
                 return null;
             }
 
-            var left = activity.Pools.Sum(FreeIn);
+            var left = activity.Pools.Sum(FreeSeatsIn);
             return left == 1
                 ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
                 : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
@@ -81,18 +81,18 @@ internal static class TakingPart
     }
 
     /// <summary>The number of seats that anybody can have. Those held for people of the organisers are not among them.</summary>
-    public static int FreeIn(PoolView pool) =>
+    public static int FreeSeatsIn(PoolView pool) =>
         Math.Max(0, (pool.Capacity ?? 0) - pool.Taken - pool.Offered - pool.Held);
 
     /// <summary>
     /// Where to go, e.g. "Sagatun Recovery, Hamar" if people know the town only. On the centre's own page its name and town would say nothing.
     /// </summary>
-    public static string? PlaceOf(ActivityView activity, SiteContext at, OrganisationId? here = null)
+    public static string? DescribePlace(ActivityView activity, SiteContext at, OrganisationId? here = null)
     {
         if (activity.Profile.Location is { } location)
         {
             return location.Centre is { } house && house != here
-                ? at.InHouse(house, activity.Profile.Place)
+                ? at.DescribeCentreVenue(house, activity.Profile.Place)
                 : activity.Profile.Place;
         }
 
@@ -113,7 +113,7 @@ internal static class TakingPart
     }
 
     /// <summary>A centre's name with a room and its town, e.g. "Sagatun Recovery, Storstua, Hamar".</summary>
-    public static string InHouse(this SiteContext at, OrganisationId centre, string? room)
+    public static string DescribeCentreVenue(this SiteContext at, OrganisationId centre, string? room)
     {
         var line = room is null ? at.NameOf(centre) : $"{at.NameOf(centre)}, {room}";
         var town = at.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Place;

@@ -6,22 +6,22 @@ using NetworkBackend.Web.Desk.SignIn;
 
 namespace NetworkBackend.Web.Desk.Account;
 
-/// <summary>What the desk says about the caller's next sign-in.</summary>
+/// <summary>The ways in which the caller can sign in next time, as the desk shows them.</summary>
 /// <param name="Address">The caller's sign-in address.</param>
 /// <param name="OffersPasskey">True if the card offers a passkey.</param>
-/// <param name="OffersMail">True if the card offers a sign-in address.</param>
-/// <param name="DependsOnOthers">True for staff who have neither.</param>
-public sealed record NextSignIn(OwnSignInAddress Address, bool OffersPasskey, bool OffersMail, bool DependsOnOthers)
+/// <param name="OffersEmailSignIn">True if the card offers a sign-in address.</param>
+/// <param name="NeedsLinkFromOthers">True for staff who have neither.</param>
+public sealed record NextSignInOptions(OwnSignInAddress Address, bool OffersPasskey, bool OffersEmailSignIn, bool NeedsLinkFromOthers)
 {
     /// <summary>The caller's name; null for an operator without a person.</summary>
-    public string? Name { get; init; }
+    public string? CallerName { get; init; }
 
-    internal static async Task<NextSignIn> Of(DeskRequest request, IGrainFactory grains, CancellationToken cancellation)
+    internal static async Task<NextSignInOptions> Load(DeskRequest request, IGrainFactory grains, CancellationToken cancellation)
     {
         var address = await grains.SignInAddresses.Own(request.By, cancellation);
         var keys = await grains.KeyQueries.Sessions(request.By, cancellation);
         var passkeys = keys.RemoveAll(it => it.Request.Purpose != KeyPurpose.Passkey);
-        var hasPasskeyHere = passkeys.Any(it => it.Request.Label == DeviceNames.Of(request.Device));
+        var hasPasskeyHere = passkeys.Any(it => it.Request.Label == DeviceNames.FromUserAgent(request.UserAgent));
 
         string? done = request.Query[DeskResponse.DoneParameter];
         var isTimeToAsk =
@@ -36,11 +36,11 @@ public sealed record NextSignIn(OwnSignInAddress Address, bool OffersPasskey, bo
         return new(
             address,
             OffersPasskey: showsCard && !isSharedDevice,
-            OffersMail: showsCard && address.IsOffered,
-            DependsOnOthers: lacksAddress && passkeys.IsEmpty && !request.By.IsOperator
+            OffersEmailSignIn: showsCard && address.IsOffered,
+            NeedsLinkFromOthers: lacksAddress && passkeys.IsEmpty && !request.By.IsOperator
         )
         {
-            Name = await grains.PersonQueries.OwnName(request.By, cancellation),
+            CallerName = await grains.PersonQueries.OwnName(request.By, cancellation),
         };
     }
 }

@@ -6,14 +6,14 @@ using NetworkBackend.Web.Desk.Layout;
 namespace NetworkBackend.Web.Desk.Versions;
 
 /// <summary>Names the people who wrote something: colleagues by their name, others by their centre.</summary>
-internal sealed class Authors(IGrainFactory grains)
+internal sealed class AuthorNameLookup(IGrainFactory grains)
 {
     private const int MaxStaff = 500;
 
     /// <summary>The names of the caller's colleagues.</summary>
-    public async Task<ImmutableDictionary<PersonId, string>> Of(DeskRequest request, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<PersonId, string>> LoadColleagueNames(DeskRequest request, CancellationToken cancellation)
     {
-        var staff = request.At.Organisation is { } own
+        var staff = request.Context.Organisation is { } own
             ? (await grains.PersonQueries.Staff(request.By, own, null, MaxStaff, cancellation)).Value
             : [];
         return (staff.IsDefault ? [] : staff)
@@ -31,6 +31,6 @@ internal sealed class Authors(IGrainFactory grains)
         };
 
     /// <summary>True for what the caller wrote, perhaps in another tab.</summary>
-    public static bool IsOwn(Authorship author, DeskContext at) =>
+    public static bool IsCaller(Authorship author, DeskContext at) =>
         author.Person is { } person && person == at.By.Person;
 }

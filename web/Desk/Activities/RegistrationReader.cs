@@ -8,17 +8,17 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Activities;
 
 /// <summary>Reads complete lists of registrations.</summary>
-internal static class AllRegistrationPages
+internal static class RegistrationReader
 {
     /// <summary>Returns all registrations in order of arrival.</summary>
-    public static async Task<Outcome<ImmutableArray<RegistrationView>>> AllRegistrations(
+    public static async Task<Outcome<ImmutableArray<RegistrationView>>> ReadAllRegistrations(
         this IActivityGrain activity,
         Caller by,
         CancellationToken cancellation
     )
     {
         Refusal? refusal = null;
-        var all = await AllPages.Read<RegistrationView>(
+        var all = await AllPages.ReadAll<RegistrationView>(
             async (last, limit) =>
             {
                 var page = await activity.Registrations(by, null, last?.Id, limit, cancellation);
@@ -30,7 +30,7 @@ internal static class AllRegistrationPages
     }
 
     /// <summary>Returns those who may not have an e-mail.</summary>
-    public static async Task<ImmutableDictionary<RegistrationId, MailTrouble>> Undelivered(
+    public static async Task<ImmutableDictionary<RegistrationId, MailTrouble>> ReadMailFailures(
         this IGrainFactory grains,
         IEnumerable<RegistrationView> among,
         CancellationToken cancellation

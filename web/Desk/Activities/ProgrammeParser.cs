@@ -9,7 +9,7 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// Reads a programme as people write it, or paste it from Word, Excel or an e-mail: <c>Kl. 10–11: Velkommen</c>, <c>10:00 Velkommen</c>, and dates such as
 /// <c>Onsdag</c>, <c>28. april</c>, <c>28.4.</c> or <c>Dag 2</c>, on a line of their own or before a time.
 /// </summary>
-internal static partial class ProgrammeText
+internal static partial class ProgrammeParser
 {
     private const int LongestTitle = 300;
 
@@ -32,7 +32,7 @@ internal static partial class ProgrammeText
     /// <param name="ends">Its end.</param>
     /// <param name="moved">By how much the activity moved since the text was written. Dates that were right before it move, too.</param>
     /// <returns>The sessions, and the first line that is none.</returns>
-    public static (ImmutableArray<Session> Sessions, string? Wrong) Read(
+    public static (ImmutableArray<Session> Sessions, string? Wrong) Parse(
         string text,
         DateTime starts,
         DateTime ends,
@@ -45,8 +45,8 @@ internal static partial class ProgrammeText
         {
             var rest = line;
             if (
-                Date().Match(line) is { Success: true, Length: > 0 } date
-                && DayOf(date, day, starts, ends, moved) is { } on
+                LeadingDatePattern().Match(line) is { Success: true, Length: > 0 } date
+                && ParseDay(date, day, starts, ends, moved) is { } on
             )
             {
                 day = on;
@@ -59,16 +59,16 @@ internal static partial class ProgrammeText
             }
 
             if (
-                Times().Match(rest) is not { Success: true } found
-                || Clock(found, "from") is not { } from
-                || (found.Groups["to"].Success && Clock(found, "to") is null)
+                TimesAndTitlePattern().Match(rest) is not { Success: true } found
+                || ParseTime(found, "from") is not { } from
+                || (found.Groups["to"].Success && ParseTime(found, "to") is null)
                 || found.Groups["title"].Value.Trim() is not { Length: > 0 and <= LongestTitle } title
             )
             {
                 return ([], line);
             }
 
-            var to = Clock(found, "to");
+            var to = ParseTime(found, "to");
             var overnight = to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero;
             sessions.Add((day + from, to is null ? null : day + to + overnight, title));
         }
@@ -84,7 +84,7 @@ internal static partial class ProgrammeText
             ?? (ends.Date == from.Date && ends > from ? ends : from);
     }
 
-    private static DateTime? DayOf(Match date, DateTime current, DateTime starts, DateTime ends, TimeSpan moved)
+    private static DateTime? ParseDay(Match date, DateTime current, DateTime starts, DateTime ends, TimeSpan moved)
     {
         if (date.Groups["number"] is { Success: true, Value: var number })
         {
@@ -94,7 +94,7 @@ internal static partial class ProgrammeText
         if (date.Groups["day"] is { Success: true, Value: var digits })
         {
             var month = date.Groups["name"] is { Success: true, Value: var name }
-                ? NorwegianDates.MonthOf(name)
+                ? NorwegianDates.ParseMonthName(name)
                 : int.Parse(date.Groups["month"].Value, CultureInfo.InvariantCulture);
             var day = int.Parse(digits, CultureInfo.InvariantCulture);
             DateTime[] possible =
@@ -116,7 +116,7 @@ internal static partial class ProgrammeText
         return current.AddDays(((weekday - (int)current.DayOfWeek) + 7) % 7);
     }
 
-    private static TimeSpan? Clock(Match found, string groupName)
+    private static TimeSpan? ParseTime(Match found, string groupName)
     {
         if (found.Groups[groupName] is not { Success: true, Value: var typed })
         {
@@ -158,12 +158,12 @@ internal static partial class ProgrammeText
             + @")(?:\s*20\d\d\b(?!\s*[-–—]))?[\s:,]*",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex Date();
+    private static partial Regex LeadingDatePattern();
 
     /// <summary>A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.</summary>
     [GeneratedRegex(
         @"^(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s*\t\s*(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
     )]
-    private static partial Regex Times();
+    private static partial Regex TimesAndTitlePattern();
 }

@@ -5,8 +5,8 @@ using NetworkBackend.Web.Words;
 
 namespace NetworkBackend.Web.OpenDoors;
 
-/// <summary>The texts about the centres' doors.</summary>
-internal static class DoorWords
+/// <summary>The texts about whether centres are open.</summary>
+internal static class CentreStatusWords
 {
     extension(SiteWords words)
     {
@@ -14,8 +14,8 @@ internal static class DoorWords
         public string HouseIsOpen => words["Huset er åpent:", "Huset er ope:", "The centre is open:"];
         public string WhereToGo => words["Steder å gå", "Stader å gå", "Places to go"];
 
-        /// <summary>Promises open doors only if all of them are.</summary>
-        public string HeadingOf(IEnumerable<Door> doors) =>
+        /// <summary>Promises open centres only if all of them are open.</summary>
+        public string HeadingForCentres(IEnumerable<Door> doors) =>
             doors.Any() && doors.All(it => it.CanWalkIn) ? words.OpenToday : words.WhereToGo;
 
         public string WhereAreYou => words[
@@ -48,66 +48,66 @@ internal static class DoorWords
             "Vil du innom i dag?", "Vil du innom i dag?", "Would you like to drop in today?"];
         public string ClosedNow => words["Stengt nå", "Stengt no", "Closed now"];
 
-        /// <summary>Says what the opening hours give for a door now, e.g. "Åpent nå, til 15.30".</summary>
-        public string StateOf(Door door, DateTimeOffset now) => door switch
+        /// <summary>Says what the opening hours give for a centre now, e.g. "Åpent nå, til 15.30".</summary>
+        public string DescribeOpeningStatus(Door door, DateTimeOffset now) => door switch
         {
-            { State: DoorState.Open, Opening: { } opening } => OpenUntil(opening.Closes, words, now),
+            { State: DoorState.Open, Opening: { } opening } => DescribeOpenUntil(opening.Closes, words, now),
             { State: DoorState.Open } => words["Åpent nå", "Ope no", "Open now"],
-            { State: DoorState.OpensLater, Opening: { } opening } => Opens(opening, words, now),
-            { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } => $"{words.ClosedNow}. {Opens(next, words, now)}",
+            { State: DoorState.OpensLater, Opening: { } opening } => DescribeNextOpening(opening, words, now),
+            { State: DoorState.HasClosed or DoorState.ClosedToday, Next: { } next } => $"{words.ClosedNow}. {DescribeNextOpening(next, words, now)}",
             { State: DoorState.HasClosed } => words.ClosedNow,
             { State: DoorState.ClosedToday } => words.ClosedToday,
             { State: DoorState.NoVisits } => words.NoVisits,
-            { Staffed: { } staffed } => $"{words.ContactFirst(door)}. {WhenStaffed(staffed, words, now)}",
-            _ => words.ContactFirst(door),
+            { Staffed: { } staffed } => $"{words.ContactFirstHint(door)}. {DescribeStaffedHours(staffed, words, now)}",
+            _ => words.ContactFirstHint(door),
         };
 
         /// <summary>Asks people to ring only where there is a number.</summary>
-        public string ContactFirst(Door door) => door.Telephone is null ? words.AskFirst : words.RingFirst;
+        public string ContactFirstHint(Door door) => door.Telephone is null ? words.AskFirst : words.RingFirst;
 
         /// <summary>Says e.g. "nå, til 21". Everybody knows which day "til 2" means in the evening, but not "til 16".</summary>
-        public string NowUntil(DateTimeOffset ends, DateTimeOffset now)
+        public string DescribeOngoingUntil(DateTimeOffset ends, DateTimeOffset now)
         {
             var end = HoursFromStartOfToday(ends, now) switch
             {
-                < 24 => Clock(ends, words),
+                < 24 => FormatTime(ends, words),
                 24 => words["midnatt", "midnatt", "midnight"],
-                <= 30 => $"{Clock(ends, words)} {words["i natt", "i natt", "tonight"]}",
-                _ => $"{NorwegianDates.Soon(NorwegianDates.Local(ends), words, now)} {words.AtClock}\u00a0{Clock(ends, words)}",
+                <= 30 => $"{FormatTime(ends, words)} {words["i natt", "i natt", "tonight"]}",
+                _ => $"{NorwegianDates.FormatRelativeDay(NorwegianDates.ToLocal(ends), words, now)} {words.AtClock}\u00a0{FormatTime(ends, words)}",
             };
             return $"{words["nå, til", "no, til", "now, until"]} {end}";
         }
 
         /// <summary>Says when a day is open, e.g. "8–15.30" or "Stengt, julaften".</summary>
-        public string HoursOf(DoorDay day)
+        public string DescribeHours(DoorDay day)
         {
             var hours = day switch
             {
                 { IsUncertain: true } => words.RingFirst,
-                { Openings.IsEmpty: false } => string.Join($" {words.And} ", day.Openings.Select(it => FromTo(it, words))),
+                { Openings.IsEmpty: false } => string.Join($" {words.And} ", day.Openings.Select(it => FormatOpeningRange(it, words))),
                 { Reason: { } text } when text.StartsWith(words.Closed, StringComparison.OrdinalIgnoreCase) => null,
                 _ => words.Closed,
             };
             var reason = day is { Reason: { } holiday, ReasonInNynorsk: { } nynorsk }
-                ? words[Lower(holiday), Lower(nynorsk), day.ReasonInEnglish ?? holiday]
+                ? words[Uncapitalise(holiday), Uncapitalise(nynorsk), day.ReasonInEnglish ?? holiday]
                 : day.Reason;
             return string.Join(", ", new[] { hours, reason }.OfType<string>());
         }
 
         /// <summary>Says the announced days that differ from other weeks, e.g. "24.–26. desember: Stengt". Neighbours that say the same are one.</summary>
-        public ImmutableArray<string> Exceptions(ImmutableArray<DoorDay> days, DateOnly? today = null)
+        public ImmutableArray<string> DescribeExceptions(ImmutableArray<DoorDay> days, DateOnly? today = null)
         {
             var lines = ImmutableArray.CreateBuilder<string>();
             for (var first = 0; first < days.Length;)
             {
                 var last = first;
                 while (last + 1 < days.Length && days[last + 1].Date == days[last].Date.AddDays(1)
-                    && words.HoursOf(days[last + 1]) == words.HoursOf(days[first]))
+                    && words.DescribeHours(days[last + 1]) == words.DescribeHours(days[first]))
                 {
                     last++;
                 }
 
-                lines.Add($"{NorwegianDates.Days(days[first].Date, days[last].Date, words, today)}: {words.HoursOf(days[first])}");
+                lines.Add($"{NorwegianDates.FormatDateRange(days[first].Date, days[last].Date, words, today)}: {words.DescribeHours(days[first])}");
                 first = last + 1;
             }
 
@@ -115,42 +115,42 @@ internal static class DoorWords
         }
     }
 
-    private static string OpenUntil(DateTimeOffset closes, SiteWords words, DateTimeOffset now) =>
-        IsAfterTomorrow(closes, now) ? words.AroundTheClock : $"{words["Åpent", "Ope", "Open"]} {words.NowUntil(closes, now)}";
+    private static string DescribeOpenUntil(DateTimeOffset closes, SiteWords words, DateTimeOffset now) =>
+        IsAfterTomorrow(closes, now) ? words.AroundTheClock : $"{words["Åpent", "Ope", "Open"]} {words.DescribeOngoingUntil(closes, now)}";
 
     /// <summary>Avoids "åpent nå", which on this site means that people can walk in.</summary>
-    private static string WhenStaffed(Opening opening, SiteWords words, DateTimeOffset now)
+    private static string DescribeStaffedHours(Opening opening, SiteWords words, DateTimeOffset now)
     {
         if (opening.Opens > now)
         {
-            return Opens(opening, words, now);
+            return DescribeNextOpening(opening, words, now);
         }
 
-        var time = IsAfterTomorrow(opening.Closes, now) ? words["hele døgnet", "heile døgnet", "day and night"] : words.NowUntil(opening.Closes, now);
+        var time = IsAfterTomorrow(opening.Closes, now) ? words["hele døgnet", "heile døgnet", "day and night"] : words.DescribeOngoingUntil(opening.Closes, now);
         return $"{words["Noen er der", "Nokon er der", "Someone is there"]} {time}";
     }
 
-    private static string Opens(Opening opening, SiteWords words, DateTimeOffset now)
+    private static string DescribeNextOpening(Opening opening, SiteWords words, DateTimeOffset now)
     {
-        var day = $"{words["Åpner", "Opnar", "Opens"]} {NorwegianDates.Soon(NorwegianDates.Local(opening.Opens), words, now)}";
+        var day = $"{words["Åpner", "Opnar", "Opens"]} {NorwegianDates.FormatRelativeDay(NorwegianDates.ToLocal(opening.Opens), words, now)}";
         return IsMidnight(opening.Opens)
             ? day + words[", fra midnatt", ", frå midnatt", ", from midnight"]
-            : $"{day} {words.AtClock}\u00a0{Clock(opening.Opens, words)}";
+            : $"{day} {words.AtClock}\u00a0{FormatTime(opening.Opens, words)}";
     }
 
     private static bool IsAfterTomorrow(DateTimeOffset at, DateTimeOffset now) => HoursFromStartOfToday(at, now) >= 48;
 
     private static double HoursFromStartOfToday(DateTimeOffset at, DateTimeOffset now) =>
-        (NorwegianDates.Local(at) - NorwegianDates.Local(now).Date).TotalHours;
+        (NorwegianDates.ToLocal(at) - NorwegianDates.ToLocal(now).Date).TotalHours;
 
-    private static string FromTo(Opening opening, SiteWords words) => IsMidnight(opening.Opens) && IsMidnight(opening.Closes)
+    private static string FormatOpeningRange(Opening opening, SiteWords words) => IsMidnight(opening.Opens) && IsMidnight(opening.Closes)
         ? words.AroundTheClock
-        : $"{Clock(opening.Opens, words)}–{NorwegianDates.End(opening.Closes, words)}";
+        : $"{FormatTime(opening.Opens, words)}–{NorwegianDates.FormatEndTime(opening.Closes, words)}";
 
-    private static bool IsMidnight(DateTimeOffset at) => NorwegianDates.Local(at) is { Hour: 0, Minute: 0 };
+    private static bool IsMidnight(DateTimeOffset at) => NorwegianDates.ToLocal(at) is { Hour: 0, Minute: 0 };
 
     /// <summary>The name of a holiday within a sentence.</summary>
-    private static string Lower(string name) => $"{char.ToLowerInvariant(name[0])}{name[1..]}";
+    private static string Uncapitalise(string name) => $"{char.ToLowerInvariant(name[0])}{name[1..]}";
 
-    private static string Clock(DateTimeOffset at, SiteWords words) => NorwegianDates.Clock(NorwegianDates.Local(at), words);
+    private static string FormatTime(DateTimeOffset at, SiteWords words) => NorwegianDates.FormatTime(NorwegianDates.ToLocal(at), words);
 }

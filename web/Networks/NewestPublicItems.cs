@@ -10,12 +10,12 @@ namespace NetworkBackend.Web.Networks;
 
 /// <summary>The newest public items of a network or a member organisation.</summary>
 /// <param name="Feed">Its feed, which says whose they are.</param>
-/// <param name="Coming">The next date of each activity and offering.</param>
+/// <param name="Upcoming">The next date of each activity and offering.</param>
 /// <param name="News">Updates, without those that the page shows in another way.</param>
 /// <param name="Materials">Reports, guides and films.</param>
-public sealed record SharedItems(
+public sealed record NewestPublicItems(
     FeedId Feed,
-    ImmutableArray<Occurrence> Coming,
+    ImmutableArray<Occurrence> Upcoming,
     ImmutableArray<FeedEntry> News,
     ImmutableArray<UpdateSummary> Materials
 )
@@ -23,12 +23,12 @@ public sealed record SharedItems(
     private const int Shown = 6;
 
     /// <summary>The parameter that selects these items in feeds and calendars.</summary>
-    public string FeedQuery => Feed.Network is { } network ? $"network={network}" : $"member={Feed.Member}";
+    public string FeedQueryParameter => Feed.Network is { } network ? $"network={network}" : $"member={Feed.Member}";
 
     /// <summary>The same for the lists of the site.</summary>
-    public string SiteQuery => Feed.Network is { } network ? $"nettverk={network}" : $"medlem={Feed.Member}";
+    public string SiteQueryParameter => Feed.Network is { } network ? $"nettverk={network}" : $"medlem={Feed.Member}";
 
-    internal static async Task<SharedItems> Of(
+    internal static async Task<NewestPublicItems> Load(
         FeedId feed,
         IGrainFactory grains,
         SiteContext at,

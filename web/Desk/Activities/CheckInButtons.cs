@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace NetworkBackend.Web.Desk.Activities;
 
-/// <summary>The values of the buttons of the volunteers' list for the door.</summary>
-internal static class DoorButtons
+/// <summary>The values of the buttons of the volunteers' check-in list.</summary>
+internal static class CheckInButtons
 {
     public const string Open = "apne";
     public const string TickOff = "her";

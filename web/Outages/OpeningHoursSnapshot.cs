@@ -27,47 +27,47 @@ namespace NetworkBackend.Web.Outages;
 /// <para>Rejected alternative: Computing each centre's status from its opening hours in the gateway. The rules for
 /// opening hours would have to be duplicated, or <c>web</c> would depend on <c>grains</c>.</para>
 /// </remarks>
-/// <param name="Directory">A context with the names of centres and networks.</param>
-/// <param name="Forecast">The doors.</param>
-/// <param name="Change">It includes all changes of them up to this one.</param>
-/// <param name="Confirmed">When the database last said that nothing had changed.</param>
-internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, long Change, DateTimeOffset Confirmed)
+/// <param name="ContextWithNames">A context with the names of centres and networks.</param>
+/// <param name="OpeningForecast">The doors.</param>
+/// <param name="LastChange">It includes all changes of them up to this one.</param>
+/// <param name="ConfirmedAt">When the database last said that nothing had changed.</param>
+internal sealed record OpeningHoursSnapshot(SiteContext ContextWithNames, DoorForecast OpeningForecast, long LastChange, DateTimeOffset ConfirmedAt)
 {
     private const int DaysShown = 7;
 
-    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres = Forecast.Centres.ToFrozenDictionary(
+    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres = OpeningForecast.Centres.ToFrozenDictionary(
         it => it.Centre
     );
 
     /// <summary>True if it need not be read again, given the database's last change.</summary>
     public bool IsCurrent(long change, DateTimeOffset now) =>
-        change == Change
-        && now >= Forecast.Moments[0].From
-        && now - Forecast.Moments[0].From < DoorForecast.RenewedAfter;
+        change == LastChange
+        && now >= OpeningForecast.Moments[0].From
+        && now - OpeningForecast.Moments[0].From < DoorForecast.RenewedAfter;
 
     /// <summary>True if it no longer says what is open.</summary>
-    public bool IsOld(DateTimeOffset now) => now - Confirmed >= DoorForecast.TrustedFor || now >= Forecast.Until;
+    public bool IsStale(DateTimeOffset now) => now - ConfirmedAt >= DoorForecast.TrustedFor || now >= OpeningForecast.Until;
 
-    /// <summary>All doors, open ones first.</summary>
-    public ImmutableArray<Door> Doors(DateTimeOffset now) =>
-        IsOld(now) ? Forecast.InDoubt : Forecast.Moments.LastOrDefault(it => it.From <= now, Forecast.Moments[0]).Doors;
+    /// <summary>The opening status of all centres, open ones first.</summary>
+    public ImmutableArray<Door> CentreStatusesAt(DateTimeOffset now) =>
+        IsStale(now) ? OpeningForecast.InDoubt : OpeningForecast.Moments.LastOrDefault(it => it.From <= now, OpeningForecast.Moments[0]).Doors;
 
-    /// <summary>The doors from a place; null if the text is none in Norway.</summary>
-    public DoorsFromPlace? Near(string place, DateTimeOffset now) =>
+    /// <summary>The centres as seen from a place; null if the text is no place in Norway.</summary>
+    public DoorsFromPlace? CentresNear(string place, DateTimeOffset now) =>
         PlaceLocator.FindSoughtPlace(place) is { } sought
-            ? sought.WithCentres(NearestCentres.SortByDistanceFrom(sought.Place, Doors(now).Select(it => (it, PlaceOf(centres[it.Centre])))))
+            ? sought.WithCentres(NearestCentres.SortByDistanceFrom(sought.Place, CentreStatusesAt(now).Select(it => (it, CoordinatesOf(centres[it.Centre])))))
             : null;
 
     /// <summary>A centre, also a closed one; null if it is unknown.</summary>
-    public CentreView? Centre(OrganisationId id) =>
-        (centres.ContainsKey(id) ? Directory.Centres : Directory.ClosedCentres).FirstOrDefault(it => it.Id == id);
+    public CentreView? FindCentre(OrganisationId id) =>
+        (centres.ContainsKey(id) ? ContextWithNames.Centres : ContextWithNames.ClosedCentres).FirstOrDefault(it => it.Id == id);
 
-    /// <summary>The door and the hours of a centre that is not closed for good.</summary>
-    public CentreDoors Of(OrganisationId id, SiteContext at)
+    /// <summary>The opening status and the hours of a centre that is not closed for good.</summary>
+    public CentreDoors StatusAndHoursOf(OrganisationId id, SiteContext at)
     {
         var centre = centres[id];
         return new(
-            Doors(at.Now).Single(it => it.Centre == id),
+            CentreStatusesAt(at.Now).Single(it => it.Centre == id),
             [.. centre.Days.Where(it => it.Date >= at.Today).Take(DaysShown)],
             centre.Exceptions.RemoveAll(it => it.Date < at.Today),
             FirstVisit: null,
@@ -75,7 +75,7 @@ internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, lo
         );
     }
 
-    private static Place? PlaceOf(CentreForecast centre) =>
+    private static Place? CoordinatesOf(CentreForecast centre) =>
         centre is { Latitude: { } latitude, Longitude: { } longitude }
             ? new(Name: "", CountyOrMunicipality: "", latitude, longitude)
             : null;

@@ -6,31 +6,31 @@ using NetworkBackend.Web.Pictures;
 namespace NetworkBackend.Web.Centres;
 
 /// <summary>A centre for search engines, as schema.org describes places with opening hours.</summary>
-internal static class CentreData
+internal static class CentreJsonLd
 {
-    public static string Of(ShownCentre centre, SiteContext at)
+    public static string Serialise(ShownCentre centre, SiteContext at)
     {
         var profile = centre.Centre.Profile;
-        var door = centre.Doors.Door;
+        var door = centre.VisitingDetails.Door;
 
         // A day without hours would mean that it is closed, so those of which nobody knows are left out.
-        var known = centre.Doors.Days.Where(day => !day.IsUncertain).SelectMany(HoursOf).ToArray();
+        var known = centre.VisitingDetails.Days.Where(day => !day.IsUncertain).SelectMany(HoursSpecificationsFor).ToArray();
         return JsonSerializer.Serialize(
-            Known(
-                new()
+            WithoutNulls(
+                new Dictionary<string, object?>()
                 {
                     ["@context"] = "https://schema.org",
                     ["@type"] = "LocalBusiness",
                     ["name"] = profile.Name,
                     ["description"] = profile.Summary,
-                    ["url"] = $"{at.Host}{at.Links.Of(centre.Centre.Id)}",
+                    ["url"] = $"{at.PublicOrigin}{at.Links.PathOf(centre.Centre.Id)}",
                     ["image"] =
-                        at.Host
-                        + (centre.Picture is { } picture ? PictureUrls.Of(picture) : SiteFiles.AddressOf("share.jpg")),
+                        at.PublicOrigin
+                        + (centre.Picture is { } picture ? PictureUrls.PathOf(picture) : SiteFiles.HashedUrlOf("share.jpg")),
                     ["telephone"] = door.Telephone ?? profile.Contact?.Telephone,
                     ["email"] = profile.Contact?.Email,
-                    ["address"] = Known(
-                        new()
+                    ["address"] = WithoutNulls(
+                        new Dictionary<string, object?>()
                         {
                             ["@type"] = "PostalAddress",
                             ["streetAddress"] = door.Address ?? profile.Contact?.Address,
@@ -44,26 +44,26 @@ internal static class CentreData
         );
     }
 
-    private static Dictionary<string, object?> Known(Dictionary<string, object?> all) =>
+    private static Dictionary<string, object?> WithoutNulls(Dictionary<string, object?> all) =>
         all.Where(it => it.Value is not null).ToDictionary();
 
     /// <summary>The hours of one date, so that public holidays are right. A closed day opens and closes at midnight.</summary>
-    private static IEnumerable<Dictionary<string, string>> HoursOf(NetworkBackend.OpenDoors.DoorDay day)
+    private static IEnumerable<Dictionary<string, string>> HoursSpecificationsFor(NetworkBackend.OpenDoors.DoorDay day)
     {
         var date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         return day.Openings.IsEmpty
-            ? [Hours(date, "00:00", "00:00")]
-            : day.Openings.Select(it => Hours(date, Clock(it.Opens), Closes(it)));
+            ? [HoursSpecification(date, "00:00", "00:00")]
+            : day.Openings.Select(it => HoursSpecification(date, FormatTime(it.Opens), FormatClosingTime(it)));
     }
 
     /// <summary>Search engines read 00:00 to 00:00 as closed, and 00:00 to 23:59 as open all day.</summary>
-    private static string Closes(NetworkBackend.OpenDoors.Opening opening)
+    private static string FormatClosingTime(NetworkBackend.OpenDoors.Opening opening)
     {
-        var clock = Clock(opening.Closes);
+        var clock = FormatTime(opening.Closes);
         return clock == "00:00" ? "23:59" : clock;
     }
 
-    private static Dictionary<string, string> Hours(string date, string opens, string closes) =>
+    private static Dictionary<string, string> HoursSpecification(string date, string opens, string closes) =>
         new()
         {
             ["@type"] = "OpeningHoursSpecification",
@@ -73,6 +73,6 @@ internal static class CentreData
             ["closes"] = closes,
         };
 
-    private static string Clock(DateTimeOffset at) =>
-        NorwegianDates.Local(at).ToString("HH:mm", CultureInfo.InvariantCulture);
+    private static string FormatTime(DateTimeOffset at) =>
+        NorwegianDates.ToLocal(at).ToString("HH:mm", CultureInfo.InvariantCulture);
 }
