@@ -22,7 +22,7 @@ bash deploy/test.sh [--rest | --long | --soak] [--only NAME]
              on dates on three other days
   --soak     the same with about six times as many repetitions
   --only     builds what has changed, without the linter, and runs one class, method or folder of tests:
-             TellingTheOrganisers, TellingTheOrganisers.tells, Activities, or unit/Activities
+             TellingTheOrganisers, TellingTheOrganisers.every, Activities, or unit/Activities
 
 As root, it installs the Debian packages that the chosen tests need. More: docs/contributing.md#tests
 TEXT

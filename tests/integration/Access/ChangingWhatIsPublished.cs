@@ -12,7 +12,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     private static readonly DateTimeOffset starts = new(2099, 5, 20, 10, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task needs_more_than_writing()
+    public async Task editing_a_published_update_without_the_publish_scope_gets_403()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
@@ -36,7 +36,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task includes_what_is_scheduled()
+    public async Task editing_a_scheduled_update_without_the_publish_scope_gets_403()
     {
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
@@ -49,7 +49,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task includes_the_words_of_an_announced_activity_but_not_its_place_and_time()
+    public async Task an_announced_activitys_text_needs_the_publish_scope_but_its_place_and_time_do_not()
     {
         var owner = await gateway.Centre();
         var arranger = await gateway.KeyFor(owner, "editor", "activities.write");
@@ -88,7 +88,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_an_activity_without_an_announcement_to_those_who_arrange_it()
+    public async Task editing_an_unannounced_activity_needs_no_publish_scope()
     {
         var owner = await gateway.Centre();
         var arranger = await gateway.KeyFor(owner, "editor", "activities.write");
@@ -98,7 +98,7 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task includes_the_sources_from_which_news_is_published()
+    public async Task letting_a_source_publish_automatically_needs_the_publish_scope()
     {
         var owner = await gateway.Centre();
         await using ScriptedServer server = new();

@@ -11,7 +11,7 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     private readonly AccessTable table = AccessTable.Read();
 
     [Fact]
-    public void has_every_operation_and_page_and_no_other()
+    public void the_visibility_table_lists_exactly_the_existing_operations_and_desk_pages()
     {
         HashSet<string> known = [.. table.Rows.Select(it => it.Name), .. table.Changing];
         HashSet<string> there =
@@ -28,10 +28,10 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
 
     /// <summary>One example of each.</summary>
     [Fact]
-    public Task shows_each_secret_only_to_those_who_may_see_it() => Compare(table.Parts.Values.Select(it => it[0]));
+    public Task each_secret_is_shown_only_to_the_callers_in_the_visibility_table() => Compare(table.Parts.Values.Select(it => it[0]));
 
     [Fact]
-    public Task a_stranger_reads_a_participant_nowhere()
+    public Task no_operation_shows_a_participant_to_an_unauthorised_caller()
     {
         var rows = table.Rows.Where(row => row.Seen.Values.Any(it => it.Split(", ").Contains("participant"))).ToList();
         Assert.Contains(rows, it => it.Name == "getRegistration");
@@ -39,21 +39,21 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     }
 
     [Fact]
-    public Task shows_each_link_what_its_kind_allows() =>
+    public Task each_kind_of_secret_link_shows_only_the_data_in_the_visibility_table() =>
         Compare(table.Rows.Where(it => it.Request.Contains("{code}", StringComparison.Ordinal)));
 
     [Fact]
-    public Task hides_in_the_audit_log_what_the_activity_hides() =>
+    public Task the_audit_log_hides_the_same_data_as_the_activity() =>
         Compare(table.Rows.Where(it => it.Name is "listAudit" or "getActivity"));
 
     [Fact, Trait("Size", "long")]
-    public Task shows_no_secret_in_any_other_place() => Compare(table.Rows);
+    public Task every_operation_and_page_matches_the_visibility_table() => Compare(table.Rows);
 
     [Fact]
-    public Task shows_a_key_what_its_permission_says() => ComparePermissions(["registrations.read"]);
+    public Task a_key_scoped_to_reading_registrations_sees_only_the_permitted_data() => ComparePermissions(["registrations.read"]);
 
     [Fact, Trait("Size", "long")]
-    public Task shows_every_key_what_its_permission_says() =>
+    public Task a_key_with_any_single_scope_sees_only_the_permitted_data() =>
         ComparePermissions(ApiConcepts.Operations.GrantablePermissionsFor(Role.Leader));
 
     private async Task Compare(IEnumerable<AccessRow> rows)

@@ -20,10 +20,10 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [InlineData("updates.read", true)]
     [InlineData("updates.write", true)]
     [InlineData("updates.publish", true)]
-    public Task decides_what_a_key_sees(string permission, bool sees) => Sees(permission, sees);
+    public Task only_a_key_with_an_updates_scope_sees_drafts_and_members_only_news(string permission, bool sees) => Sees(permission, sees);
 
     [Fact, Trait("Size", "long")]
-    public async Task decides_for_every_permission()
+    public async Task of_all_scopes_only_the_updates_scopes_reveal_drafts_and_members_only_news()
     {
         foreach (var permission in ApiConcepts.Operations.GrantablePermissionsFor(Role.Leader))
         {
@@ -34,7 +34,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     [Theory]
     [InlineData("consents.write", true)]
     [InlineData("sources.read", false)]
-    public async Task shows_an_invitation_to_a_key_that_answers_it(string permission, bool sees)
+    public async Task an_invited_centres_key_sees_the_draft_only_with_a_scope_for_answering(string permission, bool sees)
     {
         var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
         var draft = (await RunningGateway.Draft(gateway.Operator, owner, invite: [invited])).Text("id");
@@ -49,7 +49,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task hides_the_titles_of_drafts_among_the_tasks_of_a_centre()
+    public async Task tasks_hide_draft_titles_from_a_key_without_the_updates_read_scope()
     {
         var centre = await gateway.Centre();
         await RunningGateway.Draft(gateway.Operator, centre, "Hemmelig");
@@ -71,7 +71,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_copy_unreported_minutes_into_a_draft()
+    public async Task drafting_from_unpublished_minutes_without_an_activities_scope_gets_404()
     {
         var centre = await gateway.Centre();
         var proposed = ExampleItems.Activity(centre, format: "digital", period: "2020-01");

@@ -15,7 +15,7 @@ public class TheProjects
     ];
 
     [Fact]
-    public void have_no_version_of_their_own() =>
+    public void no_project_file_sets_its_own_package_version() =>
         Assert.Empty(
             files.SelectMany(file =>
                 VersionsIn(XDocument.Load(Path.Combine(Repository.Root, file))).Select(it => $"{file}: {it}")
@@ -23,11 +23,11 @@ public class TheProjects
         );
 
     [Fact]
-    public void are_all_in_the_solution() =>
+    public void every_project_is_in_the_solution_file() =>
         Assert.Empty(MissingIn(File.ReadAllText(Path.Combine(Repository.Root, "NetworkBackend.sln")), files));
 
     [Fact]
-    public void would_be_noticed_if_they_were_otherwise()
+    public void the_checks_detect_a_missing_project_and_a_local_package_version()
     {
         Assert.Contains(Path.Combine("api", "api.csproj"), files);
         Assert.Equal(

@@ -14,7 +14,7 @@ public class JudgingByOneClock
     private static readonly SiloAddress silo = SiloAddress.New(new IPEndPoint(IPAddress.Loopback, 11111), 1);
 
     [PostgresFact]
-    public async Task takes_nobody_for_dead_who_has_just_been_alive()
+    public async Task membership_times_are_converted_between_a_skewed_silo_clock_and_the_database_clock()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
@@ -49,7 +49,7 @@ public class JudgingByOneClock
 
     /// <summary>Orleans ends a silo that finds a later one at its own address.</summary>
     [PostgresFact]
-    public async Task does_not_keep_the_silo_away_once_the_clock_is_right()
+    public async Task joining_deletes_a_membership_row_with_a_future_generation_at_the_silos_own_address()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
@@ -73,7 +73,7 @@ public class JudgingByOneClock
     }
 
     [PostgresFact]
-    public async Task forgets_silos_that_died_while_they_joined_or_stopped()
+    public async Task cleanup_deletes_old_membership_rows_of_every_status_except_active()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);

@@ -21,7 +21,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     [Fact]
-    public async Task gives_its_name_and_the_dead_again_and_again_on_one_connection()
+    public async Task repeated_probes_on_one_connection_return_the_silos_name_and_the_dead_silos()
     {
         var serving = Serve(new("a@1", ["b@1", "c@1"]));
 
@@ -32,7 +32,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     [Fact]
-    public async Task times_out_while_it_hangs_and_ignores_its_late_response()
+    public async Task a_probe_of_a_hanging_silo_times_out_and_ignores_the_late_response()
     {
         using CancellationTokenSource timeout = new();
         var asking = _probe.Probe(timeout.Token);
@@ -47,7 +47,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     [Fact]
-    public async Task reports_a_broken_connection_once_and_then_finds_the_new_process()
+    public async Task a_broken_probe_connection_is_reported_once_and_the_next_probe_finds_the_new_process()
     {
         var asking = _probe.Probe(none);
         using (var first = await _port.AcceptSocketAsync())
@@ -62,7 +62,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     [Theory, InlineData(""), InlineData("\n"), InlineData("a@1\nb@")]
-    public async Task is_refused_by_a_response_that_is_not_whole(string response)
+    public async Task a_truncated_probe_response_counts_as_refused(string response)
     {
         var asking = _probe.Probe(none);
         using var silo = await _port.AcceptSocketAsync();
@@ -73,7 +73,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     [Fact]
-    public async Task is_refused_when_it_has_ended()
+    public async Task a_probe_of_a_stopped_silo_counts_as_refused()
     {
         _port.Stop();
 
@@ -81,7 +81,7 @@ public sealed class ProbingASilo : IDisposable
     }
 
     [Theory, InlineData("\u0040\0\0\0preamble", "\u0040\0\0\0preamble"), InlineData("wh", null), InlineData("", null)]
-    public async Task leaves_other_connections_to_orleans(string sent, string? passedOn)
+    public async Task a_connection_that_is_not_a_probe_is_passed_on_to_orleans(string sent, string? passedOn)
     {
         var serving = Serve(new("a@1", []));
         using TcpClient client = new();

@@ -13,7 +13,7 @@ public sealed class MakingTheDemoLink
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task gives_an_existing_database_nothing_whatever_its_ids(DatabaseKind kind)
+    public async Task an_existing_database_gets_no_demo_link_even_with_the_demo_leaders_id(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database, SiloHost.WholeDemoFile);
@@ -25,7 +25,7 @@ public sealed class MakingTheDemoLink
     }
 
     [Theory, OnDatabases]
-    public async Task covers_the_roles_that_the_demo_gave_and_nobody_took_away(DatabaseKind kind)
+    public async Task the_demo_link_covers_only_the_demo_roles_that_are_unchanged(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -31,7 +31,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
     public Task DisposeAsync() => gateway.DisposeAsync();
 
     [Fact]
-    public Task works_on_the_night_of_christmas_eve() => Try("2026-12-24T23:00+01:00");
+    public Task the_demo_walkthrough_succeeds_on_the_night_of_christmas_eve() => Try("2026-12-24T23:00+01:00");
 
     [Theory, Trait("Size", "long")]
     [InlineData("2027-01-01T00:01+01:00")]
@@ -39,7 +39,7 @@ public sealed class TryingTheDemo : IAsyncLifetime
     [InlineData("2027-03-27T16:00+01:00")]
     [InlineData("2027-07-18T12:00+02:00")]
     [InlineData("2027-10-31T02:30+01:00")]
-    public Task works_at_new_year_at_easter_in_july_and_in_the_hour_that_comes_twice(string moment) => Try(moment);
+    public Task the_demo_walkthrough_succeeds_at_new_year_easter_july_and_the_autumn_clock_change(string moment) => Try(moment);
 
     private async Task Try(string moment)
     {

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Desk;
 public class ChangingTheSame(RunningGateway gateway)
 {
     [Fact]
-    public async Task keeps_both_changes_to_different_fields_of_an_activity()
+    public async Task concurrent_edits_of_different_activity_fields_are_merged()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -34,7 +34,7 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_both_titles_of_an_activity_and_says_who_wrote_the_other()
+    public async Task a_title_conflict_shows_both_titles_and_the_other_author()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -60,7 +60,7 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_that_an_activity_was_published_before_somebody_moved_it()
+    public async Task moving_a_draft_that_a_colleague_has_published_meanwhile_shows_a_warning()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -83,7 +83,7 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_blame_others_for_what_somebody_saved_in_another_tab()
+    public async Task a_conflict_with_ones_own_other_tab_is_attributed_to_oneself()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Open($"{writer.Path}/senteret");
@@ -102,7 +102,7 @@ public class ChangingTheSame(RunningGateway gateway)
 
     /// <summary>As after a lost connection, when the browser sends the same again.</summary>
     [Fact]
-    public async Task takes_a_form_that_comes_twice_for_one_change()
+    public async Task a_resubmitted_form_does_not_overwrite_a_colleagues_later_edit()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -120,7 +120,7 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task joins_paragraphs_of_the_minutes_and_keeps_both_where_two_wrote_one()
+    public async Task concurrent_edits_of_minutes_merge_by_paragraph_and_a_conflict_offers_both_versions()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -157,7 +157,7 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_the_hours_of_two_days()
+    public async Task concurrent_edits_of_opening_hours_on_different_days_are_merged()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;
@@ -178,7 +178,7 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task adds_two_help_words_and_changes_the_right_one_after_another_is_gone()
+    public async Task concurrent_help_word_edits_keep_both_entries_and_survive_a_colleagues_deletion()
     {
         var (one, other) = await Colleagues();
         using var disposed = one;

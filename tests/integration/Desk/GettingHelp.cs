@@ -8,7 +8,7 @@ public class GettingHelp(RunningGateway gateway)
     [Theory]
     [InlineData("Bokmål")]
     [InlineData("Nynorsk")]
-    public async Task leads_from_each_page_to_the_part_about_it(string language)
+    public async Task each_desk_page_links_to_its_own_help_section(string language)
     {
         using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
         if (language == "Nynorsk")
@@ -41,7 +41,7 @@ public class GettingHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_every_topic_at_the_top()
+    public async Task the_help_page_lists_every_topic_in_its_table_of_contents()
     {
         using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
 
@@ -56,7 +56,7 @@ public class GettingHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_out_what_an_organisation_that_is_no_centre_cannot_do()
+    public async Task a_member_organisations_help_omits_the_sections_for_centres()
     {
         var member = await gateway.Member();
         using var partner = await Visitor.For(gateway, member, "reader");

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Desk;
 public class LeavingNothingOutdated(RunningGateway gateway)
 {
     [Theory, InlineData("senteret"), InlineData("apningstider")]
-    public async Task saves_the_number_and_the_hours_with_one_button(string page)
+    public async Task one_save_stores_the_phone_number_the_summary_and_the_opening_hours(string page)
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -38,7 +38,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         InlineData("apningstider", "til-alle", "04:00"),
         InlineData("senteret", "epost", "post@")
     ]
-    public async Task saves_neither_profile_nor_hours_if_one_is_refused(string page, string field, string wrong)
+    public async Task a_refused_profile_or_opening_hours_field_saves_neither(string page, string field, string wrong)
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -64,7 +64,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task points_out_the_unchanged_translation_of_an_offering()
+    public async Task editing_an_offering_warns_of_its_unchanged_translation()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -84,7 +84,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task points_out_a_translation_that_was_not_changed_with_its_original()
+    public async Task editing_an_update_warns_of_its_unchanged_translation()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         await kari.Follow("Skriv en sak");
@@ -98,7 +98,7 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     }
 
     [Theory, OnDatabases]
-    public Task renames_a_centre_in_announcements_whose_text_nobody_edited(DatabaseKind kind) =>
+    public Task renaming_a_centre_updates_only_announcements_with_unedited_text(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var owner = await on.Centre();

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Desk;
 public class PressingButtons(RunningGateway gateway)
 {
     [Fact]
-    public async Task saves_without_a_button_and_changes_nothing_with_an_unknown_one()
+    public async Task a_form_without_a_button_saves_a_draft_and_an_unknown_button_changes_nothing()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         await kari.Follow("Skriv en sak");
@@ -30,7 +30,7 @@ public class PressingButtons(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task abandons_no_response_without_its_button_and_erases_in_it_with_one()
+    public async Task abandoning_a_response_needs_its_own_button_and_the_erase_buttons_erase_texts()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -65,7 +65,7 @@ public class PressingButtons(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task publishes_a_course_with_its_dates_in_one_step_or_saves_nothing()
+    public async Task a_course_is_published_with_all_its_dates_in_one_step_or_not_saved()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var kari = await Visitor.For(gateway, centre);
@@ -100,7 +100,7 @@ public class PressingButtons(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task prints_certificates_and_erases_texts_and_answers_after_an_activity()
+    public async Task staff_can_print_certificates_and_erase_texts_and_evaluation_answers_after_an_activity()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -144,7 +144,7 @@ public class PressingButtons(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_an_ended_offering_and_corrects_why_an_item_was_withdrawn()
+    public async Task staff_can_erase_an_ended_offering_and_correct_a_withdrawal_reason()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);

@@ -19,7 +19,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Theory, OnDatabases]
-    public Task shows_a_description_and_a_new_file_only_with_the_update(DatabaseKind kind) =>
+    public Task a_new_alt_text_and_file_version_become_public_only_when_the_update_is_saved(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var centre = await on.Centre();
@@ -50,7 +50,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task brings_a_description_into_the_feeds_after_a_crash_behind_the_commit()
+    public async Task a_new_alt_text_reaches_the_feeds_after_a_crash_following_the_commit()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -75,7 +75,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_a_co_organiser_keep_a_picture_that_only_its_owner_describes()
+    public async Task a_co_organiser_can_save_an_activity_but_not_change_the_owners_alt_text()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var kari = await Visitor.For(gateway, centre);
@@ -99,7 +99,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task describes_the_picture_of_a_centre_with_its_profile()
+    public async Task the_alt_text_of_a_centres_picture_is_saved_only_with_a_valid_profile()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -114,7 +114,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task makes_news_of_minutes_once_or_saves_neither()
+    public async Task drafting_news_from_minutes_is_idempotent_and_a_refusal_saves_neither()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -145,7 +145,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_the_group_work_along_with_the_minutes()
+    public async Task news_drafted_from_minutes_includes_the_group_work()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -167,7 +167,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task copies_a_withdrawn_update_with_what_is_left_of_its_attachments()
+    public async Task a_copy_of_a_withdrawn_update_has_the_attachments_that_still_exist()
     {
         var owner = await gateway.Centre();
         using var kari = await Visitor.For(gateway, owner);
@@ -197,7 +197,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_programs_the_rules_of_the_desk_only_if_they_ask()
+    public async Task the_api_requires_a_body_or_a_change_kind_only_when_the_request_opts_in()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var empty = await gateway.Operator.Post(
@@ -257,7 +257,7 @@ public class SavingAllOrNothing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task loses_no_recommendation_that_is_added_at_the_same_time()
+    public async Task concurrently_added_recommendations_are_all_kept()
     {
         var report = await gateway.Operator.Post(
             "/v1/updates",

@@ -15,7 +15,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
 
     /// <summary>The request is that of release 0.4: the digests are of empty fields, and news had hidden fields of their own.</summary>
     [Fact]
-    public async Task shows_what_a_page_of_the_previous_release_has_sent()
+    public async Task unsaved_text_sent_by_a_page_of_the_previous_release_is_restored()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -44,7 +44,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task saves_what_a_news_form_changed_and_keeps_newer_fields()
+    public async Task a_news_form_of_an_earlier_release_saves_its_changes_and_keeps_newer_fields()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         var form = await NewsForm(kari);
@@ -73,7 +73,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_was_saved_since_a_news_form_was_opened_and_asks_only_about_texts()
+    public async Task a_news_form_of_an_earlier_release_keeps_later_saves_and_conflicts_only_on_texts()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         var form = await NewsForm(kari);
@@ -108,7 +108,7 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task unticks_boxes_but_no_tags_if_a_script_sends_the_version()
+    public async Task a_scripted_post_with_a_version_clears_omitted_checkboxes_but_keeps_tags()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);

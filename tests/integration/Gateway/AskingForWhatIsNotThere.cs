@@ -31,10 +31,10 @@ public class AskingForWhatIsNotThere(RunningGateway gateway)
     [InlineData("/v1/feeds/networks/nobody", "feed.not_found")]
     [InlineData("/v1/feeds/topics/nothing", "feed.not_found")]
     [InlineData("/v1/feeds/things/kbt", "feed.not_found")]
-    public async Task is_404(string path, string code) => (await gateway.Public.Get(path)).IsProblem(404, code);
+    public async Task an_unknown_path_or_id_gets_404_with_its_problem_code(string path, string code) => (await gateway.Public.Get(path)).IsProblem(404, code);
 
     [Fact]
-    public async Task is_found_under_an_encoded_address()
+    public async Task a_percent_encoded_id_finds_the_resource()
     {
         var id = await gateway.Centre();
         Assert.Equal(200, (await gateway.Public.Get($"/v1/centres/%63{id[1..]}")).Status);

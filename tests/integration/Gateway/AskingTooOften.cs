@@ -21,7 +21,7 @@ public class NarrowGateway : RunningGateway
 public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway>
 {
     [Fact]
-    public async Task is_refused_for_a_while_with_a_word_on_how_long()
+    public async Task a_key_over_the_rate_limit_gets_429_with_retry_after()
     {
         var key = await gateway.KeyFor(await gateway.Centre(), "reader");
         for (var i = 4; i >= 0; i--)
@@ -37,7 +37,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     }
 
     [Fact]
-    public async Task comes_sooner_with_what_is_dear_and_keeps_nobody_from_writing()
+    public async Task a_search_costs_more_of_the_read_limit_and_does_not_limit_writes()
     {
         var centre = await gateway.Centre();
         var key = await gateway.KeyFor(centre, "editor");
@@ -51,7 +51,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     }
 
     [Fact]
-    public async Task gives_a_guest_the_form_back()
+    public async Task a_rate_limited_sign_up_gets_429_and_keeps_the_typed_name()
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 5);
         using Visitor guest = new(gateway.Public.Http.BaseAddress!);
@@ -67,7 +67,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     }
 
     [Fact]
-    public async Task is_counted_for_each_key_apart()
+    public async Task each_key_has_its_own_rate_limit()
     {
         var centre = await gateway.Centre();
         var (one, other) = (await gateway.KeyFor(centre, "reader"), await gateway.KeyFor(centre, "reader"));
@@ -80,7 +80,7 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     }
 
     [Fact]
-    public async Task is_counted_by_address_whatever_a_header_says()
+    public async Task the_rate_limit_ignores_an_untrusted_x_forwarded_for_header()
     {
         var statuses = new List<int>();
         for (var i = 0; i < 12; i++)
@@ -102,7 +102,7 @@ public class ProxiedGateway : RunningGateway
 public class AskingThroughAProxy(ProxiedGateway gateway) : IClassFixture<ProxiedGateway>
 {
     [Fact]
-    public async Task is_counted_by_the_address_that_the_proxy_saw()
+    public async Task the_rate_limit_uses_the_client_address_from_a_trusted_proxy()
     {
         for (var i = 0; i < 6; i++)
         {
@@ -115,7 +115,7 @@ public class AskingThroughAProxy(ProxiedGateway gateway) : IClassFixture<Proxied
 
     /// <summary>A load balancer before an ingress: each adds the address that it saw.</summary>
     [Fact]
-    public async Task is_counted_by_the_address_that_the_first_of_several_proxies_saw()
+    public async Task the_rate_limit_uses_the_client_address_seen_by_the_first_of_several_proxies()
     {
         for (var i = 0; i < 6; i++)
         {

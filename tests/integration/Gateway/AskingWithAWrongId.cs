@@ -27,7 +27,7 @@ public class AskingWithAWrongId(RunningGateway gateway)
         "centre",
         "1 to 64 of a-z, 0-9 and hyphen, starting and ending with a letter or digit"
     )]
-    public async Task is_404_and_says_what_the_form_is(string method, string path, string name, string form) =>
+    public async Task a_malformed_id_gets_404_with_the_expected_format(string method, string path, string name, string form) =>
         Assert.Equal(
             $"The {name} in the URL has the wrong format. It must be {form}.",
             (await gateway.Operator.Send(method, path, method == "POST" ? Client.Raw("{}") : null))
@@ -40,7 +40,7 @@ public class AskingWithAWrongId(RunningGateway gateway)
     [InlineData("/v1/centres/not_an_id")]
     [InlineData("/v1/members/-a")]
     [InlineData("/v1/networks/N")]
-    public async Task is_400_to_create_something_under_it(string path) =>
+    public async Task creating_a_resource_with_a_malformed_id_gets_400(string path) =>
         Assert.Contains(
             "1 to 64 of a-z",
             (await gateway.Operator.Put(path, new { kind = "local", name = "n" }, ("If-None-Match", "*")))

@@ -30,7 +30,7 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
     [InlineData("/v1/centres/kbt?fields=id", "fields")]
     [InlineData("/v1/topics?limit=5", "limit")]
     [InlineData("/v1/updates/upd-aaaaaaaaaaaa/revisions/1?limit=5", "limit")]
-    public async Task is_400_for_a_wrong_parameter(string path, string name) =>
+    public async Task an_invalid_query_parameter_gets_400_with_its_name(string path, string name) =>
         Assert.Equal(
             name,
             (await gateway.Public.Get(path))
@@ -42,7 +42,7 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task says_which_parameters_there_are()
+    public async Task an_unknown_query_parameter_gets_400_with_the_list_of_valid_parameters()
     {
         var errors = (await gateway.Public.Get("/v1/centres?knid=local"))
             .IsProblem(400, "query.invalid")
@@ -58,6 +58,6 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
     [InlineData("/v1/centres?cursor=abc")]
     [InlineData("/v1/feeds/joint?cursor=abc")]
     [InlineData("/v1/changes?after=abc")]
-    public async Task is_400_for_a_wrong_cursor(string path) =>
+    public async Task an_invalid_cursor_gets_400(string path) =>
         (await gateway.Public.Get(path)).IsProblem(400, "cursor.invalid");
 }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class BoundingWhatComesIn(RunningGateway gateway)
 {
     [Fact]
-    public void is_described_for_every_parameter_and_member_of_a_body() =>
+    public void openapi_gives_a_size_limit_for_every_parameter_and_body_field() =>
         Assert.Empty(
             from operation in gateway.Description.Operations
             from given in Parameters(operation)
@@ -21,7 +21,7 @@ public class BoundingWhatComesIn(RunningGateway gateway)
 
     /// <summary>A text of one character more than is described is refused, for each parameter of each list.</summary>
     [Fact]
-    public async Task is_so_for_texts_in_queries()
+    public async Task a_query_text_over_its_max_length_gets_400()
     {
         var asked = 0;
         foreach (

@@ -16,7 +16,7 @@ public class DeprecatingAnOperation
     };
 
     [Fact]
-    public async Task is_said_in_each_of_its_answers_and_in_those_of_no_other()
+    public async Task only_a_deprecated_operation_sends_the_deprecation_and_sunset_headers()
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class DescribingTheApi(RunningGateway gateway)
 {
     [Fact]
-    public async Task names_every_route_and_method()
+    public async Task openapi_describes_exactly_the_mapped_routes_and_methods()
     {
         var described = (await Operations())
             .Select(it => $"{it.Method} {it.Path}")
@@ -27,7 +27,7 @@ public class DescribingTheApi(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_each_operation_once_and_in_one_line()
+    public async Task every_operation_has_a_unique_id_and_a_summary()
     {
         var operations = (await Operations()).ToArray();
         Assert.Equal(
@@ -38,7 +38,7 @@ public class DescribingTheApi(RunningGateway gateway)
     }
 
     [Fact]
-    public void gives_a_problem_for_every_status_that_says_no() =>
+    public void every_4xx_and_5xx_response_is_described_as_problem_json() =>
         Assert.All(gateway.Description.Operations, operation =>
             Assert.All(
                 gateway.Description.Responses(operation).Where(response => response.Status[0] is '4' or '5'),
@@ -50,7 +50,7 @@ public class DescribingTheApi(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task refers_only_to_what_is_there()
+    public async Task every_ref_in_the_openapi_document_resolves()
     {
         var document = (await gateway.Public.Get("/openapi/v1.json")).Json;
         Assert.StartsWith("3.1", document.GetProperty("openapi").GetString(), StringComparison.Ordinal);
@@ -68,7 +68,7 @@ public class DescribingTheApi(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_every_parameter_of_an_address() =>
+    public async Task every_path_parameter_is_described() =>
         Assert.All(await Operations(), operation =>
             Assert.Equal(
                 operation
@@ -87,7 +87,7 @@ public class DescribingTheApi(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task describes_ids_as_texts()
+    public async Task an_id_is_described_as_a_string()
     {
         var schemas = (await gateway.Public.Get("/openapi/v1.json"))
             .Json.GetProperty("components")
@@ -102,7 +102,7 @@ public class DescribingTheApi(RunningGateway gateway)
     }
 
     [Fact]
-    public void anchors_every_pattern()
+    public void every_regex_pattern_in_openapi_is_anchored()
     {
         var patterns = Descendants(gateway.Description.Document)
             .Where(it => it.Name == "pattern" && it.Value.ValueKind == JsonValueKind.String)
@@ -113,7 +113,7 @@ public class DescribingTheApi(RunningGateway gateway)
     }
 
     [Fact]
-    public void says_what_each_tag_is_about() =>
+    public void every_openapi_tag_has_a_description() =>
         Says(
             from tag in gateway.Description.Document.GetProperty("tags").EnumerateArray()
             where !tag.TryGetProperty("description", out var _)
@@ -123,7 +123,7 @@ public class DescribingTheApi(RunningGateway gateway)
     private static void Says(IEnumerable<string> lacks) => Assert.True(!lacks.Any(), string.Join('\n', lacks));
 
     [Fact]
-    public void names_the_fields_that_writes_heed() =>
+    public void every_write_operation_describes_the_idempotency_key_and_if_match_headers() =>
         Assert.All(
             gateway.Description.Operations.Where(it =>
                 it.Method != "GET" && !it.Path.StartsWith("/websub", StringComparison.Ordinal)
@@ -140,7 +140,7 @@ public class DescribingTheApi(RunningGateway gateway)
         );
 
     [Fact]
-    public void describes_a_patch_as_a_merge_patch_without_null()
+    public void every_patch_is_described_as_a_merge_patch_without_null()
     {
         Assert.All(gateway.Description.Operations.Where(it => it.Method == "PATCH"), patch =>
             Assert.Contains(patch.Operation.GetProperty("requestBody").GetProperty("content").EnumerateObject(), it =>
@@ -162,7 +162,7 @@ public class DescribingTheApi(RunningGateway gateway)
 
     /// <summary>Whoever corrects one text and sends only that one would remove the others.</summary>
     [Fact]
-    public void says_of_each_list_in_a_patch_what_happens_to_the_rest() =>
+    public void every_list_in_a_patch_schema_describes_the_effect_on_omitted_items() =>
         Assert.All(
             from schema in gateway
                 .Description.Document.GetProperty("components")
@@ -182,7 +182,7 @@ public class DescribingTheApi(RunningGateway gateway)
         );
 
     [Fact]
-    public void says_what_lists_of_permissions_and_fields_that_are_records_mean()
+    public void the_scopes_and_profile_fields_have_their_own_descriptions()
     {
         var schemas = gateway.Description.Document.GetProperty("components").GetProperty("schemas");
         JsonElement Member(string of, string name) =>
@@ -205,7 +205,7 @@ public class DescribingTheApi(RunningGateway gateway)
 
     /// <summary>Generated clients send the first type, and some know only from it that the body is a file.</summary>
     [Fact]
-    public void begins_the_types_of_an_uploaded_file_with_that_of_any_file() =>
+    public void upload_operations_list_octet_stream_as_the_first_media_type() =>
         Assert.All(gateway.Description.Operations.Where(it => it.Name is "uploadPicture" or "uploadFile"), operation =>
             Assert.Equal(
                 "application/octet-stream",
@@ -214,7 +214,7 @@ public class DescribingTheApi(RunningGateway gateway)
         );
 
     [Fact]
-    public void knows_the_form_of_every_id()
+    public void every_id_type_has_a_pattern_and_example_that_agree_with_its_parser()
     {
         var types = typeof(IId<>)
             .Assembly.GetTypes()
@@ -241,7 +241,7 @@ public class DescribingTheApi(RunningGateway gateway)
 
     /// <summary>Of what has no name, or can be anything, generated clients have no type worth having.</summary>
     [Fact]
-    public void names_every_record_and_says_what_every_member_is()
+    public void every_schema_property_has_a_type_and_no_object_schema_is_inline()
     {
         var schemas = gateway.Description.Document.GetProperty("components").GetProperty("schemas");
         var members = schemas
@@ -269,7 +269,7 @@ public class DescribingTheApi(RunningGateway gateway)
     }
 
     [Fact]
-    public void says_null_only_where_it_can_be()
+    public void only_fields_that_can_be_null_are_described_as_nullable()
     {
         var schemas = gateway.Description.Document.GetProperty("components").GetProperty("schemas");
         JsonElement Member(string of, string name) =>

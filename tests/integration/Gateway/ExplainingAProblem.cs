@@ -8,11 +8,11 @@ namespace NetworkBackend.Tests.Gateway;
 public class ExplainingAProblem(RunningGateway gateway)
 {
     [Fact]
-    public void says_something_in_each() =>
+    public void every_problem_code_has_an_explanation_of_15_to_400_characters() =>
         Assert.All(Explanations.All.Errors.Values, it => Assert.InRange(it.Text.Length, 15, 400));
 
     [Fact]
-    public async Task has_a_page_for_each()
+    public async Task every_problem_code_has_a_page_linked_from_the_index()
     {
         var list = Encoding.UTF8.GetString((await gateway.Public.Get("/problems")).Body);
         foreach (var (code, explanation) in Explanations.All.Errors)
@@ -28,6 +28,6 @@ public class ExplainingAProblem(RunningGateway gateway)
     [InlineData("/problems/Nothing")]
     [InlineData("/problems/a.b.c")]
     [InlineData("/problems/no.such_rule")]
-    public async Task has_none_for_anything_else(string path) =>
+    public async Task the_page_of_an_unknown_problem_code_gets_404(string path) =>
         (await gateway.Public.Get(path)).IsProblem(404, "route.not_found");
 }

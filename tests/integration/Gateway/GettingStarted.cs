@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Gateway;
 public partial class GettingStarted(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_what_a_key_is()
+    public async Task the_current_key_endpoint_shows_organisation_role_and_permissions()
     {
         var centre = await gateway.Centre();
         var current = (
@@ -26,7 +26,7 @@ public partial class GettingStarted(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task writes_one_language_and_keeps_the_others()
+    public async Task a_put_of_one_language_keeps_the_updates_other_languages()
     {
         var centre = await gateway.Centre();
         object[] both =
@@ -75,7 +75,7 @@ public partial class GettingStarted(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task deletes_a_draft_and_nothing_that_was_out()
+    public async Task a_draft_can_be_deleted_but_a_published_update_gets_409()
     {
         var centre = await gateway.Centre();
         var text = gateway.Name("utkast");
@@ -96,7 +96,7 @@ public partial class GettingStarted(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task writes_each_time_with_six_decimals_or_as_a_whole_second()
+    public async Task timestamps_have_six_decimals_or_whole_seconds()
     {
         await RunningGateway.Published(gateway.Operator, await gateway.Centre());
         var times = Time().Matches(Encoding.UTF8.GetString((await gateway.Public.Get("/v1/changes?limit=100")).Body));
@@ -105,7 +105,7 @@ public partial class GettingStarted(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_an_address_in_each_change()
+    public async Task every_change_log_entry_has_a_url_that_answers_200_404_or_410()
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre());
         var end = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
@@ -130,7 +130,7 @@ public partial class GettingStarted(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_an_export_leaves_out()
+    public async Task the_export_lists_the_public_resources_that_it_omits()
     {
         var left = (await gateway.Public.Get("/v1/export?limit=1"))
             .Json.GetProperty("leftOut")
@@ -150,7 +150,7 @@ public partial class GettingStarted(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task describes_itself_without_indentation() =>
+    public async Task the_openapi_document_is_served_without_line_breaks() =>
         Assert.DoesNotContain((byte)'\n', (await gateway.Public.Get("/openapi/v1.json")).Body);
 
     [GeneratedRegex(@"\d{4}-\d\d-\d\dT[^""]+")]

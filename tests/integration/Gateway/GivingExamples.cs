@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class GivingExamples(RunningGateway gateway)
 {
     [Fact]
-    public void has_an_example_of_each_body_that_fits_it() =>
+    public void every_request_body_has_an_example_that_matches_its_schema() =>
         Says(
             from operation in gateway.Description.Operations
             where operation.Operation.TryGetProperty("requestBody", out var _)
@@ -24,7 +24,7 @@ public class GivingExamples(RunningGateway gateway)
         );
 
     [Fact]
-    public void has_an_example_of_each_answer() =>
+    public void every_successful_response_has_an_example() =>
         Says(
             from operation in gateway.Description.Operations
             from response in gateway.Description.Responses(operation)
@@ -38,7 +38,7 @@ public class GivingExamples(RunningGateway gateway)
         );
 
     [Fact]
-    public void has_an_example_of_each_parameter_that_is_neither_a_word_nor_a_limit() =>
+    public void every_parameter_except_enums_and_limit_has_a_valid_example() =>
         Says(
             from operation in gateway.Description.Operations
             from parameter in operation.Operation.TryGetProperty("parameters", out var parameters)
@@ -68,7 +68,7 @@ public class GivingExamples(RunningGateway gateway)
         && parameter.GetProperty("name").GetString() == "kind";
 
     [Fact]
-    public void has_no_example_of_what_is_gone()
+    public void the_examples_file_names_no_removed_operation_or_schema()
     {
         var file = JsonSerializer.Deserialize<JsonElement>(
             File.ReadAllBytes(Path.Combine(Repository.Root, "api", "examples.json"))
@@ -88,7 +88,7 @@ public class GivingExamples(RunningGateway gateway)
     }
 
     [Fact]
-    public void has_examples_of_records_that_fit_them() =>
+    public void every_schema_example_matches_its_schema() =>
         Assert.All(
             gateway
                 .Description.Document.GetProperty("components")
@@ -102,7 +102,7 @@ public class GivingExamples(RunningGateway gateway)
         );
 
     [Fact]
-    public void has_recorded_calls_whose_responses_fit_their_operations()
+    public void every_recorded_example_response_matches_its_operations_schema()
     {
         Api.Http.Documents.Examples examples = new([]);
         Says(

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class KeepingToTheDescription(RunningGateway gateway)
 {
     [Fact]
-    public void would_be_noticed_if_it_were_otherwise()
+    public void the_drift_check_detects_responses_that_differ_from_the_openapi_document()
     {
         var headers = new Dictionary<string, string> { ["Content-Type"] = "application/json" };
         IEnumerable<string> Drift(int status, string body) =>

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class KeepingToTheLimits(RunningGateway gateway)
 {
     [Fact]
-    public async Task takes_what_the_description_allows_and_nothing_beyond()
+    public async Task parameters_are_accepted_at_their_documented_limits_and_get_400_beyond()
     {
         List<string> wrong = [];
 

@@ -18,7 +18,7 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
         new() { { "/v1/updates", "application/json" }, { "/v1/files?owner={centre}&name=a.pdf", "application/pdf" } };
 
     [Theory, MemberData(nameof(Requests))]
-    public async Task is_answered_with_408_and_logs_no_error(string path, string type)
+    public async Task an_unfinished_request_body_gets_408_and_logs_no_error(string path, string type)
     {
         gateway.Errors.Clear();
         using var socket = await Begun(
@@ -41,7 +41,7 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
     }
 
     [Theory, MemberData(nameof(Requests))]
-    public async Task logs_no_error_when_the_connection_is_reset(string path, string type)
+    public async Task a_connection_reset_during_the_request_body_logs_no_error(string path, string type)
     {
         gateway.Errors.Clear();
         var address = path.Replace("{centre}", await gateway.Centre(), StringComparison.Ordinal);

@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class NamingThingsForItself(RunningGateway gateway)
 {
     [Fact]
-    public void answers_and_takes_records_of_its_own()
+    public void request_and_response_types_contain_no_grain_contract_records()
     {
         HashSet<Type> seen = [];
         foreach (var type in gateway.Endpoints.SelectMany(it => it.Metadata).SelectMany(Described))
@@ -29,11 +29,11 @@ public class NamingThingsForItself(RunningGateway gateway)
     }
 
     [Fact]
-    public void has_a_word_for_every_kind_of_member() =>
+    public void the_api_enum_of_member_kinds_matches_the_domains_kinds() =>
         Assert.Equal(Member.Kinds.Order(), EnumNames.AllOf(typeof(Api.Members.MemberKind)).Order());
 
     [Fact]
-    public void has_a_word_for_every_role_in_a_network() =>
+    public void the_api_enum_of_membership_roles_matches_the_domains_roles() =>
         Assert.Equal(Membership.Roles.Order(), EnumNames.AllOf(typeof(Api.Networks.MembershipRole)).Order());
 
     private static IEnumerable<Type> Described(object metadata) =>

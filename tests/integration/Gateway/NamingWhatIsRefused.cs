@@ -72,7 +72,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
 
     /// <summary>With NETWORK_TEST_WRITE=1 it is written anew.</summary>
     [Fact]
-    public async Task says_what_the_code_can_come_to()
+    public async Task problems_json_is_up_to_date_with_the_reachable_problem_codes()
     {
         var file = Path.Combine(Repository.Root, "api", "problems.json");
         var text = Text();
@@ -89,7 +89,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
 
     /// <summary>Another method is no operation, and neither is the desk.</summary>
     [Fact]
-    public void names_every_code_somewhere() =>
+    public void every_problem_code_belongs_to_an_operation_or_is_a_listed_exception() =>
         Assert.Equal(
             [
                 "activity.no_door_link",
@@ -121,7 +121,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         );
 
     [Fact]
-    public void finds_what_a_grain_refuses_and_what_a_parameter_does()
+    public void the_code_analysis_finds_the_problem_codes_of_grains_and_parameters()
     {
         Reachable reachable = new();
         Assert.Superset(
@@ -141,7 +141,7 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     )] // these can copy an activity's minutes
     [InlineData("News", "update consent source recommendations", "changeActivity reshapeActivity")] // these change the announcement
     [InlineData("Operations", "webhook audit", "")]
-    public void the_codes_of_an_area_are_listed_only_for_related_operations(
+    public void the_problem_codes_of_an_area_are_listed_only_for_related_operations(
         string area,
         string prefixes,
         string related

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class PatchingResources(RunningGateway gateway)
 {
     [Fact]
-    public async Task changes_only_the_named_fields_of_an_offering()
+    public async Task a_patch_changes_only_the_named_fields_of_an_offering()
     {
         var path = await Offering();
         await Changes(path, """{ "price": "50 kroner" }""");
@@ -33,7 +33,7 @@ public class PatchingResources(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_the_tags_of_an_offering_that_is_put_back_without_them()
+    public async Task a_put_without_tags_keeps_the_offerings_tags()
     {
         var path = await Offering();
         var read = await gateway.Operator.Get(path);
@@ -45,7 +45,7 @@ public class PatchingResources(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task loses_no_concurrent_patch_and_repeats_none()
+    public async Task concurrent_patches_are_all_applied_and_a_retry_is_not_applied_again()
     {
         var path = await Offering();
         string[] fields = ["price", "venue", "address", "firstTime"];
@@ -66,7 +66,7 @@ public class PatchingResources(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task merges_the_parts_of_a_centre_and_its_hours()
+    public async Task a_patch_merges_into_a_centre_its_hours_a_member_and_a_network()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
         var contact = new
@@ -113,7 +113,7 @@ public class PatchingResources(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_back_a_stored_text_that_it_would_refuse_as_a_new_one()
+    public async Task a_stored_invalid_url_may_be_sent_back_but_a_new_invalid_url_gets_400()
     {
         var id = await gateway.Centre();
         var (path, centre) = (

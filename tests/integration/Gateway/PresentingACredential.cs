@@ -13,7 +13,7 @@ public class PresentingACredential(RunningGateway gateway)
     [InlineData("Bearer rbs_aaaaaaaaaaaa_")]
     [InlineData("Basic YTpi")]
     [InlineData("rbs_aaaaaaaaaaaa_bbbbbbbbbbbb")]
-    public async Task is_refused_also_where_anybody_may_read(string field) =>
+    public async Task a_malformed_credential_gets_401_even_on_a_public_endpoint(string field) =>
         Assert.Equal(
             AuthenticationChallenges.Rejected,
             (await gateway.Public.Get("/v1/centres", ("Authorization", field)))
@@ -22,14 +22,14 @@ public class PresentingACredential(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_refused_for_a_hot_page_too()
+    public async Task a_malformed_credential_gets_401_also_for_a_cached_feed_page()
     {
         await gateway.Public.Get("/v1/feeds/all");
         Assert.Equal(401, (await gateway.Public.Get("/v1/feeds/all", ("Authorization", "Bearer nonsense"))).Status);
     }
 
     [Fact]
-    public async Task is_refused_with_the_secret_of_another_key()
+    public async Task a_key_id_with_another_keys_secret_gets_401()
     {
         var id = (await gateway.KeyFor(await gateway.Centre(), "reader")).Key!.Split('_')[1];
         var secret = gateway.Operator.Key!.Split('_')[2];
@@ -37,7 +37,7 @@ public class PresentingACredential(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_from_the_next_request_on_once_it_is_revoked()
+    public async Task a_revoked_key_gets_401_from_the_next_request_on()
     {
         var centre = await gateway.Centre();
         var issued = await gateway.Operator.Post(
@@ -59,14 +59,14 @@ public class PresentingACredential(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_asked_for_by_name_where_nothing_was_presented() =>
+    public async Task a_write_without_a_credential_gets_401_with_a_plain_challenge() =>
         Assert.Equal(
             AuthenticationChallenges.Plain,
             (await gateway.Public.Post("/v1/updates", null)).IsProblem(401, "auth.required").Header("WWW-Authenticate")
         );
 
     [Fact]
-    public async Task names_no_permission_where_it_is_the_role_that_lacks()
+    public async Task a_403_for_an_insufficient_role_names_no_permission()
     {
         var centre = await gateway.Centre();
         var reader = await gateway.KeyFor(centre, "reader");
@@ -78,7 +78,7 @@ public class PresentingACredential(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_key_within_its_scopes()
+    public async Task a_request_outside_the_keys_scopes_gets_403_with_the_missing_permission()
     {
         var centre = await gateway.Centre();
         var writer = await gateway.KeyFor(centre, "editor", "updates.write");
@@ -98,7 +98,7 @@ public class PresentingACredential(RunningGateway gateway)
     )]
     [InlineData("leader", "status.read", "centres.write")]
     [InlineData("reader", "updates.write", "identities.write, keys.rotate, notices.read, ")]
-    public async Task is_issued_only_with_scopes_that_its_role_can_use(string role, string scope, string says)
+    public async Task issuing_a_key_with_a_scope_beyond_its_role_gets_422(string role, string scope, string says)
     {
         var reply = await gateway.Operator.Post(
             "/v1/keys",
@@ -114,7 +114,7 @@ public class PresentingACredential(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_key_once_and_its_secret_never_in_lists()
+    public async Task key_responses_are_no_store_and_the_key_list_shows_no_secret()
     {
         var centre = await gateway.Centre();
         var issued = await gateway.Operator.Post(
@@ -135,7 +135,7 @@ public class PresentingACredential(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_with_the_persons_authority()
+    public async Task a_personal_key_gets_401_after_the_persons_role_is_removed()
     {
         var centre = await gateway.Centre();
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");

@@ -40,7 +40,7 @@ public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
     /// Four times as many as there is room for ask for what is dear, one after the other as fast as they are answered; some from where staff is, too.
     /// </summary>
     [Fact]
-    public async Task keeps_nobody_from_posting()
+    public async Task writes_succeed_while_an_overload_of_reads_gets_503()
     {
         var centre = await gateway.Centre();
         var staff = await gateway.KeyFor(centre, "editor");

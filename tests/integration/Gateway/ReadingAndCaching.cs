@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class ReadingAndCaching(RunningGateway gateway)
 {
     [Fact]
-    public async Task answers_304_while_nothing_has_changed()
+    public async Task an_unchanged_resource_answers_if_none_match_with_304()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
         foreach (
@@ -34,7 +34,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_only_some_may_see_out_of_shared_caches() =>
+    public async Task an_authenticated_response_has_cache_control_private() =>
         Assert.Contains(
             "private",
             (await gateway.Operator.Get($"/v1/centres/{await gateway.Centre()}")).Header("Cache-Control"),
@@ -44,7 +44,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Theory]
     [InlineData("gzip")]
     [InlineData("br")]
-    public async Task packs_what_is_worth_it(string coding)
+    public async Task a_large_response_is_compressed_and_its_etag_names_the_encoding(string coding)
     {
         var centre = await gateway.Centre();
         for (var i = 0; i < 5; i++)
@@ -68,7 +68,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task pages_through_everything_once()
+    public async Task following_next_links_returns_every_item_once()
     {
         var region = gateway.Name("region");
         var names = Enumerable.Range(0, 7).Select(_ => gateway.Name("paged")).ToArray();
@@ -100,7 +100,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task binds_a_cursor_to_its_filter()
+    public async Task a_cursor_used_with_another_filter_or_list_gets_400()
     {
         var region = gateway.Name("å region & so");
         for (var i = 0; i < 3; i++)
@@ -131,7 +131,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task waits_for_a_position_that_comes()
+    public async Task a_read_with_if_position_includes_the_write_at_that_position()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -144,7 +144,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_up_on_a_position_that_does_not_come() =>
+    public async Task an_if_position_that_is_never_reached_gets_503_with_retry_after() =>
         Assert.Equal(
             "1",
             (await gateway.Public.Get("/v1/feeds/all", ("If-Position", "999999999")))
@@ -157,11 +157,11 @@ public class ReadingAndCaching(RunningGateway gateway)
     [InlineData("-1")]
     [InlineData("1.5")]
     [InlineData("99999999999999999999")]
-    public async Task refuses_a_position_that_is_none(string position) =>
+    public async Task a_malformed_if_position_header_gets_400(string position) =>
         (await gateway.Public.Get("/v1/centres", ("If-Position", position))).IsProblem(400, "position.invalid");
 
     [Fact]
-    public async Task continues_the_callers_trace() =>
+    public async Task the_trace_id_of_the_traceparent_header_is_continued() =>
         Assert.Equal(
             "4bf92f3577b34da6a3ce929d0e0e4736",
             (
@@ -173,7 +173,7 @@ public class ReadingAndCaching(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task lets_other_sites_read_and_nothing_else()
+    public async Task cors_allows_get_from_any_origin_but_not_post()
     {
         var may = await gateway.Public.Send(
             "OPTIONS",
@@ -196,7 +196,7 @@ public class ReadingAndCaching(RunningGateway gateway)
     [Theory]
     [InlineData("/health/live")]
     [InlineData("/health/ready")]
-    public async Task is_well(string path) => Assert.Equal(200, (await gateway.Public.Get(path)).Status);
+    public async Task the_liveness_and_readiness_checks_answer_200(string path) => Assert.Equal(200, (await gateway.Public.Get(path)).Status);
 
     private static byte[] Unpacked(byte[] body, string coding)
     {

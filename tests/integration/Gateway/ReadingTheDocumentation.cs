@@ -16,7 +16,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     private static Dictionary<string, IDocument>? crawled;
 
     [Fact]
-    public async Task leads_to_every_operation_and_nowhere_where_nothing_is()
+    public async Task the_docs_have_a_section_for_every_operation_and_no_broken_links()
     {
         var pages = await Pages();
         var anchors = pages.ToDictionary(
@@ -38,7 +38,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task begins_with_the_quickstart_and_groups_all_chapters()
+    public async Task the_docs_front_page_begins_with_the_quickstart_and_groups_all_chapters()
     {
         var front = (await Pages())["/docs"];
         Assert.Equal("/docs/manual/api/quickstart", front.QuerySelector("main a")!.GetAttribute("href"));
@@ -69,7 +69,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_nothing_from_elsewhere_and_runs_nothing()
+    public async Task the_docs_load_no_external_resources_and_run_no_scripts()
     {
         Assert.All(await Pages(), page =>
         {
@@ -91,7 +91,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
 
     /// <summary>What screen readers go by (WCAG 2.2: 1.3.1, 2.4.1, 2.4.2, 3.1.1), and what keeps a page as wide as a phone.</summary>
     [Fact]
-    public async Task has_a_language_a_title_landmarks_and_headings_in_order()
+    public async Task every_docs_page_has_a_language_a_title_landmarks_and_ordered_headings()
     {
         Assert.All(await Pages(), page =>
         {
@@ -119,7 +119,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_the_limits_of_a_list_and_of_its_items()
+    public async Task a_list_field_shows_the_limits_of_the_list_and_of_its_items()
     {
         var rows = (await Pages())["/docs/external-updates"].QuerySelectorAll("tr");
         var topics = rows.First(it => it.QuerySelector("th")?.TextContent == "topics");
@@ -141,7 +141,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     [InlineData("Keys never expire, so use new ones", "/docs/common#Idempotency-Key")]
     [InlineData("auth.acts_for_nobody", "/docs/common#errors-of-all-requests")]
     [InlineData("Those who are named because they dissented.", "/docs/consultations#object-SubmissionResponse")]
-    public async Task a_shared_part_is_printed_once_and_linked(string text, string link)
+    public async Task a_text_shared_by_several_operations_is_printed_once_and_linked(string text, string link)
     {
         var pages = await Pages();
         var reference = pages.Where(it => it.Key.Split('/') is ["", "docs", _]);
@@ -151,11 +151,11 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_it_is_that_there_is_not() =>
+    public async Task an_unknown_docs_page_gets_404() =>
         (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
 
     [Fact]
-    public async Task has_every_page_of_the_manual_in_its_menu()
+    public async Task the_manuals_menu_links_to_every_manual_page()
     {
         var pages = await Pages();
         var links = pages["/docs/manual"].QuerySelectorAll("nav a");
@@ -164,7 +164,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_every_address_of_earlier_releases()
+    public async Task manual_urls_of_earlier_releases_redirect_to_existing_pages()
     {
         var pages = await Pages();
         var file = Path.Combine(Repository.Root, "tests", "integration", "Gateway", "earlier-manual-addresses.txt");
@@ -181,7 +181,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_fields_first_and_then_a_call_with_its_own_response()
+    public async Task an_operation_shows_its_fields_before_the_example_request_and_response()
     {
         var updates = (await Pages())["/docs/updates"];
         var withdrawal = updates.GetElementById("withdrawUpdate")!;
@@ -208,7 +208,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_a_call_without_placeholders_for_every_operation()
+    public async Task every_operation_has_a_curl_example_without_placeholders()
     {
         var calls = (await Pages()).Values.SelectMany(it => it.QuerySelectorAll("section .request")).ToArray();
 
@@ -223,7 +223,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     [InlineData("post  WITHDRAW permanently", "/docs/updates#withdrawUpdate")]
     [InlineData("/v1/updates/{id}/texts", "/docs/updates#putUpdateText")]
     [InlineData("\"><b>nothing", "")]
-    public async Task filters_the_operations_by_all_words(string filter, string expected)
+    public async Task the_docs_filter_lists_the_operations_that_match_all_words(string filter, string expected)
     {
         var reply = (await gateway.Public.Get($"/docs?q={Uri.EscapeDataString(filter)}")).IsStatus(200);
         var page = new HtmlParser().ParseDocument(System.Text.Encoding.UTF8.GetString(reply.Body));
@@ -236,7 +236,7 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task links_the_requests_in_the_manual_to_the_reference()
+    public async Task requests_in_the_manual_link_to_the_api_reference()
     {
         var page = (await Pages())["/docs/manual/api/activities"];
 

@@ -18,7 +18,7 @@ public class RefusingByRole(RunningGateway gateway)
 
     [Theory]
     [MemberData(nameof(Writes))]
-    public async Task tells_outsiders_nothing_of_a_draft(string method, string path, string body)
+    public async Task an_outsiders_request_about_a_draft_gets_the_same_404_as_a_missing_update(string method, string path, string body)
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
@@ -47,7 +47,7 @@ public class RefusingByRole(RunningGateway gateway)
     [Theory]
     [InlineData("")]
     [InlineData("/revisions")]
-    public async Task shows_a_draft_to_its_own_and_the_invited_alone(string path)
+    public async Task only_the_owner_invited_centres_and_operators_can_read_a_draft(string path)
     {
         var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
@@ -72,7 +72,7 @@ public class RefusingByRole(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_a_draft_to_its_own_and_the_invited_alone()
+    public async Task a_draft_is_listed_only_for_the_owner_and_invited_centres()
     {
         var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
@@ -89,7 +89,7 @@ public class RefusingByRole(RunningGateway gateway)
     [InlineData("PATCH", "", """{"tags":["a"]}""")]
     [InlineData("POST", "/publish", "{}")]
     [InlineData("POST", "/withdraw", """{"reason":"r"}""")]
-    public async Task lets_readers_of_the_owner_change_nothing(string method, string path, string body)
+    public async Task a_reader_of_the_owning_centre_gets_403_for_changing_a_draft(string method, string path, string body)
     {
         var owner = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
@@ -107,14 +107,14 @@ public class RefusingByRole(RunningGateway gateway)
     [InlineData("/v1/centres/quite-new", "local", "centre.not_operator")]
     [InlineData("/v1/members/quite-new", "ngo", "member.not_operator")]
     [InlineData("/v1/networks/quite-new", "national", "network.not_operator")]
-    public async Task lets_only_operators_bring_in_what_is_new(string path, string kind, string code)
+    public async Task a_leader_gets_403_for_creating_a_centre_a_member_or_a_national_network(string path, string kind, string code)
     {
         var leader = await gateway.KeyFor(await gateway.Centre(), "leader");
         (await leader.Put(path, new { kind, name = "n" }, ("If-None-Match", "*"))).IsProblem(403, code);
     }
 
     [Fact]
-    public async Task lets_nobody_write_for_another_centre()
+    public async Task a_leader_gets_403_for_writing_on_behalf_of_another_centre()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         (await (await gateway.KeyFor(other, "leader")).Post("/v1/updates", RunningGateway.Drafted(owner))).IsProblem(
@@ -142,7 +142,7 @@ public class RefusingByRole(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_only_the_invited_answer_and_only_for_themselves()
+    public async Task only_an_editor_of_the_invited_centre_can_answer_its_invitation()
     {
         var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
@@ -177,7 +177,7 @@ public class RefusingByRole(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_public_less_under_another_tag()
+    public async Task the_public_view_of_an_update_hides_pending_invitations_and_has_another_etag()
     {
         var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);

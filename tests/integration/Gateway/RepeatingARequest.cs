@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class RepeatingARequest(RunningGateway gateway)
 {
     [Fact]
-    public async Task gives_the_first_answer_again()
+    public async Task a_retry_with_the_same_idempotency_key_replays_the_first_response()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -22,7 +22,7 @@ public class RepeatingARequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_with_another_body()
+    public async Task an_idempotency_key_reused_with_another_body_gets_422()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -36,7 +36,7 @@ public class RepeatingARequest(RunningGateway gateway)
     [Theory]
     [InlineData("invitations")]
     [InlineData("applications")]
-    public async Task is_refused_for_another_member_and_changes_nothing(string what)
+    public async Task an_idempotency_key_reused_for_another_member_gets_422_and_adds_no_membership(string what)
     {
         var network = await gateway.Network();
         var (one, other) = (await gateway.Centre(), await gateway.Centre());
@@ -58,7 +58,7 @@ public class RepeatingARequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_another_request_with_another_credential()
+    public async Task the_same_idempotency_key_with_another_credential_is_a_new_request()
     {
         var centre = await gateway.Centre();
         var one = await (await gateway.KeyFor(centre, "editor")).Post(
@@ -76,7 +76,7 @@ public class RepeatingARequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task works_for_a_change_of_state_based_on_the_old_version()
+    public async Task a_retried_publish_is_replayed_despite_its_outdated_etag()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -90,7 +90,7 @@ public class RepeatingARequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task makes_one_of_many_at_once()
+    public async Task concurrent_requests_with_one_idempotency_key_create_one_update()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -110,7 +110,7 @@ public class RepeatingARequest(RunningGateway gateway)
     [InlineData("")]
     [InlineData("\"open")]
     [InlineData("a b")]
-    public async Task is_refused_with_a_key_that_is_none(string key)
+    public async Task a_malformed_idempotency_key_gets_400(string key)
     {
         var centre = await gateway.Centre();
         (
@@ -119,7 +119,7 @@ public class RepeatingARequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task issues_the_same_key_again()
+    public async Task a_retried_key_creation_returns_the_same_api_key()
     {
         var centre = await gateway.Centre();
         var body = new
@@ -134,7 +134,7 @@ public class RepeatingARequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_no_secret_of_a_key_that_was_revoked()
+    public async Task a_retried_creation_of_a_revoked_key_gets_410_without_the_secret()
     {
         var centre = await gateway.Centre();
         var body = new

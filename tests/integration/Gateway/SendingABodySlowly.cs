@@ -28,7 +28,7 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(20);
 
     [Fact]
-    public async Task ends_with_408_and_the_connection()
+    public async Task a_slow_request_body_gets_408_and_the_connection_closes()
     {
         using var slow = await Slow(10);
         var answer = await All(slow);
@@ -40,14 +40,14 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
 
     /// <summary>Kestrel's own limit ends a body that pauses for five seconds, whatever time it has.</summary>
     [Fact]
-    public void has_the_time_that_is_configured_and_no_other_limit() =>
+    public void kestrels_minimum_body_data_rate_is_disabled() =>
         Assert.Null(
             gateway.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits.MinRequestBodyDataRate
         );
 
     /// <summary>Ten times as much as one key gets: most are told at once that it is too much, the others in time, and all of them end.</summary>
     [Fact]
-    public async Task keeps_nobody_from_being_answered()
+    public async Task many_slow_request_bodies_do_not_block_other_callers()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -83,13 +83,13 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
     }
 
     [Fact]
-    public async Task is_not_what_a_large_body_is_that_comes_at_once() =>
+    public async Task a_large_body_sent_at_full_speed_does_not_time_out() =>
         (
             await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}"))
         ).IsProblem(400, "body.invalid");
 
     [Fact]
-    public async Task is_closed_without_an_answer_where_too_many_do()
+    public async Task slow_connections_beyond_the_limit_are_closed_without_a_response()
     {
         var open = await Task.WhenAll(Enumerable.Range(0, 310).Select(_ => Slow(0)));
 

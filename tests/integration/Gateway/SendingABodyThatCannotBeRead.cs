@@ -10,7 +10,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData("application/x-www-form-urlencoded")]
     [InlineData("application/merge-patch+json")]
     [InlineData("application/json; charset=latin1")]
-    public async Task is_415_for_another_type(string type) =>
+    public async Task an_unsupported_content_type_gets_415(string type) =>
         (
             await gateway.Operator.Send(
                 "PUT",
@@ -22,7 +22,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
         ).IsProblem(415, "body.media_type");
 
     [Fact]
-    public async Task is_415_for_a_packed_body() =>
+    public async Task a_compressed_request_body_gets_415() =>
         (await gateway.Operator.Send("POST", "/v1/updates", Client.Raw("{}"), ("Content-Encoding", "gzip"))).IsProblem(
             415,
             "body.content_encoding"
@@ -34,14 +34,14 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData("{\"a\":1}{}")]
     [InlineData("{\"a\":1,}")]
     [InlineData("// \n{}")]
-    public async Task is_400_for_what_is_not_json(string body) =>
+    public async Task a_body_that_is_not_json_gets_400(string body) =>
         (await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(body))).IsProblem(400, "body.malformed");
 
     [Theory]
     [InlineData("{", "line 1, byte 2")]
     [InlineData("{\n  \"a\": 1,\n}", "line 3, byte 1")]
     [InlineData("{\"ø\": tru}", "line 1, byte 11")]
-    public async Task says_where_it_is_no_json(string body, string where) =>
+    public async Task the_error_for_malformed_json_gives_the_position(string body, string where) =>
         Assert.EndsWith(
             $"{where}.",
             (await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(body)))
@@ -51,7 +51,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_no_problem_for_a_file_that_windows_marked()
+    public async Task a_utf8_byte_order_mark_does_not_make_the_json_malformed()
     {
         using var body = new ByteArrayContent([0xEF, 0xBB, 0xBF, .. "{}"u8]);
         body.Headers.ContentType = new("application/json");
@@ -59,7 +59,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_400_for_what_is_not_utf8()
+    public async Task invalid_utf8_gets_400_with_the_position()
     {
         using var body = new ByteArrayContent([.. "{\n\"owner\":\""u8, 0xC3, 0x28, .. "\"}"u8]);
         body.Headers.ContentType = new("application/json");
@@ -74,7 +74,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
     [InlineData(32, "body.invalid")]
     [InlineData(33, "body.malformed")]
     [InlineData(100_000, "body.malformed")]
-    public async Task is_400_for_what_is_too_deep(int depth, string code) =>
+    public async Task json_nested_too_deeply_gets_400(int depth, string code) =>
         (
             await gateway.Operator.Send(
                 "POST",
@@ -84,7 +84,7 @@ public class SendingABodyThatCannotBeRead(RunningGateway gateway)
         ).IsProblem(400, code);
 
     [Fact]
-    public async Task is_413_when_it_grows_too_large_on_the_way()
+    public async Task a_chunked_body_over_the_size_limit_gets_413()
     {
         using var body = new StreamContent(new MemoryStream(new byte[(1024 * 1024) + 1]));
         body.Headers.ContentType = new("application/json");

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class SpeakingHttpBadly(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_413_before_the_body_is_read()
+    public async Task a_content_length_over_the_limit_gets_413_before_the_body_is_read()
     {
         var answer = await Say(
             $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nContent-Length: 1048577\r\n\r\n"
@@ -18,7 +18,7 @@ public class SpeakingHttpBadly(RunningGateway gateway)
 
     [Theory]
     [InlineData("zz"), InlineData("-1"), InlineData("FFFFFFFFFFFFFFFFF")]
-    public async Task is_a_problem_where_chunks_are_none(string size)
+    public async Task an_invalid_chunk_size_gets_a_400_problem(string size)
     {
         var answer = await Say(
             $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n{size}\r\n"
@@ -33,7 +33,7 @@ public class SpeakingHttpBadly(RunningGateway gateway)
     [InlineData("GET /v1/centres HTTP/1.1", 400)]
     [InlineData("GET /v1/centres/a%00b HTTP/1.1\r\nHost: a", 400)]
     [InlineData("GET /v1/centres HTTP/3.0\r\nHost: a", 505)]
-    public async Task is_a_bare_status_for_what_is_no_request(string request, int status)
+    public async Task a_malformed_http_request_gets_an_error_status_without_a_body(string request, int status)
     {
         var answer = await Say($"{request}\r\n\r\n");
         Assert.StartsWith($"HTTP/1.1 {status} ", answer, StringComparison.Ordinal);
@@ -42,7 +42,7 @@ public class SpeakingHttpBadly(RunningGateway gateway)
 
     [Theory]
     [InlineData("a..b"), InlineData("a:99999")]
-    public async Task is_a_problem_for_a_host_that_is_none(string host)
+    public async Task an_invalid_host_header_gets_a_400_problem(string host)
     {
         var answer = await Say($"GET /calendars/all.ics HTTP/1.1\r\nHost: {host}\r\n\r\n");
         Assert.StartsWith("HTTP/1.1 400", answer, StringComparison.Ordinal);
@@ -50,7 +50,7 @@ public class SpeakingHttpBadly(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_answered_with_its_own_address_where_no_host_is_named() =>
+    public async Task a_request_without_a_host_header_gets_links_with_the_servers_own_address() =>
         Assert.Contains(
             gateway.Public.Http.BaseAddress!.Authority,
             await Say("GET /feeds/joint.json HTTP/1.0\r\n\r\n"),
@@ -58,7 +58,7 @@ public class SpeakingHttpBadly(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_a_bare_431_for_fields_that_are_too_large() =>
+    public async Task oversized_request_headers_get_431() =>
         Assert.StartsWith(
             "HTTP/1.1 431 ",
             await Say($"GET /v1/centres HTTP/1.1\r\nHost: a\r\nX: {new string('a', 33 * 1024)}\r\n\r\n"),

@@ -19,7 +19,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         select (method, Filled(RunningGateway.AddressOf(endpoint)), endpoint.Metadata.GetMetadata<Operation>());
 
     [Fact]
-    public void finds_an_operation_for_each_under_v1()
+    public void every_route_under_v1_has_an_operation()
     {
         Assert.NotEmpty(Routes);
         Assert.All(Routes.Where(it => it.Path.StartsWith("/v1/", StringComparison.Ordinal)), route =>
@@ -28,13 +28,13 @@ public class WalkingAllRoutes(RunningGateway gateway)
     }
 
     [Fact]
-    public void finds_a_permission_for_each_that_changes_anything() =>
+    public void every_write_route_has_a_known_permission() =>
         Assert.All(Routes.Where(it => it.Method is not ("GET" or "HEAD") && it.Operation?.IsProtocol != true), route =>
             Assert.Contains(route.Operation!.Permission, Permission.Names)
         );
 
     [Fact]
-    public async Task is_asked_for_a_credential_wherever_something_changes() =>
+    public async Task every_route_with_a_permission_gives_401_without_a_credential() =>
         await ForAll(
             it => it.Operation is { Permission: not null, NeedsNoKey: false },
             async (method, path, _) =>
@@ -46,14 +46,14 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public void finds_one_that_changes_something_without_a_credential() =>
+    public void answering_an_evaluation_is_the_only_write_without_a_credential() =>
         Assert.Equal(
             ["answerEvaluation"],
             Routes.Select(it => it.Operation).OfType<Operation>().Where(it => it.NeedsNoKey).Select(it => it.Name)
         );
 
     [Fact]
-    public void finds_those_that_another_standard_describes() =>
+    public void only_the_websub_and_stream_operations_are_marked_as_protocols() =>
         Assert.Equal(
             [
                 "answerHub",
@@ -75,7 +75,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_refused_everywhere_with_a_wrong_key() =>
+    public async Task every_operation_gives_401_for_an_invalid_key() =>
         await ForAll(
             it => it.Operation is not null,
             async (method, path, _) =>
@@ -87,7 +87,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_refused_with_text_for_a_body() =>
+    public async Task every_write_route_gives_415_for_a_plain_text_body() =>
         await ForAll(
             it => it.Operation?.Permission is not null && it.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
@@ -98,7 +98,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_refused_with_a_member_that_is_not_known() =>
+    public async Task every_write_route_gives_400_for_an_unknown_json_field() =>
         await ForAll(
             route =>
                 route.Operation?.Permission is not null
@@ -115,7 +115,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task is_refused_with_a_method_that_is_not_there() =>
+    public async Task every_route_gives_405_with_an_allow_header_for_trace() =>
         await ForAll(
             _ => true,
             async (_, path, _) =>
@@ -126,7 +126,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task answers_head_as_it_answers_get() =>
+    public async Task head_has_the_same_status_content_type_and_etag_as_get_on_every_route() =>
         await ForAll(
             it => it.Method == "GET" && it.Operation is not null,
             async (_, path, _) =>
@@ -151,7 +151,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task answers_a_link_that_was_shared_as_it_answers_without() =>
+    public async Task tracking_parameters_change_no_routes_status_or_content_type() =>
         await ForAll(
             it => it.Method == "GET" && it.Operation?.IsProtocol != true,
             async (_, path, _) =>
@@ -166,13 +166,13 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public void takes_no_parameter_that_is_added_to_shared_links() =>
+    public void no_route_has_a_query_parameter_named_like_a_tracking_parameter() =>
         Assert.All(gateway.Endpoints.SelectMany(it => it.Metadata.OfType<QueryParameter>()), it =>
             Assert.False(TrackingParameters.IsTrackingParameter(it.Name), it.Name)
         );
 
     [Fact]
-    public async Task says_the_same_of_itself_everywhere() =>
+    public async Task every_route_sends_a_trace_id_and_the_browser_security_headers() =>
         await ForAll(
             _ => true,
             async (method, path, _) =>
@@ -184,7 +184,7 @@ public class WalkingAllRoutes(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task lets_pages_of_any_site_read_and_of_none_write() =>
+    public async Task cors_preflight_allows_reads_and_no_writes_on_every_route() =>
         await ForAll(
             _ => true,
             async (method, path, _) =>

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class WritingConditionally(RunningGateway gateway)
 {
     [Fact]
-    public async Task creates_once()
+    public async Task a_put_with_if_none_match_creates_once_and_then_gets_412()
     {
         var path = $"/v1/centres/{gateway.Name("once")}";
         var made = await gateway.Operator.Put(path, new { kind = "local", name = "A" }, ("If-None-Match", "*"));
@@ -18,7 +18,7 @@ public class WritingConditionally(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task changes_what_the_caller_has_seen()
+    public async Task a_put_with_the_current_etag_succeeds_and_with_an_outdated_etag_gets_412()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
         var seen = await gateway.Public.Get(path);
@@ -39,7 +39,7 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("centres")]
     [InlineData("networks")]
     [InlineData("members")]
-    public async Task takes_back_what_it_showed(string what)
+    public async Task a_put_of_the_unchanged_get_response_keeps_the_etag(string what)
     {
         var path = what switch
         {
@@ -58,7 +58,7 @@ public class WritingConditionally(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task changes_whatever_is_there()
+    public async Task if_match_star_changes_an_existing_resource_and_gets_412_for_a_missing_one()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
         Assert.Equal(200, (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, IfMatch.Any)).Status);
@@ -72,7 +72,7 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("/v1/networks/no-such", "PUT", """{"kind":"regional","name":"n"}""")]
     [InlineData("/v1/members/no-such", "PUT", """{"kind":"ngo","name":"n"}""")]
     [InlineData("/v1/persons", "POST", """{"name":"n"}""")]
-    public async Task says_that_what_it_should_be_based_on_does_not_exist(string path, string method, string body)
+    public async Task if_match_on_a_missing_resource_gets_412_with_an_explanation(string path, string method, string body)
     {
         var reply = (await gateway.Operator.Send(method, path, Client.Raw(body), ("If-Match", "\"1\""))).IsProblem(
             412,
@@ -89,7 +89,7 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("PATCH", "/v1/updates/{update}", "{}")]
     [InlineData("POST", "/v1/updates/{update}/publish", "")]
     [InlineData("POST", "/v1/updates/{update}/withdraw", """{"reason":"r"}""")]
-    public async Task asks_what_it_is_based_on(string method, string path, string body)
+    public async Task a_change_without_a_precondition_header_gets_428(string method, string path, string body)
     {
         var centre = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, centre);
@@ -105,7 +105,7 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("W/\"99\"")]
     [InlineData("\"abc\"")]
     [InlineData("\"99\"")]
-    public async Task is_refused_with_a_tag_that_is_not_the_current_one(string tag) =>
+    public async Task an_if_match_other_than_the_current_etag_gets_412(string tag) =>
         (
             await gateway.Operator.Put(
                 $"/v1/centres/{await gateway.Centre()}",
@@ -115,7 +115,7 @@ public class WritingConditionally(RunningGateway gateway)
         ).IsProblem(412, "precondition.failed");
 
     [Fact]
-    public async Task accepts_a_tag_that_a_proxy_has_weakened_once()
+    public async Task an_etag_weakened_by_a_proxy_is_accepted_only_while_current()
     {
         var centre = $"/v1/centres/{await gateway.Centre()}";
         var weakened = ("If-Match", $"W/{(await gateway.Operator.Get(centre)).Tag}");
@@ -125,7 +125,7 @@ public class WritingConditionally(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task refuses_an_id_in_the_body_that_is_not_the_one_in_the_address() =>
+    public async Task a_body_id_that_differs_from_the_url_gets_400() =>
         (
             await gateway.Operator.Put(
                 $"/v1/centres/{gateway.Name("c")}",
@@ -140,7 +140,7 @@ public class WritingConditionally(RunningGateway gateway)
         ).IsProblem(400, "body.invalid");
 
     [Fact]
-    public async Task patches_what_is_named_and_leaves_the_rest()
+    public async Task a_merge_patch_changes_only_the_named_fields_and_null_gets_422()
     {
         var centre = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, centre, topics: ["hope"]);
@@ -162,7 +162,7 @@ public class WritingConditionally(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_changed_since_where_an_update_did()
+    public async Task a_412_for_an_update_lists_the_changes_since_the_callers_etag()
     {
         var (owner, asked) = (await gateway.Centre(), await gateway.Centre());
         var (one, other) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(owner, "leader"));

@@ -12,7 +12,7 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     private static readonly Size small = new(12, 25, 40);
 
     [Fact]
-    public async Task goes_on_where_it_was_stopped_and_makes_nothing_twice()
+    public async Task an_interrupted_load_resumes_and_creates_nothing_twice()
     {
         using CancellationTokenSource stop = new();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
@@ -43,11 +43,11 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     }
 
     [Fact]
-    public void says_when_there_are_too_few_centres() => Assert.NotNull(new Size(4, 0, 0).Problem);
+    public void a_load_size_with_too_few_centres_is_reported_as_a_problem() => Assert.NotNull(new Size(4, 0, 0).Problem);
 
     /// <summary>The nation of docs/performance.md: a year of updates by 65 centres.</summary>
     [Fact]
-    public void spreads_many_updates_over_the_centres_that_there_are()
+    public void a_large_load_plan_gives_updates_to_every_centre()
     {
         Size nation = new(65, 0, 36_500);
         Plan plan = new(nation);
@@ -61,7 +61,7 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     }
 
     [Fact]
-    public void gives_each_organisation_another_number() =>
+    public void each_generated_organisation_gets_a_unique_organisation_number() =>
         Assert.Equal(100_000, Enumerable.Range(0, 100_000).Select(Plan.OrganisationNumber).Distinct().Count());
 
     private Task Load(Size size) => Load(size, _ => { }, CancellationToken.None);

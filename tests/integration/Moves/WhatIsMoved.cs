@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Moves;
 public class WhatIsMoved
 {
     [PostgresFact]
-    public async Task is_every_table_there_is_but_for_two_that_each_database_makes()
+    public async Task a_database_move_covers_all_but_two_system_tables_and_refuses_a_schema_mismatch()
     {
         await using var source = await Both(DatabaseKind.Sqlite);
         await using var target = await Both(DatabaseKind.Postgres);
@@ -36,7 +36,7 @@ public class WhatIsMoved
 
     /// <summary>Nothing counts on beside the rows: with a sequence, a move would have to set it.</summary>
     [PostgresFact]
-    public async Task leaves_no_sequence_behind()
+    public async Task the_postgres_schema_has_no_sequences_for_a_move_to_miss()
     {
         await using var target = await Both(DatabaseKind.Postgres);
 

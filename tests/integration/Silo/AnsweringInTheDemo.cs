@@ -16,7 +16,7 @@ public sealed class AnsweringInTheDemo
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task has_sent_one_and_writes_another(DatabaseKind kind)
+    public async Task the_demo_has_one_submitted_response_and_one_in_progress_also_after_a_restart(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         FileHash hash;

@@ -17,7 +17,7 @@ public sealed class ArrangingInTheDemo
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task has_held_some_and_takes_registrations_for_another(DatabaseKind kind)
+    public async Task the_demo_has_held_activities_and_an_open_one_and_reloading_changes_nothing(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         string[] first;

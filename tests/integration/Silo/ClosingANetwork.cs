@@ -26,7 +26,7 @@ public sealed class ClosingANetwork
         };
 
     [Theory, MemberData(nameof(LastMoments))]
-    public async Task is_over_at_midnight_in_oslo(string day, string lastMoment)
+    public async Task a_network_closes_at_midnight_oslo_time_after_its_last_day(string day, string lastMoment)
     {
         SetClock clock = new(new(2024, 12, 1, 12, 0, 0, TimeSpan.Zero));
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, clock.Now);

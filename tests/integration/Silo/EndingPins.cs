@@ -15,7 +15,7 @@ public sealed class EndingPins
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task needs_nobody_and_is_told_to_who_watches(DatabaseKind kind)
+    public async Task a_pin_expires_automatically_and_feed_watchers_are_notified(DatabaseKind kind)
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
@@ -36,7 +36,7 @@ public sealed class EndingPins
     }
 
     [Theory, OnDatabases]
-    public async Task is_made_good_at_the_next_start(DatabaseKind kind)
+    public async Task a_pin_due_during_downtime_expires_at_the_next_start(DatabaseKind kind)
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
@@ -56,7 +56,7 @@ public sealed class EndingPins
     }
 
     [Theory, OnDatabases]
-    public async Task comes_with_the_end_of_the_entry(DatabaseKind kind)
+    public async Task withdrawing_an_update_removes_its_pin(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -76,7 +76,7 @@ public sealed class EndingPins
 
     /// <summary>A repeat gives the first answer again, whatever happened since.</summary>
     [Theory, OnDatabases]
-    public async Task is_not_undone_by_a_repeat(DatabaseKind kind)
+    public async Task replaying_a_pin_command_does_not_undo_an_unpin(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

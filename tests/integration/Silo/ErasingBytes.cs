@@ -25,7 +25,7 @@ public sealed class ErasingBytes
     private static readonly OrganisationId kbt = new("kbt");
 
     [Fact]
-    public async Task leaves_none_of_many_people_in_any_file()
+    public async Task erasing_many_people_leaves_none_of_their_names_in_the_sqlite_files()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -72,7 +72,7 @@ public sealed class ErasingBytes
     }
 
     [Fact]
-    public async Task waits_for_whoever_still_reads_it()
+    public async Task erased_bytes_leave_the_files_once_the_last_open_reader_finishes()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -101,7 +101,7 @@ public sealed class ErasingBytes
     }
 
     [Fact]
-    public async Task takes_a_redacted_text_too()
+    public async Task a_redacted_text_leaves_no_bytes_in_the_sqlite_files()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -159,7 +159,7 @@ public sealed class ErasingBytes
 
     /// <summary>As after a crash between the two: the start itself takes it away.</summary>
     [Fact]
-    public async Task happens_at_the_next_start_at_the_latest()
+    public async Task erased_bytes_left_by_a_crash_are_removed_at_the_next_start()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using (var silo = await SiloHost.Start(database)) { }
@@ -190,7 +190,7 @@ public sealed class ErasingBytes
     }
 
     [Fact]
-    public async Task happens_at_the_stop()
+    public async Task erased_bytes_are_removed_from_the_files_at_shutdown()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using (var storage = await OpenStorage.Open(database))

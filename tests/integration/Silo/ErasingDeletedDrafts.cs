@@ -15,7 +15,7 @@ public sealed class ErasingDeletedDrafts
 
     /// <summary>The sweep over all deadlines, which calls the grain, has tests of its own.</summary>
     [Theory, OnDatabases]
-    public async Task happens_by_itself_after_thirty_days(DatabaseKind kind)
+    public async Task a_deleted_draft_is_erased_after_thirty_days_unless_restored(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);

@@ -20,7 +20,7 @@ public sealed class ErasingPeople
     );
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task leaves_no_trace_in_any_table_and_the_chain_whole(DatabaseKind kind)
+    public async Task erasing_a_person_leaves_no_trace_in_any_table_and_the_hash_chain_intact(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -48,7 +48,7 @@ public sealed class ErasingTextsOfEvents
     );
 
     [Theory, OnDatabases]
-    public async Task of_an_activity_leaves_only_the_current_ones(DatabaseKind kind)
+    public async Task redacting_an_activity_erases_earlier_texts_and_keeps_the_current_ones(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -136,7 +136,7 @@ public sealed class ErasingTextsOfEvents
     }
 
     [Theory, OnDatabases]
-    public async Task of_a_centre_leaves_no_trace_in_its_snapshot(DatabaseKind kind)
+    public async Task redacting_a_centre_erases_earlier_texts_from_its_snapshot(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using (var silo = await SiloHost.Start(database))
@@ -181,7 +181,7 @@ public sealed class ErasingTextsOfEvents
 
     /// <summary>Its bytes too, also those of a snapshot that is longer than a page.</summary>
     [Fact]
-    public async Task leaves_no_bytes_in_the_file()
+    public async Task redacting_a_centre_leaves_no_bytes_of_earlier_texts_in_the_sqlite_file()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -210,7 +210,7 @@ public sealed class ErasingTextsOfEvents
 
     /// <summary>A copy of the resource as it was would have no title. The correction follows in the change log.</summary>
     [Fact]
-    public async Task leaves_the_resource_out_of_exports_as_of_that_time()
+    public async Task a_redacted_centre_is_omitted_from_exports_at_earlier_positions()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -233,7 +233,7 @@ public sealed class ErasingTextsOfEvents
     }
 
     [Theory, OnDatabases]
-    public async Task without_an_event_that_lists_them_is_noticed(DatabaseKind kind)
+    public async Task verification_detects_texts_removed_without_a_redaction_event(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

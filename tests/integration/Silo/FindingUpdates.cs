@@ -22,7 +22,7 @@ public sealed class FindingUpdates
     private static readonly UpdateFilter anything = new(null, null, null, null, null, null, null, null);
 
     [Theory, OnDatabases]
-    public async Task gives_what_looking_at_each_of_them_gives(DatabaseKind kind)
+    public async Task filtered_update_lists_equal_a_plain_scan_of_all_updates(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -21,7 +21,7 @@ public sealed class KeepingDeadlines
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task one_by_one_and_each_once(DatabaseKind kind)
+    public async Task each_consultation_deadline_takes_effect_once_across_restarts(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Running(database, noon, silo => Begin(silo, id));
@@ -94,7 +94,7 @@ public sealed class KeepingDeadlines
     }
 
     [Theory, OnDatabases]
-    public async Task all_at_once_in_the_order_of_the_plan(DatabaseKind kind)
+    public async Task deadlines_missed_during_downtime_take_effect_in_plan_order_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Running(database, noon, async silo =>
@@ -126,7 +126,7 @@ public sealed class KeepingDeadlines
     }
 
     [Theory, OnDatabases]
-    public async Task as_they_were_moved_right_before_the_stop(DatabaseKind kind)
+    public async Task a_deadline_extended_just_before_shutdown_takes_effect_at_the_new_time(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Running(database, noon, async silo =>
@@ -148,7 +148,7 @@ public sealed class KeepingDeadlines
     }
 
     [Theory, OnDatabases]
-    public async Task sooner_when_they_were_moved_there(DatabaseKind kind)
+    public async Task a_deadline_moved_earlier_freezes_the_draft_at_the_earlier_time(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Running(database, noon, async silo =>

@@ -43,7 +43,7 @@ public sealed class ListingALargeNetwork
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task reads_far_fewer_rows_than_it_has(DatabaseKind kind)
+    public async Task list_queries_read_only_a_small_share_of_a_large_networks_rows(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         NotingGateway gateway = new(database);

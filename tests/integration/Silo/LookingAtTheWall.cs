@@ -16,7 +16,7 @@ public sealed class LookingAtTheWall
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task shows_how_long_each_centre_has_been_silent(DatabaseKind kind)
+    public async Task the_wall_shows_the_days_since_each_centres_latest_published_update(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -51,7 +51,7 @@ public sealed class LookingAtTheWall
     }
 
     [Theory, OnDatabases]
-    public async Task shows_what_a_centre_accepted_and_nothing_that_is_for_members(DatabaseKind kind)
+    public async Task the_wall_shows_co_published_updates_after_consent_and_no_members_only_updates(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

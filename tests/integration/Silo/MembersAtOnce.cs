@@ -30,7 +30,7 @@ public sealed class MembersAtOnce
     ];
 
     [Theory, OnDatabases]
-    public async Task become_members_by_both_sides_consent_alone(DatabaseKind kind)
+    public async Task concurrent_membership_commands_never_activate_a_member_without_both_sides_consent(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -67,7 +67,7 @@ public sealed class MembersAtOnce
 
     /// <summary>The look-out itself: it sees an event that the other side had not said yes to.</summary>
     [Fact]
-    public void would_be_noticed_if_they_did_not()
+    public void the_consent_checker_detects_a_membership_without_both_sides_consent()
     {
         static RecordedEvent By(string type, string? organisation, string role, long version) =>
             new(version, version, type, "{}", null, organisation, role, new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero));

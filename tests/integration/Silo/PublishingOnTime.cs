@@ -14,7 +14,7 @@ public sealed class PublishingOnTime
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task needs_nobody(DatabaseKind kind)
+    public async Task a_scheduled_update_is_published_automatically_and_not_early(DatabaseKind kind)
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
@@ -38,7 +38,7 @@ public sealed class PublishingOnTime
     }
 
     [Theory, OnDatabases]
-    public async Task is_made_good_at_the_next_start(DatabaseKind kind)
+    public async Task an_update_due_during_downtime_is_published_at_the_next_start(DatabaseKind kind)
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);

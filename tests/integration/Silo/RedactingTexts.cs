@@ -23,7 +23,7 @@ public sealed class RedactingTexts
     private static readonly UpdateText nynorsk = new("nn", "Ein fortalde", "Det var ein.");
 
     [Theory, OnDatabases]
-    public async Task of_an_earlier_revision_leaves_no_trace_of_it(DatabaseKind kind)
+    public async Task redacting_an_earlier_revision_leaves_no_trace_of_its_text(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -74,7 +74,7 @@ public sealed class RedactingTexts
     }
 
     [Theory, OnDatabases]
-    public async Task of_every_revision_erases_an_update_unless_somebody_has_changed_it(DatabaseKind kind)
+    public async Task erasing_an_update_removes_every_revision_but_is_refused_on_a_stale_version(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -114,7 +114,7 @@ public sealed class RedactingTexts
     }
 
     [Fact]
-    public async Task hides_them_from_the_moment_that_others_are_told()
+    public async Task a_redacted_text_is_hidden_as_soon_as_the_change_is_announced()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -134,7 +134,7 @@ public sealed class RedactingTexts
     }
 
     [Theory, OnDatabases]
-    public async Task of_the_current_revision_takes_it_out_of_the_feeds_until_it_is_revised(DatabaseKind kind)
+    public async Task redacting_the_current_revision_removes_the_update_from_feeds_until_revised(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -177,7 +177,7 @@ public sealed class RedactingTexts
     }
 
     [Theory, OnDatabases]
-    public async Task without_a_redaction_in_the_journal_is_noticed(DatabaseKind kind)
+    public async Task verification_detects_a_text_blanked_without_a_redaction_event(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -199,7 +199,7 @@ public sealed class RedactingTexts
     }
 
     [Theory, OnDatabases]
-    public async Task by_taking_their_row_away_is_noticed(DatabaseKind kind)
+    public async Task verification_detects_a_deleted_text_row(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

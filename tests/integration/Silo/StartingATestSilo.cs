@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Silo;
 public partial class StartingATestSilo
 {
     [PostgresFact]
-    public async Task gives_PostgreSQL_the_long_time_limits()
+    public async Task a_test_silo_gives_postgres_a_one_minute_idle_transaction_timeout()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
@@ -29,7 +29,7 @@ public partial class StartingATestSilo
     }
 
     [Fact]
-    public async Task shifts_the_clock_of_grains_but_not_those_of_Orleans()
+    public async Task a_test_silo_shifts_the_grains_clock_but_not_the_orleans_runtime_clocks()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -46,7 +46,7 @@ public partial class StartingATestSilo
     }
 
     [Fact]
-    public async Task leaves_nothing_running_if_it_fails()
+    public async Task a_failed_start_of_a_test_silo_releases_the_database_lock()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
 
@@ -59,7 +59,7 @@ public partial class StartingATestSilo
     }
 
     [Fact]
-    public async Task keeps_its_warnings_for_a_failure()
+    public async Task a_test_silo_records_its_warnings_for_failure_reports()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);

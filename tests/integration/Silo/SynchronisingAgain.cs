@@ -27,7 +27,7 @@ public sealed class SynchronisingAgain
 
     /// <summary>What went before the crash is what some entries' own commands left; others went on with it meanwhile.</summary>
     [Theory, OnDatabases]
-    public async Task finishes_it_and_changes_nothing_twice(DatabaseKind kind)
+    public async Task retrying_an_interrupted_member_sync_finishes_without_duplicate_changes(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -71,7 +71,7 @@ public sealed class SynchronisingAgain
 
     /// <summary>The network goes on without the caller: what it may no longer do is refused for itself.</summary>
     [Theory, OnDatabases]
-    public async Task ends_with_the_authority_of_whoever_sent_it(DatabaseKind kind)
+    public async Task a_resumed_member_sync_is_refused_once_the_sender_is_no_longer_coordinator(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -23,7 +23,7 @@ public sealed class WhatIsDerived
     private const int EventsBetweenSnapshots = 100;
 
     [Theory, OnDatabases]
-    public async Task without_snapshots_every_answer_is_the_same(DatabaseKind kind)
+    public async Task deleting_all_snapshots_changes_no_query_result(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         string[] before;
@@ -73,7 +73,7 @@ public sealed class WhatIsDerived
     }
 
     [Theory, OnDatabases]
-    public async Task the_read_model_replayed_out_of_the_journal_has_the_same_rows(DatabaseKind kind)
+    public async Task rebuilding_the_read_model_from_the_event_log_gives_the_same_rows(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -112,7 +112,7 @@ public sealed class WhatIsDerived
     }
 
     [Theory, OnDatabases]
-    public async Task the_chain_verifies_after_a_long_story(DatabaseKind kind)
+    public async Task the_hash_chain_verifies_after_many_random_commands(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -21,7 +21,7 @@ public sealed class WhatJoiningReads
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task is_the_same_with_ten_members_and_with_ten_thousand(DatabaseKind kind)
+    public async Task joining_a_network_reads_the_same_rows_with_ten_or_ten_thousand_members(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         Counted counted = new();

@@ -27,7 +27,7 @@ public sealed class WhatListsRead
 
     /// <summary>Doors and the agenda come from a copy in memory, which is read whole once.</summary>
     [Theory, OnDatabases]
-    public async Task is_only_what_has_changed_for_doors_and_the_agenda(DatabaseKind kind)
+    public async Task opening_status_and_agenda_lists_need_one_query_once_cached(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         AskedOfReadModel notes = new();
@@ -44,7 +44,7 @@ public sealed class WhatListsRead
     }
 
     [Theory, OnDatabases]
-    public async Task is_what_they_show(DatabaseKind kind)
+    public async Task no_list_query_reads_many_more_rows_than_the_page_shows(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         AskedOfReadModel notes = new();
@@ -83,7 +83,7 @@ public sealed class WhatListsRead
 
     /// <summary>What is rare among what is looked through ends the search, at the latest, after as much as a request looks through.</summary>
     [Theory, OnDatabases]
-    public async Task is_bounded_where_what_is_asked_for_is_rare(DatabaseKind kind)
+    public async Task an_audit_query_with_a_rarely_matching_filter_reads_a_bounded_number_of_rows(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -133,7 +133,7 @@ public sealed class WhatListsRead
 
     /// <summary>What a feed reads to bring its newest entries up to date.</summary>
     [Theory, OnDatabases]
-    public async Task is_what_changed_of_a_feed(DatabaseKind kind)
+    public async Task queries_for_the_changes_of_a_feed_read_a_bounded_number_of_rows(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -161,7 +161,7 @@ public sealed class WhatListsRead
 
     /// <summary>The wall shows every centre, so it reads a row for each; but of their feeds only what it shows.</summary>
     [Theory, OnDatabases]
-    public async Task is_the_newest_alone_of_every_centre(DatabaseKind kind)
+    public async Task the_query_for_each_centres_newest_update_reads_only_a_few_rows_per_centre(DatabaseKind kind)
     {
         const int Centres = 200;
         await using var database = await Databases.Fresh(kind);
@@ -185,7 +185,7 @@ public sealed class WhatListsRead
 
     /// <summary>Most hashes are unique, so PostgreSQL's planner expects one row for the hash of a weekly notice too.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_no_more_if_many_updates_have_the_same_text(DatabaseKind kind)
+    public async Task feed_queries_stay_bounded_when_many_updates_have_the_same_text(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -217,7 +217,7 @@ public sealed class WhatListsRead
     }
 
     [PostgresFact]
-    public async Task is_only_the_candidates_of_a_selection_by_word()
+    public async Task a_selection_by_word_reads_only_the_candidate_search_documents()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
@@ -236,7 +236,7 @@ public sealed class WhatListsRead
 
     /// <summary>The look-out itself: it sees a query whose index is missing.</summary>
     [Theory, OnDatabases]
-    public async Task would_be_noticed_if_it_were_more(DatabaseKind kind)
+    public async Task the_query_plan_check_detects_a_full_scan_and_an_unindexed_sort(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -259,7 +259,7 @@ public sealed class WhatListsRead
     }
 
     [Fact]
-    public void is_looked_at_for_every_list_there_is() =>
+    public void every_list_query_interface_is_covered_by_the_query_plan_check() =>
         Assert.Empty(
             from type in typeof(IChangeQueries).Assembly.GetTypes()
             where

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Site;
 public class AddressingPagesAsBefore(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_the_page_of_the_site_and_names_its_main_address()
+    public async Task a_legacy_update_url_shows_the_site_page_with_a_canonical_link()
     {
         var update = (await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Åpen dag")).Text("id");
 
@@ -27,7 +27,7 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_search_engines_one_address_for_each_language()
+    public async Task each_language_of_an_update_has_one_canonical_url_and_hreflang_links()
     {
         var draft = (
             await gateway.Operator.Post(

@@ -17,7 +17,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     private static DateTime Tomorrow => NorwegianDates.ToLocal(TestClock.Now).Date.AddDays(1);
 
     [Fact]
-    public async Task offerings_and_activities_stand_in_one_list_by_day()
+    public async Task offerings_and_activities_appear_in_one_list_grouped_by_day()
     {
         var centre = await Centre("Hamar");
         var (coffee, soup) = (gateway.Name("Kaffe"), gateway.Name("Suppe"));
@@ -38,7 +38,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_cancelled_date_says_why_and_other_weeks_do_not()
+    public async Task a_cancelled_occurrence_shows_its_reason_only_in_its_own_week()
     {
         var title = gateway.Name("Tur");
         var walk = await Offering(await Centre("Hamar"), title);
@@ -67,7 +67,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_place_shows_what_is_near_and_then_what_is_online()
+    public async Task a_place_search_shows_nearby_offerings_then_online_ones_and_no_distant_ones()
     {
         var (near, far, online) = (gateway.Name("Nær"), gateway.Name("Fjern"), gateway.Name("Video"));
         await Activity(await Centre("Tromsø"), far);
@@ -87,7 +87,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task somebody_can_look_for_groups_alone()
+    public async Task the_kind_filter_separates_drop_ins_from_groups_and_sign_up_activities()
     {
         var (coffee, soup) = (gateway.Name("Kaffe"), gateway.Name("Suppe"));
         var centre = await Centre("Hamar");
@@ -105,7 +105,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_place_that_exists_twice_asks_which()
+    public async Task an_ambiguous_place_name_offers_a_choice_of_places()
     {
         var links = (await Page("/tilbud?sted=V%C3%A5ler"))
             .QuerySelectorAll("main .choices a[href*='sted=']")
@@ -114,14 +114,14 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task somebody_in_a_crisis_who_is_asked_for_a_place_gets_help()
+    public async Task a_crisis_word_in_the_place_field_redirects_to_the_help_search()
     {
         var reply = await gateway.Public.Get("/tilbud?sted=selvmord");
         Assert.Equal((302, "/sok?q=selvmord"), (reply.Status, reply.Header("Location")));
     }
 
     [Fact]
-    public async Task another_week_leads_back_and_an_unknown_one_is_ignored()
+    public async Task week_links_lead_forward_and_back_and_an_invalid_week_shows_the_current_week()
     {
         var next = (await Page("/tilbud?sted=Hamar")).QuerySelector("a[rel~=next]")!.GetAttribute("href")!;
         Assert.Equal($"/tilbud?sted=Hamar&uke={Week(7)}", next);
@@ -131,7 +131,7 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_week_without_anything_says_where_to_go_and_whom_to_call()
+    public async Task an_empty_week_shows_centres_to_visit_and_a_helpline()
     {
         var page = await Page("/tilbud?sted=Vard%C3%B8&uke=2199-W10");
         Assert.NotEmpty(page.QuerySelectorAll("main .doors li"));

@@ -17,7 +17,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
-    public async Task takes_over_a_whole_site_and_doubles_nothing()
+    public async Task a_second_import_of_a_500_post_site_adds_only_the_new_post()
     {
         const int Posts = 500;
         var centre = await gateway.Centre();
@@ -43,7 +43,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task keeps_title_date_text_tags_and_picture()
+    public async Task an_imported_post_keeps_title_date_text_tags_and_picture()
     {
         var centre = await gateway.Centre();
         Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05"));
@@ -77,7 +77,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task removes_a_wrongly_taken_picture_from_unedited_posts_and_lists_it_until_it_is_erased()
+    public async Task a_wrongly_imported_picture_is_removed_from_unedited_posts_and_reported_until_erased()
     {
         var centre = await gateway.Centre();
         var month = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
@@ -119,7 +119,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task leads_from_the_old_addresses_to_the_new_ones()
+    public async Task old_wordpress_urls_redirect_to_the_new_pages()
     {
         var centre = await gateway.Centre();
         var (slug, page) = (gateway.Name("gammel-sak"), gateway.Name("om-huset"));
@@ -158,7 +158,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task says_what_it_left_out_and_why()
+    public async Task the_import_report_lists_each_skipped_post_with_the_reason()
     {
         var centre = await gateway.Centre();
         site.Add("Kladd", "Tekst.", "kladd", status: "draft", category: centre);
@@ -189,7 +189,7 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task says_what_is_wrong_with_another_file()
+    public async Task a_file_other_than_a_wordpress_export_is_refused_with_instructions()
     {
         var file = Path.Combine(folder, "brev.txt");
         await File.WriteAllTextAsync(file, "Hei");

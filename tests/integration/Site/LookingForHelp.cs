@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Site;
 public class LookingForHelp(RunningGateway gateway)
 {
     [Fact]
-    public async Task a_search_without_results_shows_whom_to_call()
+    public async Task a_search_without_results_shows_emergency_and_helpline_numbers()
     {
         var page = await Page("/sok?q=xyzzyplugh");
         Assert.Contains("Ingen treff", page.QuerySelector("[role=status]")!.TextContent, StringComparison.Ordinal);
@@ -22,21 +22,21 @@ public class LookingForHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_name_spelled_by_ear_is_understood_as_a_place()
+    public async Task a_misspelled_place_name_or_a_postcode_finds_the_place()
     {
         Assert.Equal("Nærmest Elverum", (await Page("/sentre?sted=elvrum")).QuerySelector("main h2")!.TextContent);
         Assert.Equal("Nærmest Elverum", (await Page("/sentre?sted=2406")).QuerySelector("main h2")!.TextContent);
     }
 
     [Fact]
-    public async Task somebody_in_a_crisis_who_is_asked_for_a_place_gets_help()
+    public async Task a_crisis_word_in_the_place_field_redirects_to_the_help_search()
     {
         var reply = await gateway.Public.Get("/sentre?sted=selvmord");
         Assert.Equal((302, "/sok?q=selvmord"), (reply.Status, reply.Header("Location")));
     }
 
     [Fact]
-    public async Task somebody_in_a_crisis_who_also_names_a_place_gets_help() =>
+    public async Task a_crisis_word_together_with_a_place_redirects_to_the_help_search() =>
         Assert.Equal(
             "/sok?q=selvmord%20i%20Hamar",
             (await gateway.Public.Get("/sentre?sted=selvmord+i+Hamar")).Header("Location")
@@ -45,7 +45,7 @@ public class LookingForHelp(RunningGateway gateway)
     [Theory]
     [InlineData("/sentre?sted=Longyearbyen")]
     [InlineData("/sok?q=Longyearbyen")]
-    public async Task far_from_every_centre_telephone_and_video_come_before_the_doors(string address)
+    public async Task far_from_every_centre_phone_and_online_help_come_before_the_list_of_centres(string address)
     {
         await gateway.Operator.Put(
             $"/v1/centres/{gateway.Name("hamar")}",
@@ -70,14 +70,14 @@ public class LookingForHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_county_leads_to_one_of_its_towns_and_says_so() =>
+    public async Task a_county_search_uses_one_of_its_towns_and_names_the_town() =>
         Assert.Equal(
             "«Innlandet» er stort. Her er det som er nærmest Hamar.",
             (await Page("/sentre?sted=Innlandet")).QuerySelector("main [role=status]")!.TextContent
         );
 
     [Fact]
-    public async Task a_centre_asks_nobody_to_ring_without_a_number()
+    public async Task the_page_of_a_centre_without_a_phone_number_does_not_ask_visitors_to_call()
     {
         var centre = await gateway.Centre();
         var page = await Page($"/sentre/{centre}");
@@ -87,7 +87,7 @@ public class LookingForHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task every_page_leads_to_one_in_northern_sami()
+    public async Task the_footer_links_to_a_northern_sami_page_with_helpline_numbers()
     {
         var link = (await Page("/nyheter")).QuerySelector("footer [hreflang=se]")!;
         var page = await Page(link.GetAttribute("href")!);
@@ -96,7 +96,7 @@ public class LookingForHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task following_the_news_takes_one_address()
+    public async Task the_feeds_page_offers_one_rss_url_and_collapses_the_other_feeds()
     {
         var page = await Page("/feeds.html");
         Assert.StartsWith(
@@ -113,7 +113,7 @@ public class LookingForHelp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task what_is_on_tomorrow_has_a_date_on_paper_and_a_door()
+    public async Task tomorrows_activity_is_listed_with_a_full_date_and_the_centres_name()
     {
         var centre = await gateway.Centre();
         var starts = NorwegianDates.StartOfDay(NorwegianDates.ToLocal(TestClock.Now).Date.AddDays(1).AddHours(12));

@@ -18,7 +18,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
-    public async Task keeps_it_apart_from_those_of_others_and_of_the_network()
+    public async Task imported_pages_of_different_centres_and_the_network_keep_separate_urls()
     {
         var (one, other) = (await Moved("Ring 11 11 11 11."), await Moved("Ring 22 22 22 22."));
 
@@ -42,7 +42,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task lets_people_find_its_pages_and_the_centre_change_them()
+    public async Task imported_pages_are_linked_from_the_centre_page_and_only_its_editors_can_edit()
     {
         var (centre, _, _) = await Moved("Vi har kvedarøkt laks på torsdager.");
         var address = $"/sider/{centre}-kontakt";
@@ -64,7 +64,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task again_doubles_nothing_that_release_0_3_0_imported()
+    public async Task a_repeated_import_does_not_duplicate_pages_imported_by_release_0_3_0()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         var slug = gateway.Name("huset");
@@ -84,7 +84,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task again_brings_along_what_changed_there_and_keeps_what_changed_here()
+    public async Task a_repeated_import_applies_wordpress_changes_and_keeps_local_edits()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         Assert.Equal(2, (await Import(Site("Åpent hus."), centre)).ImportedPostCount);
@@ -125,7 +125,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task tells_apart_sites_that_share_a_host()
+    public async Task two_wordpress_sites_on_one_host_are_imported_separately()
     {
         var host = $"{gateway.Name("felles")}.example";
         foreach (var folder in new[] { "/nord", "/sor" })
@@ -143,7 +143,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task says_what_is_still_public_here_and_no_longer_there()
+    public async Task the_report_lists_imported_posts_since_made_private_or_deleted_in_wordpress()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         Assert.Equal(2, (await Import(Site("publish", "publish"), centre)).ImportedPostCount);
@@ -177,7 +177,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task keeps_the_summary_and_names_what_themes_and_plugins_showed()
+    public async Task the_import_keeps_the_excerpt_and_reports_dropped_theme_and_plugin_content()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         WordPressFile site = new(host);
@@ -213,7 +213,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task names_each_file_that_stays_behind_and_who_uses_it()
+    public async Task the_report_lists_each_file_not_imported_and_the_posts_using_the_file()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
@@ -249,7 +249,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Theory, InlineData("nothing", 4), InlineData("edited", 1), InlineData("erased", 1)]
-    public async Task completes_a_post_with_pictures_and_captions_unless_staff_changed_it(string staff, int expected)
+    public async Task a_repeated_import_adds_missing_pictures_and_captions_unless_staff_changed_the_post(string staff, int expected)
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
@@ -303,7 +303,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task brings_its_documents_along()
+    public async Task linked_documents_are_imported_once_and_shown_with_their_post()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05")).FullName;
@@ -349,7 +349,7 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task leads_from_its_lists_to_those_of_the_centre()
+    public async Task old_category_tag_author_and_archive_urls_redirect_to_the_centres_news()
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         WordPressFile site = new(host);

@@ -14,7 +14,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     private const string Mobile = "90 00 00 00";
 
     [Fact]
-    public async Task it_says_when_where_and_how_to_come()
+    public async Task the_offering_page_shows_time_place_access_and_contact_details()
     {
         var (centre, id) = await Offering("Malegruppe");
         var page = await Page($"/tilbud/hva-som-helst-{id}");
@@ -37,7 +37,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
 
     /// <summary>Others may use the same computer.</summary>
     [Fact]
-    public async Task the_history_of_the_browser_does_not_say_what_it_is_about()
+    public async Task the_url_and_page_title_do_not_reveal_the_subject_of_an_offering()
     {
         var (centre, id) = await Offering("Selvhjelpsgruppe for angst");
         var found = (await Page($"/sentre/{centre}")).QuerySelector(".days li a")!.GetAttribute("href")!;
@@ -53,7 +53,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task it_asks_people_to_ring_first_if_nobody_has_checked_it_for_half_a_year()
+    public async Task an_offering_unconfirmed_for_half_a_year_asks_visitors_to_call_first()
     {
         var (centre, id) = await Offering("Kor", TestClock.Now.UtcDateTime.AddDays(-182));
         var page = await Page($"/tilbud/{id}");
@@ -68,7 +68,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task it_says_that_it_takes_a_break_and_disappears_when_it_has_ended()
+    public async Task a_paused_offering_is_marked_as_paused_and_an_ended_offering_gets_404()
     {
         var (_, id) = await Offering("Fjelltur");
         (await gateway.Operator.Post($"/v1/offerings/{id}/pause", null, IfMatch.Any)).IsStatus(200);
@@ -79,7 +79,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_past_season_ends_the_invitation_unless_there_are_no_fixed_times()
+    public async Task an_offering_past_its_last_day_shows_no_more_dates_unless_without_fixed_times()
     {
         var (centre, id) = await Offering("Turgruppe");
         using var staff = await Visitor.For(gateway, centre);
@@ -96,7 +96,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task partners_get_price_and_audience_and_a_familys_calendar_does_not()
+    public async Task price_and_audience_appear_in_partner_outputs_but_not_in_the_offerings_own_calendar()
     {
         var (centre, id) = await Offering("Middag");
         await Change(id, new { price = "150 kr." });
@@ -109,7 +109,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Theory, InlineData(true, 200), InlineData(false, 404)]
-    public async Task an_ended_offering_has_an_empty_calendar_only_if_it_was_public(bool publish, int status)
+    public async Task an_ended_offering_has_an_empty_calendar_only_if_previously_published(bool publish, int status)
     {
         var (_, id) = await Offering("Sorggruppe", publish: publish);
         (await gateway.Operator.Post($"/v1/offerings/{id}/end", null, IfMatch.Any)).IsStatus(200);
@@ -120,7 +120,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task what_people_wrote_stays_text()
+    public async Task html_in_an_offering_title_is_escaped()
     {
         const string Title = "<script>alert('1')</script> & \"to\" <b>tre</b>";
         var (_, id) = await Offering(Title);
@@ -130,7 +130,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_search_finds_it()
+    public async Task the_site_search_finds_an_offering_by_title()
     {
         var title = gateway.Name("Tinnsoldatverksted");
         var (centre, id) = await Offering(title);

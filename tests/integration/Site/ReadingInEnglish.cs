@@ -20,7 +20,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     private readonly Visitor reader = new(gateway.Public.Http.BaseAddress!);
 
     [Fact]
-    public Task finds_no_norwegian_interface_on_the_site() =>
+    public Task the_english_site_has_no_norwegian_interface_text() =>
         Crawl(
             atLeast: 40,
             "/en",
@@ -33,14 +33,14 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
         );
 
     [Fact]
-    public async Task finds_no_norwegian_interface_at_the_desk()
+    public async Task the_english_desk_has_no_norwegian_interface_text()
     {
         await SignInToDemo();
         await Crawl(atLeast: 30, "/desk/eksempel-mjosa");
     }
 
     [Fact]
-    public async Task finds_no_norwegian_interface_as_the_operator()
+    public async Task the_english_operator_pages_have_no_norwegian_interface_text()
     {
         await reader.Open(
             $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(CancellationToken.None)}"
@@ -51,7 +51,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     }
 
     [Fact]
-    public async Task publishes_a_joint_update_and_signs_a_response()
+    public async Task staff_can_publish_a_joint_update_and_sign_a_response_in_english()
     {
         await SignInToDemo();
         await reader.Follow("Write a joint update.");
@@ -83,7 +83,7 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
     }
 
     [Fact]
-    public async Task gets_help_first_although_the_centres_list_has_no_english()
+    public async Task english_crisis_words_show_help_first_without_english_entries_in_the_help_words()
     {
         object[] entries =
         [

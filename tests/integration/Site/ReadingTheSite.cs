@@ -17,7 +17,7 @@ public class ReadingTheSite(RunningGateway gateway)
     );
 
     [Fact]
-    public async Task shows_an_update_from_the_moment_it_is_published()
+    public async Task a_published_update_appears_on_cached_pages_immediately()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -35,7 +35,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_that_an_update_was_withdrawn()
+    public async Task a_withdrawn_update_gets_410_and_leaves_the_news_page()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -59,7 +59,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_nothing_that_is_not_public()
+    public async Task drafts_and_members_only_updates_appear_nowhere_on_the_site()
     {
         var (centre, network) = (await gateway.Centre(), await gateway.Network());
         var leader = await gateway.KeyFor(centre, "leader");
@@ -114,7 +114,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_that_example_centres_do_not_exist()
+    public async Task an_example_centre_is_labelled_as_fictional_and_marked_noindex()
     {
         var centre = await gateway.Centre();
         Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots]"));
@@ -142,7 +142,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_what_people_wrote_as_text()
+    public async Task html_in_centre_names_and_update_titles_is_escaped()
     {
         const string Title = "<script>alert('1')</script> & \"to\" <b>tre</b>";
         var centre = gateway.Name("centre");
@@ -175,7 +175,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_each_language_of_an_update()
+    public async Task an_update_page_links_to_each_language_version()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -222,7 +222,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task answers_304_while_nothing_has_changed()
+    public async Task a_page_returns_304_until_its_content_changes()
     {
         var first = await gateway.Public.Get("/sentre", browser);
         Assert.Equal(304, (await gateway.Public.Get("/sentre", browser, ("If-None-Match", first.Tag!))).Status);
@@ -236,7 +236,7 @@ public class ReadingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leads_from_an_address_with_a_slash_at_its_end()
+    public async Task a_url_with_a_trailing_slash_redirects_with_301()
     {
         var reply = await gateway.Public.Get("/nyheter/?felles=ja", browser);
         Assert.Equal((301, "/nyheter?felles=ja"), (reply.Status, reply.Header("Location")));
@@ -244,7 +244,7 @@ public class ReadingTheSite(RunningGateway gateway)
 
     /// <summary>Follows links as a visitor would, from both front pages, through whatever the other tests have made.</summary>
     [Fact]
-    public async Task has_no_broken_link_and_no_faulty_page()
+    public async Task a_crawl_of_the_site_finds_no_broken_link_or_faulty_page()
     {
         const int Most = 200;
         var centre = await gateway.Centre("regional");

@@ -98,7 +98,7 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
 
     /// <summary>One more asks whether an earlier site had this host.</summary>
     [Fact]
-    public async Task holds_for_the_front_page()
+    public async Task the_front_page_needs_at_most_eight_sql_statements()
     {
         var statements = await gateway.StatementsOf("/");
         Assert.True(statements.Length is > 0 and <= 8, string.Join("\n\n", statements));
@@ -109,7 +109,7 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     [InlineData("/sentre/sagatun")]
     [InlineData("/tilbud")]
     [InlineData("/om")]
-    public async Task reads_no_list_of_centres_while_none_changes(string path) =>
+    public async Task pages_do_not_query_the_centre_table_while_no_centre_changes(string path) =>
         Assert.DoesNotContain(await gateway.StatementsOf(path), it =>
             it.Contains("centre_row", StringComparison.Ordinal)
         );
@@ -119,14 +119,14 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     [InlineData("/sentre/sagatun")]
     [InlineData("/tilbud")]
     [InlineData("/nyheter")]
-    public async Task asks_for_no_changes_after_another_page_of_its_version(string path)
+    public async Task a_second_page_at_the_same_public_version_does_not_query_for_changes(string path)
     {
         await gateway.Render("/sentre", version);
         Assert.DoesNotContain(await gateway.Render(path, version), AsksForChanges);
     }
 
     [Fact]
-    public async Task asks_again_for_names_and_agenda_whenever_they_can_have_changed()
+    public async Task names_and_agenda_are_queried_again_at_another_version_or_after_a_second()
     {
         PublicVersion?[] others = [version with { Position = 8 }, version with { Activation = Guid.NewGuid() }, null];
         foreach (var other in others)
@@ -140,7 +140,7 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     }
 
     [Fact]
-    public async Task gives_its_version_to_no_grain_that_writes()
+    public async Task the_public_version_is_passed_to_query_grains_but_not_to_the_centre_grain()
     {
         await gateway.Render("/sentre/sagatun", version);
 
@@ -149,7 +149,7 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     }
 
     [Fact]
-    public async Task shows_an_update_without_its_grain()
+    public async Task an_update_page_needs_two_statements_and_no_call_to_the_update_grain()
     {
         var update = await RunningGateway.Published(await gateway.KeyFor("sagatun", "editor"), "sagatun");
         await gateway.Render("/sentre", version);

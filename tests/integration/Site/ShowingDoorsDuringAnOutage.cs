@@ -30,7 +30,7 @@ public class ShowingDoorsDuringAnOutage
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public Task says_where_to_go_also_on_pages_that_nobody_had_asked_for(DatabaseKind kind) =>
+    public Task fallback_pages_show_opening_status_and_phone_numbers_even_if_never_requested_before(DatabaseKind kind) =>
         During(kind, Fault.Refuses, async gateway =>
         {
             await gateway.Refresh();
@@ -57,7 +57,7 @@ public class ShowingDoorsDuringAnOutage
         });
 
     [Theory, OnDatabases]
-    public Task closes_doors_on_time_asks_to_ring_after_a_day_and_ends_with_the_outage(DatabaseKind kind) =>
+    public Task fallback_pages_follow_the_clock_say_call_first_after_a_day_and_end_with_the_outage(DatabaseKind kind) =>
         During(kind, Fault.Refuses, async gateway =>
         {
             gateway.Step(TimeSpan.FromHours(7));
@@ -80,7 +80,7 @@ public class ShowingDoorsDuringAnOutage
         });
 
     [Fact]
-    public Task gives_no_old_data_to_programs_search_engines_or_other_pages() =>
+    public Task the_api_search_engines_and_other_pages_get_503_instead_of_stale_data() =>
         During(DatabaseKind.Sqlite, Fault.Refuses, async gateway =>
         {
             await gateway.Refresh();
@@ -109,7 +109,7 @@ public class ShowingDoorsDuringAnOutage
         });
 
     [Fact]
-    public Task answers_while_the_database_hangs_and_lets_one_probe_wait() =>
+    public Task fallback_pages_are_served_while_the_database_hangs_and_only_one_probe_waits() =>
         During(DatabaseKind.Sqlite, Fault.Hangs, async gateway =>
         {
             var before = gateway.Probes;
@@ -127,7 +127,7 @@ public class ShowingDoorsDuringAnOutage
         });
 
     [Fact]
-    public Task waits_for_a_slow_page_but_not_for_long_once_it_is_warm() =>
+    public Task a_slow_first_render_is_awaited_but_later_slow_pages_get_the_fallback() =>
         During(DatabaseKind.Sqlite, Fault.HangsButForProbes, async gateway =>
         {
             var cold = Real(gateway, "/");
@@ -151,14 +151,14 @@ public class ShowingDoorsDuringAnOutage
         });
 
     [Fact]
-    public Task also_covers_overload() => During(DatabaseKind.Sqlite, Fault.None, async gateway =>
+    public Task the_fallback_page_is_also_served_under_overload() => During(DatabaseKind.Sqlite, Fault.None, async gateway =>
         {
             await using FullQueue queue = new(gateway, OutputSize.Page);
             Has(await Copied(gateway, "/sentre"), Open);
         });
 
     [Fact]
-    public Task needs_data_and_then_follows_changes_in_the_background() =>
+    public Task the_fallback_needs_a_first_copy_and_then_follows_changes_in_the_background() =>
         GatewayWithOutages.Run(DatabaseKind.Sqlite, async gateway =>
         {
             await Fill(gateway);

@@ -18,7 +18,7 @@ public class ARequestThatRestsOnAnother
         };
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_recorded_after_it(DatabaseKind kind)
+    public async Task a_dependent_append_is_recorded_after_its_predecessor(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -29,7 +29,7 @@ public class ARequestThatRestsOnAnother
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_recorded_after_it_by_a_process_that_has_forgotten(DatabaseKind kind)
+    public async Task a_dependent_append_succeeds_when_another_process_recorded_its_predecessor(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -40,7 +40,7 @@ public class ARequestThatRestsOnAnother
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_stale_when_another_command_took_the_version(DatabaseKind kind)
+    public async Task a_dependent_append_is_stale_when_another_command_took_the_predecessors_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -54,7 +54,7 @@ public class ARequestThatRestsOnAnother
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_stale_when_the_same_command_was_recorded_by_another(DatabaseKind kind)
+    public async Task a_dependent_append_is_stale_when_its_predecessor_turns_out_to_be_a_repeat(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -68,7 +68,7 @@ public class ARequestThatRestsOnAnother
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task without_events_is_held_to_the_same(DatabaseKind kind)
+    public async Task a_dependent_append_without_events_also_needs_the_right_predecessor(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -82,7 +82,7 @@ public class ARequestThatRestsOnAnother
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task without_events_is_stale_at_another_version(DatabaseKind kind)
+    public async Task an_append_without_events_is_stale_at_an_outdated_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

@@ -23,7 +23,7 @@ public class AScriptThatOthersCannotRunBeside
     );
 
     [PostgresFact]
-    public async Task is_refused_while_one_of_them_runs_and_comes_when_none_does()
+    public async Task an_exclusive_migration_is_refused_while_older_servers_run_and_applied_afterwards()
     {
         foreach (var script in new[] { rebuilding, higher })
         {
@@ -48,7 +48,7 @@ public class AScriptThatOthersCannotRunBeside
     }
 
     [PostgresFact]
-    public async Task keeps_no_other_script_away()
+    public async Task an_ordinary_migration_is_applied_while_older_servers_run()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var running = await Open(database);
@@ -58,7 +58,7 @@ public class AScriptThatOthersCannotRunBeside
     }
 
     [PostgresFact]
-    public async Task comes_once_where_several_of_the_newer_release_start_at_the_same_time()
+    public async Task an_exclusive_migration_succeeds_when_several_newer_servers_start_concurrently()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var newer = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Newer.On(database)));
@@ -73,7 +73,7 @@ public class AScriptThatOthersCannotRunBeside
     }
 
     [PostgresFact]
-    public async Task waits_for_one_that_is_just_ending()
+    public async Task an_exclusive_migration_waits_for_an_older_server_to_stop()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var running = await Open(database);

@@ -13,7 +13,7 @@ public class AnOlderCopyInItsPlace
     public static TheoryData<DatabaseKind> Kinds => Databases.All;
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task gets_nothing_more_from_the_process(DatabaseKind kind)
+    public async Task a_running_server_refuses_appends_to_a_database_replaced_by_an_older_copy(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);
@@ -31,7 +31,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_seen_where_others_went_on_with_it(DatabaseKind kind)
+    public async Task an_older_copy_is_detected_even_after_other_servers_appended_events(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);
@@ -52,7 +52,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_seen_by_a_process_that_recorded_nothing_itself(DatabaseKind kind)
+    public async Task an_older_copy_is_detected_by_a_server_without_appends_of_its_own(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var before = await Open(database))
@@ -68,7 +68,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [PostgresFact]
-    public async Task is_seen_when_the_lock_is_taken_again()
+    public async Task an_older_copy_is_detected_when_the_database_lock_is_reacquired()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var one = await Open(database);
@@ -79,7 +79,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [PostgresFact]
-    public async Task that_is_none_of_this_program_is_not_gone_on_with()
+    public async Task a_server_gives_up_a_database_without_the_expected_schema_on_reconnecting()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var one = await Open(database);
@@ -89,7 +89,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_refused_by_the_next_start_until_that_is_told(DatabaseKind kind)
+    public async Task a_start_on_an_older_copy_is_refused_until_the_restored_option_is_given(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var one = await Open(database))
@@ -112,7 +112,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_no_hindrance_once_the_right_one_is_back(DatabaseKind kind)
+    public async Task a_start_succeeds_and_clears_the_newest_anchor_once_the_right_database_is_back(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var one = await Open(database))
@@ -131,7 +131,7 @@ public class AnOlderCopyInItsPlace
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task cannot_be_told_where_the_word_of_it_is_spoilt(DatabaseKind kind)
+    public async Task a_start_is_refused_when_the_newest_anchor_file_is_unreadable(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await File.WriteAllTextAsync(Path.Combine(database.Folder, "anchors.newest"), "2 xyz");

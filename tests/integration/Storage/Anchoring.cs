@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class Anchoring
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task adds_a_line_only_for_what_is_new(DatabaseKind kind)
+    public async Task an_anchor_line_is_written_only_when_there_are_new_events(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -25,7 +25,7 @@ public class Anchoring
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task goes_on_after_half_a_line(DatabaseKind kind)
+    public async Task anchoring_recovers_from_a_half_written_line(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -42,7 +42,7 @@ public class Anchoring
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task finds_a_line_that_was_changed(DatabaseKind kind)
+    public async Task verification_detects_a_changed_anchor_line(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -58,7 +58,7 @@ public class Anchoring
     }
 
     [Fact]
-    public async Task reads_no_more_of_a_long_file_than_its_end()
+    public async Task finding_the_last_anchor_reads_only_the_end_of_a_long_file()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await Open(database);
@@ -77,7 +77,7 @@ public class Anchoring
     }
 
     [Fact]
-    public async Task finds_a_line_that_is_none()
+    public async Task verification_reports_an_unreadable_anchor_line()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await Open(database);
@@ -92,7 +92,7 @@ public class Anchoring
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task does_not_cover_up_a_cut_tail(DatabaseKind kind)
+    public async Task anchoring_fails_when_the_end_of_the_event_log_was_cut_off(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -104,7 +104,7 @@ public class Anchoring
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_done_at_the_stop(DatabaseKind kind)
+    public async Task an_anchor_is_written_at_shutdown(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -122,7 +122,7 @@ public class Anchoring
 
     /// <summary>Requests that lasted, or Orleans waiting for its database, have used up the host's time.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_done_at_a_stop_that_has_no_time_left(DatabaseKind kind)
+    public async Task an_anchor_is_written_even_when_the_shutdown_timeout_has_passed(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -140,7 +140,7 @@ public class Anchoring
 
     /// <summary>The process may be killed before the database is back, and an older copy be in its place then.</summary>
     [PostgresFact]
-    public async Task leaves_what_is_known_as_soon_as_the_connection_breaks()
+    public async Task the_newest_position_is_saved_to_a_file_as_soon_as_the_lock_connection_breaks()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);

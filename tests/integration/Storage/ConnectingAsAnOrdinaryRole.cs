@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class ConnectingAsAnOrdinaryRole
 {
     [PostgresFact]
-    public async Task keeps_reads_and_writes_within_the_limit_of_the_database()
+    public async Task reads_and_writes_stay_within_the_databases_connection_limit()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var name = new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
@@ -34,7 +34,7 @@ public class ConnectingAsAnOrdinaryRole
     }
 
     [PostgresFact]
-    public async Task sets_time_limits_without_start_parameters()
+    public async Task every_pool_sets_its_lock_timeout_per_session_without_startup_options()
     {
         await using var database = await Databases.Empty(DatabaseKind.Postgres);
         var options = database.Options;

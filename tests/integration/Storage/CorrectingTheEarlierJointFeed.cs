@@ -13,7 +13,7 @@ public class CorrectingTheEarlierJointFeed
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task takes_out_what_no_other_centre_publishes(DatabaseKind kind)
+    public async Task updates_without_an_accepting_co_publisher_are_removed_from_the_joint_feed(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

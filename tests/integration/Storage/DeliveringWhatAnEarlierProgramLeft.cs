@@ -13,7 +13,7 @@ public class DeliveringWhatAnEarlierProgramLeft
     private static readonly UpdateId update = new("upd-aaaaaaaaaaaa");
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task brings_every_feed_up_to_date_once(DatabaseKind kind)
+    public async Task undelivered_feed_messages_from_an_earlier_release_update_every_feed_once(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -46,7 +46,7 @@ public class DeliveringWhatAnEarlierProgramLeft
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task leaves_out_the_feeds_that_had_heard(DatabaseKind kind)
+    public async Task a_feed_already_updated_does_not_get_the_message_again(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

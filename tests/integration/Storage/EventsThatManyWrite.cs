@@ -10,7 +10,7 @@ public class EventsThatManyWrite
     private const string Feed = "feed/f:all";
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task get_versions_without_gaps_whoever_writes(DatabaseKind kind)
+    public async Task shared_events_from_concurrent_appends_get_consecutive_versions(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -28,7 +28,7 @@ public class EventsThatManyWrite
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task come_with_what_they_follow_from_or_not_at_all(DatabaseKind kind)
+    public async Task a_shared_event_is_recorded_only_if_its_append_succeeds(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -41,7 +41,7 @@ public class EventsThatManyWrite
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task need_no_others_and_are_recorded_once_for_a_command(DatabaseKind kind)
+    public async Task an_append_of_only_shared_events_is_idempotent_per_command(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

@@ -13,7 +13,7 @@ public class HoldingTheLock
     private const int LargestBatch = 256;
 
     [PostgresFact]
-    public async Task takes_one_round_trip_to_read_and_one_to_commit_whoever_wrote_before()
+    public async Task an_append_takes_two_round_trips_even_after_another_process_wrote()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
@@ -31,7 +31,7 @@ public class HoldingTheLock
     }
 
     [PostgresFact]
-    public async Task takes_along_what_arrives_during_the_wait_and_sends_the_next_batch_without_reading()
+    public async Task appends_arriving_during_the_lock_wait_are_batched_and_the_next_batch_skips_the_read()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
@@ -61,7 +61,7 @@ public class HoldingTheLock
     [InlineData("UPDATE journal_head SET holder = 'another'")]
     [InlineData("UPDATE journal SET hash = 'another' WHERE position = (SELECT position FROM journal_head)")]
     [InlineData("UPDATE journal_head SET position = position - 1")]
-    public async Task refuses_a_batch_that_was_sent_without_reading_if_the_database_is_another(string change)
+    public async Task a_batch_sent_without_reading_fails_if_the_event_log_head_has_changed(string change)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var one = await Open(database);
@@ -78,7 +78,7 @@ public class HoldingTheLock
     [PostgresTheory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task writes_a_batch_that_was_sent_without_reading_once_if_its_connection_breaks(bool isCommitted)
+    public async Task a_batch_sent_without_reading_is_written_once_if_the_connection_breaks(bool isCommitted)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using CountingRelay relay = new(database.Options.PostgresConnectionString!);
@@ -100,7 +100,7 @@ public class HoldingTheLock
     }
 
     [Theory, OnDatabases]
-    public async Task keeps_positions_and_the_chain_whole_when_busy_processes_overtake_each_other(DatabaseKind kind)
+    public async Task positions_and_hash_chain_stay_intact_when_two_busy_processes_interleave(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);

@@ -33,7 +33,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     public async Task DisposeAsync() => await database!.DisposeAsync();
 
     [Fact]
-    public async Task leaves_the_newest_ones_and_what_others_put_there()
+    public async Task pruning_keeps_the_newest_backups_and_unrelated_folders()
     {
         Directory.CreateDirectory(Path.Combine(folder, "before-0.4.0"));
         Directory.CreateDirectory(Path.Combine(folder, "2026-02-28T02-15-00Z.part-0a1b2c3d"));
@@ -48,7 +48,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task does_not_keep_what_a_wrong_clock_dated_for_ever()
+    public async Task a_backup_dated_in_the_future_by_a_wrong_clock_is_still_pruned()
     {
         Directory.CreateDirectory(Path.Combine(folder, "2099-01-01T00-00-00Z"));
         await Add(kept: 2);
@@ -58,7 +58,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task deletes_none_when_the_new_one_fails()
+    public async Task no_backup_is_deleted_when_the_new_backup_fails()
     {
         await Add(kept: 1);
         File.Delete(Path.Combine(database!.Folder, DataFiles.Sqlite));
@@ -69,7 +69,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task is_refused_while_another_is_made_there()
+    public async Task a_backup_is_refused_while_another_runs_in_the_same_folder()
     {
         await using var other = PrivateFile.Open(Path.Combine(folder, DataFiles.Lock), FileMode.OpenOrCreate);
 
@@ -80,7 +80,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task restores_the_newest_whole_one()
+    public async Task a_restore_chooses_the_newest_intact_backup()
     {
         await Add(kept: 3);
         await NextNight(kept: 3);
@@ -96,7 +96,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task keeps_the_newest_damaged_copy_beside_the_whole_ones()
+    public async Task only_the_newest_damaged_backup_is_kept_beside_the_intact_ones()
     {
         await Add(kept: 1);
         await using (var storage = await OpenStorage.Open(database!))
@@ -127,7 +127,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Theory, InlineData(2, 3.5, true), InlineData(2, 4.5, false), InlineData(7, 8.5, true), InlineData(7, 10, false)]
-    public async Task the_warning_comes_while_the_next_backup_still_fits(int kept, double roomInBackups, bool warns)
+    public async Task the_disk_space_warning_comes_while_the_next_backup_still_fits(int kept, double roomInBackups, bool warns)
     {
         await Add(kept);
         diskSize = (long)(roomInBackups * Used);
@@ -154,7 +154,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task nothing_is_deleted_if_that_would_not_make_enough_room()
+    public async Task no_backup_is_deleted_if_deleting_would_not_free_enough_space()
     {
         await Add(kept: 7);
         await NextNight(kept: 7);
@@ -171,7 +171,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task the_newest_whole_backup_and_a_named_one_outlast_a_newer_damaged_one()
+    public async Task a_full_disk_keeps_the_newest_intact_backup_and_a_named_one_over_a_newer_damaged_one()
     {
         await Add(kept: 7);
         diskSize = (long)(3.5 * Used);
@@ -187,7 +187,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_missing_database_costs_no_backup_on_a_full_disk()
+    public async Task no_backup_is_deleted_on_a_full_disk_when_the_database_is_missing()
     {
         await Add(kept: 7);
         await NextNight(kept: 7);
@@ -200,7 +200,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Theory, InlineData(-1), InlineData(-25), InlineData(-24 * 400), InlineData(24 * 400)]
-    public async Task a_jump_of_the_clock_does_not_cost_the_newest_backup_on_a_full_disk(int hours)
+    public async Task a_clock_jump_does_not_delete_the_newest_backup_on_a_full_disk(int hours)
     {
         await Add(kept: 7);
         await NextNight(kept: 7);
@@ -243,7 +243,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_single_backup_on_a_large_disk_keeps_the_nightly_warning()
+    public async Task a_one_off_backup_to_a_large_disk_does_not_clear_the_nightly_space_warning()
     {
         await Add(kept: 7);
         diskSize = 4 * Used;
@@ -255,7 +255,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [Fact]
-    public async Task the_warning_of_a_single_backup_ends_with_any_backup_that_has_room()
+    public async Task the_space_warning_of_a_one_off_backup_is_cleared_by_any_backup_with_enough_space()
     {
         await ForecastSingle(free: 1);
         Assert.True(await Shortfall() > 0);
@@ -268,7 +268,7 @@ public sealed class KeepingBackups : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task a_dump_of_random_bytes_is_within_its_estimate()
+    public async Task a_postgres_dump_of_random_bytes_fits_its_size_estimate()
     {
         await using var postgres = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(postgres);

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class LackingTheRightToCreateTables
 {
     [PostgresFact]
-    public async Task is_refused_with_the_statement_that_helps()
+    public async Task a_role_without_the_create_privilege_is_refused_with_a_working_grant_statement()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var administrator = await Databases.AsSuperuser(database.Options.PostgresConnectionString!);

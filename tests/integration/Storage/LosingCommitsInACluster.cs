@@ -23,7 +23,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     public async Task DisposeAsync() => await _database.DisposeAsync();
 
     [PostgresTheory, InlineData(true), InlineData(false)]
-    public async Task stops_an_idle_silo_when_the_writer_appends_or_reconnects(bool appends)
+    public async Task an_idle_silo_stops_when_the_writer_detects_lost_commits_on_append_or_reconnect(bool appends)
     {
         await using var other = await Open(Other);
         await using var writer = await Open(Writer);
@@ -43,7 +43,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task stops_an_idle_silo_when_the_writer_starts_again()
+    public async Task an_idle_silo_stops_when_the_restarted_writer_detects_lost_commits()
     {
         await using var other = await Open(Other);
         await LoseAnchoredEvent();
@@ -54,7 +54,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task refuses_every_start_until_one_is_restored()
+    public async Task after_lost_commits_every_start_is_refused_until_one_uses_the_restored_option()
     {
         await LoseAnchoredEvent();
         await Refusal(Writer);
@@ -67,7 +67,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task does_not_stop_the_recovered_cluster_for_old_anchors()
+    public async Task a_silo_with_old_anchors_is_refused_without_stopping_the_recovered_cluster()
     {
         await LoseAnchoredEvent();
         await using var restored = await Open(Other with { WasRestored = true });
@@ -78,7 +78,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     }
 
     [PostgresTheory, InlineData(DataFiles.Anchors), InlineData(DataFiles.Newest)]
-    public async Task is_not_proven_by_an_unreadable_file(string file)
+    public async Task an_unreadable_anchor_file_on_one_silo_does_not_stop_the_cluster(string file)
     {
         await using var other = await Open(Other);
         await StartAndStop(Writer);
@@ -90,7 +90,7 @@ public sealed class LosingCommitsInACluster : IAsyncLifetime
     }
 
     [PostgresTheory, InlineData("7 person - p1"), InlineData("7 removal key/k1 revoked taken")]
-    public async Task refuses_a_silo_until_the_restore_has_had_its_erasures(string line)
+    public async Task a_silo_is_refused_until_the_restore_has_applied_the_silos_erasure_log(string line)
     {
         await StartAndStop(Writer);
         await File.WriteAllLinesAsync(Path.Combine(Writer.DataFolder, DataFiles.Erased), [line]);

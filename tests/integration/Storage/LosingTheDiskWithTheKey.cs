@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Storage;
 public class LosingTheDiskWithTheKey
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_made_good_by_a_restore_with_a_new_key(DatabaseKind kind)
+    public async Task a_backup_can_be_restored_with_a_new_journal_key_after_losing_the_disk(DatabaseKind kind)
     {
         await using var lost = await Databases.Fresh(kind);
         await using (var before = await OpenStorage.Open(lost))
@@ -45,7 +45,7 @@ public class LosingTheDiskWithTheKey
     }
 
     [Fact]
-    public async Task leaves_no_file_that_prevents_the_restore()
+    public async Task key_reset_and_verification_leave_an_empty_data_folder_empty()
     {
         StorageOptions empty = new() { DataFolder = Databases.Folder() };
 
@@ -65,7 +65,7 @@ public class LosingTheDiskWithTheKey
     }
 
     [Fact]
-    public async Task can_be_restored_after_a_start_that_was_refused()
+    public async Task a_restore_works_after_a_refused_start_but_never_overwrites_a_database()
     {
         await using var lost = await Databases.Fresh(DatabaseKind.Sqlite);
         await using (var before = await OpenStorage.Open(lost))

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Storage;
 public class LosingTheJournalKey
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_made_good_by_a_process_that_still_runs(DatabaseKind kind)
+    public async Task a_running_server_rewrites_a_deleted_journal_key_file_but_not_a_changed_one(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         var (options, file) = (
@@ -33,7 +33,7 @@ public class LosingTheJournalKey
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task ends_with_another_key_when_it_is_lost_for_good(DatabaseKind kind)
+    public async Task replacing_a_lost_journal_key_keeps_the_events_and_the_log_verifies(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         var (options, file) = (
@@ -71,7 +71,7 @@ public class LosingTheJournalKey
     }
 
     [PostgresFact]
-    public async Task is_not_made_good_beneath_a_process_that_runs()
+    public async Task replacing_the_journal_key_is_refused_while_a_server_runs()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var options = database.Options with { JournalKey = null, ProcessLockTimeout = TimeSpan.Zero };

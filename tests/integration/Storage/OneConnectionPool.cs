@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Storage;
 public class OneConnectionPool
 {
     [Theory, InlineData(true), InlineData(false)]
-    public async Task is_what_orleans_providers_share(bool isPostgres)
+    public async Task orleans_storage_reminders_and_clustering_share_one_connection_pool(bool isPostgres)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.AddNetworkSilo(

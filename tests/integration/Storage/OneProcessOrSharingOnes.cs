@@ -13,7 +13,7 @@ public class OneProcessOrSharingOnes
     [InlineData(true, true, "Another server uses this PostgreSQL database")]
     [InlineData(true, false, "A server without --advertise uses this PostgreSQL database")]
     [InlineData(false, true, "Another server uses this PostgreSQL database")]
-    public async Task is_refused_beside_one_that_it_cannot_share_with(bool first, bool second, string sentence)
+    public async Task a_standalone_server_never_shares_its_database_with_another_server(bool first, bool second, string sentence)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var impatient = database.Options with { ProcessLockTimeout = TimeSpan.FromMilliseconds(300) };
@@ -30,7 +30,7 @@ public class OneProcessOrSharingOnes
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task records_nothing_once_another_has_the_database(DatabaseKind kind)
+    public async Task a_server_appends_nothing_after_another_server_takes_over_the_database(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database.Options with { IsSingleProcess = true });
@@ -45,7 +45,7 @@ public class OneProcessOrSharingOnes
     }
 
     [PostgresFact]
-    public async Task takes_a_lock_again_whose_connection_broke()
+    public async Task the_database_lock_is_reacquired_after_a_broken_connection()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var one = await Open(database.Options with { IsSingleProcess = true });
@@ -61,7 +61,7 @@ public class OneProcessOrSharingOnes
     }
 
     [PostgresFact]
-    public async Task gives_up_when_another_was_there_while_the_connection_was_broken()
+    public async Task a_server_gives_up_the_database_if_another_took_over_during_a_disconnect()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var one = await Open(database.Options with { IsSingleProcess = true });

@@ -28,7 +28,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Keys))]
-    public async Task is_read_as_it_was_written(DatabaseKind kind, long n0, long n1, string? extension)
+    public async Task grain_state_is_read_back_with_its_payload_and_version(DatabaseKind kind, long n0, long n1, string? extension)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -45,7 +45,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task of_keys_that_differ_in_anything_stays_apart(DatabaseKind kind)
+    public async Task grain_states_with_keys_differing_in_any_part_stay_separate(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -72,7 +72,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task refuses_a_stale_and_a_second_first_write(DatabaseKind kind)
+    public async Task a_write_with_a_stale_version_or_a_second_insert_is_refused(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -90,7 +90,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_cleared_and_written_again_with_rising_versions(DatabaseKind kind)
+    public async Task grain_state_can_be_cleared_deleted_and_written_again_with_the_right_versions(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -110,7 +110,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task goes_on_after_the_largest_version(DatabaseKind kind)
+    public async Task the_version_wraps_to_one_after_the_largest_integer(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -125,7 +125,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_first_written_by_one_of_many(DatabaseKind kind)
+    public async Task exactly_one_of_several_concurrent_first_writes_succeeds(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -144,7 +144,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_changed_by_one_of_many(DatabaseKind kind)
+    public async Task exactly_one_of_several_concurrent_updates_succeeds(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -162,7 +162,7 @@ public class OrleansGrainState
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task leaves_no_transaction_open_after_an_error(DatabaseKind kind)
+    public async Task a_failed_statement_leaves_no_transaction_open(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -181,7 +181,7 @@ public class OrleansGrainState
     }
 
     [Theory, InlineData("sqlite"), InlineData("postgres")]
-    public void is_asked_for_without_opening_a_transaction(string dialect) =>
+    public void the_orleans_queries_contain_no_begin_or_commit(string dialect) =>
         Assert.All(
             NetworkBackend
                 .Silo.Storage.Schema.MigrationScript.LoadEmbedded(dialect)

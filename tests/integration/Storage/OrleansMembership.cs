@@ -11,7 +11,7 @@ public class OrleansMembership
     private static readonly DateTime noon = new(2026, 3, 1, 12, 0, 0, DateTimeKind.Utc);
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task has_all_keys(DatabaseKind kind)
+    public async Task the_query_table_has_every_clustering_reminder_and_persistence_key(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -44,7 +44,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task without_members_still_has_a_version(DatabaseKind kind)
+    public async Task an_empty_membership_table_still_has_a_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -60,7 +60,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task takes_a_member_once_and_under_the_right_version(DatabaseKind kind)
+    public async Task a_silo_is_inserted_once_and_only_at_the_current_table_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -79,7 +79,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task gives_a_member_back_as_it_is(DatabaseKind kind)
+    public async Task a_membership_row_is_read_back_with_all_its_fields(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -102,7 +102,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task changes_a_member_only_under_the_right_version(DatabaseKind kind)
+    public async Task a_membership_row_is_updated_only_at_the_current_table_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -119,7 +119,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task hears_that_a_member_is_alive_without_a_new_version(DatabaseKind kind)
+    public async Task a_heartbeat_updates_the_alive_time_without_a_new_table_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -135,7 +135,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task takes_one_of_twenty_who_join_at_once(DatabaseKind kind)
+    public async Task exactly_one_of_twenty_concurrent_joins_succeeds(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -151,7 +151,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task counts_every_change_of_many_who_try_again(DatabaseKind kind)
+    public async Task every_retried_concurrent_update_increments_the_table_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -175,7 +175,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task lists_gateways_of_active_members_only(DatabaseKind kind)
+    public async Task the_gateway_query_lists_only_active_silos_with_a_proxy_port(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -195,7 +195,7 @@ public class OrleansMembership
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task forgets_only_members_that_are_dead_for_long(DatabaseKind kind)
+    public async Task cleanup_removes_only_long_dead_silos(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

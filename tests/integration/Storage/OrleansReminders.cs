@@ -9,7 +9,7 @@ public class OrleansReminders
     private static readonly DateTime noon = new(2026, 3, 1, 12, 0, 0, DateTimeKind.Utc);
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task are_kept_with_a_version_that_guards_their_removal(DatabaseKind kind)
+    public async Task a_reminder_is_deleted_only_with_its_current_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -35,7 +35,7 @@ public class OrleansReminders
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task of_a_grain_are_listed_alone(DatabaseKind kind)
+    public async Task reading_a_grains_reminders_excludes_other_grains_and_services(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -53,7 +53,7 @@ public class OrleansReminders
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task of_a_range_are_those_on_its_part_of_the_ring(DatabaseKind kind)
+    public async Task a_range_query_returns_the_reminders_in_its_part_of_the_hash_ring(DatabaseKind kind)
     {
         var random = new Random(4711);
         await using var database = await Databases.Fresh(kind);
@@ -96,7 +96,7 @@ public class OrleansReminders
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task are_set_by_many_at_once(DatabaseKind kind)
+    public async Task concurrent_upserts_of_a_reminder_leave_one_row_and_get_distinct_versions(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

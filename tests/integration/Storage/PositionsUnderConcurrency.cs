@@ -13,7 +13,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     private const int EventsEach = 20;
 
     [PostgresFact]
-    public async Task never_become_visible_out_of_order()
+    public async Task event_positions_become_visible_in_order_on_postgres()
     {
         var seed = Environment.TickCount;
         output.WriteLine($"seed {seed}, {Writers} writers, {Writers * EventsEach} events");
@@ -31,7 +31,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task never_become_visible_out_of_order_in_a_file_with_several_processes()
+    public async Task event_positions_become_visible_in_order_on_sqlite_with_several_processes()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         var processes = await OpenSeveral(database, 8);
@@ -61,7 +61,7 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
 
     /// <summary>The positive control: numbers of a sequence, which are given before the commit, do become visible out of order.</summary>
     [PostgresFact]
-    public async Task would_be_missed_if_a_sequence_gave_them()
+    public async Task the_control_with_a_database_sequence_makes_a_follower_miss_rows()
     {
         var seed = Environment.TickCount;
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);

@@ -13,7 +13,7 @@ public class RandomHistories(ITestOutputHelper output)
     private static readonly string[] streams = ["update/u:a", "update/u:b", "update/u:c"];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task agree_with_a_model(DatabaseKind kind)
+    public async Task random_concurrent_appends_from_two_processes_match_a_model(DatabaseKind kind)
     {
         var seed = Environment.TickCount;
         output.WriteLine($"seed {seed}, {Callers * Steps} steps");

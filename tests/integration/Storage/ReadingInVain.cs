@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Storage;
 public class ReadingInVain
 {
     [Fact]
-    public async Task leaves_no_connection_behind_that_cannot_write()
+    public async Task a_failed_sqlite_read_leaves_no_read_only_connection_in_the_pool()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await Open(database);

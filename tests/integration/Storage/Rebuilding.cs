@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Storage;
 public class Rebuilding
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task gives_the_same_rows(DatabaseKind kind)
+    public async Task a_rebuild_repairs_the_read_model_to_the_same_rows(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -39,7 +39,7 @@ public class Rebuilding
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task changes_nothing_when_it_fails(DatabaseKind kind)
+    public async Task the_event_log_still_accepts_appends_after_a_failed_rebuild(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

@@ -13,7 +13,7 @@ public class RebuildingTheSearchIndex
     private const string Secret = "zhemmeligord";
 
     [Theory, InlineData(1), InlineData(2000)]
-    public async Task words_without_an_event_leave_the_file(int documents)
+    public async Task a_rebuild_removes_search_terms_without_an_event_from_the_sqlite_file(int documents)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);
@@ -29,7 +29,7 @@ public class RebuildingTheSearchIndex
     }
 
     [Fact]
-    public async Task later_documents_are_indexed_and_later_erasures_leave_the_file()
+    public async Task after_a_rebuild_new_documents_are_indexed_and_erased_terms_are_removed_from_the_file()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);

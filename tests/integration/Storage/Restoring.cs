@@ -9,7 +9,7 @@ public class Restoring
     public static TheoryData<DatabaseKind> Kinds => Databases.All;
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_noticed_when_the_journal_ends_before_its_last_anchor(DatabaseKind kind)
+    public async Task a_start_is_refused_when_the_event_log_ends_before_the_last_anchor(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Older(database);
@@ -24,7 +24,7 @@ public class Restoring
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_noticed_when_the_journal_has_gone_on_in_another_way(DatabaseKind kind)
+    public async Task a_start_is_refused_when_the_event_log_has_diverged_from_its_anchors(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Older(database);
@@ -47,7 +47,7 @@ public class Restoring
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task begins_a_new_epoch_once(DatabaseKind kind)
+    public async Task a_start_with_the_restored_option_begins_a_new_epoch_once(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await Older(database);
@@ -78,7 +78,7 @@ public class Restoring
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task never_begins_an_epoch_that_there_was(DatabaseKind kind)
+    public async Task the_epoch_after_a_restore_is_higher_than_the_stored_epoch(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var storage = await Open(database))
@@ -92,7 +92,7 @@ public class Restoring
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task is_not_suspected_of_a_journal_that_only_went_on(DatabaseKind kind)
+    public async Task an_event_log_ahead_of_its_anchors_starts_without_a_new_epoch(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var storage = await Written(database))

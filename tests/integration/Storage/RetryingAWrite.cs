@@ -13,7 +13,7 @@ public class RetryingAWrite
     private int attempts;
 
     [PostgresFact]
-    public async Task hides_a_lost_connection_from_an_append()
+    public async Task an_append_is_retried_and_succeeds_after_a_lost_connection()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
@@ -28,14 +28,14 @@ public class RetryingAWrite
     }
 
     [PostgresFact]
-    public async Task happens_after_a_pause_between_two_statements() =>
+    public async Task a_write_is_retried_after_a_stall_between_two_statements() =>
         await PausesOnce(session => session.RunScript("SELECT 1"));
 
     [PostgresFact]
-    public async Task happens_after_a_pause_right_before_the_commit() => await PausesOnce(_ => ValueTask.CompletedTask);
+    public async Task a_write_is_retried_after_a_stall_just_before_the_commit() => await PausesOnce(_ => ValueTask.CompletedTask);
 
     [PostgresFact]
-    public async Task happens_only_once_and_names_the_cause()
+    public async Task a_write_is_retried_only_once_and_the_error_names_the_cause()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
@@ -53,7 +53,7 @@ public class RetryingAWrite
     }
 
     [PostgresFact]
-    public async Task does_not_happen_if_the_connection_broke_during_the_commit()
+    public async Task a_write_is_not_retried_if_the_connection_broke_during_the_commit()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
@@ -78,7 +78,7 @@ public class RetryingAWrite
     }
 
     [PostgresFact]
-    public async Task does_not_happen_after_a_time_out()
+    public async Task a_write_is_not_retried_after_a_statement_timeout()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);

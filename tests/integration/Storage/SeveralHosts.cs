@@ -14,7 +14,7 @@ public class SeveralHosts
     [InlineData("Host=2001:db8::1", "2001:db8::1:5432")]
     [InlineData("Host=[2001:db8::1]:6000,b", "2001:db8::1:6000 b:5432")]
     [InlineData("Host=/var/run/postgresql", "/var/run/postgresql:5432")]
-    public void are_told_to_postgres_own_programs_one_by_one(string connection, string places) =>
+    public void a_connection_string_with_several_hosts_is_split_into_hosts_and_ports(string connection, string places) =>
         Assert.Equal(
             places,
             string.Join(
@@ -27,7 +27,7 @@ public class SeveralHosts
     [InlineData("Host=a", null)]
     [InlineData("Host=a,b", "primary")]
     [InlineData("Host=a,b;Target Session Attributes=any", "any")]
-    public void are_asked_for_the_one_that_takes_writes(string connection, string? wanted) =>
+    public void several_hosts_default_to_targeting_the_primary(string connection, string? wanted) =>
         Assert.Equal(
             wanted,
             PostgresDialect.ReaderConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" }).TargetSessionAttributes
@@ -37,7 +37,7 @@ public class SeveralHosts
     [Theory]
     [InlineData("Host=/var/run/postgresql", false)]
     [InlineData("Host=db", true)]
-    public void may_be_a_socket_in_the_file_system(string connection, bool keeps) =>
+    public void tcp_keepalive_is_on_for_a_network_host_and_off_for_a_unix_socket(string connection, bool keeps) =>
         Assert.Equal(
             keeps,
             PostgresDialect.WriterConnection(new() { PostgresConnectionString = connection, DataFolder = "/tmp" }).TcpKeepAlive
@@ -47,7 +47,7 @@ public class SeveralHosts
     [InlineData("a,b", "b", 5432, "b:5432,a:5432")]
     [InlineData("a:1,a:2,c", "a", 2, "a:2,a:1,c:5432")]
     [InlineData("a,[2001:db8::1]:6000", "2001:db8::1", 6000, "[2001:db8::1]:6000,a:5432")]
-    public async Task are_searched_from_the_last_primary(string hosts, string host, int port, string order)
+    public async Task the_last_known_primary_is_tried_first(string hosts, string host, int port, string order)
     {
         await using var locks = PostgresPool.ForLocks(new() { PostgresConnectionString = $"Host={hosts}", DataFolder = "/tmp" });
 
@@ -57,7 +57,7 @@ public class SeveralHosts
     }
 
     [PostgresFact]
-    public async Task have_gauges_for_each_pool()
+    public async Task read_and_write_pools_each_report_connection_gauges()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);
@@ -88,7 +88,7 @@ public class SeveralHosts
 
     /// <summary>The first of them is not there.</summary>
     [PostgresFact]
-    public async Task are_tried_until_one_answers()
+    public async Task an_unreachable_host_is_skipped_by_the_server_and_by_pg_dump()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         NpgsqlConnectionStringBuilder there = new(database.Options.PostgresConnectionString);

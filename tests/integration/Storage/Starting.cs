@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Storage;
 public class Starting
 {
     [PostgresFact]
-    public async Task is_refused_when_a_session_may_lose_commits()
+    public async Task a_start_is_refused_with_an_unsafe_synchronous_commit_setting()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var name = new NpgsqlConnectionStringBuilder(database.Options.PostgresConnectionString).Database;
@@ -28,7 +28,7 @@ public class Starting
     }
 
     [PostgresFact]
-    public async Task is_refused_when_the_database_cannot_hold_every_text()
+    public async Task a_start_is_refused_on_a_latin1_database()
     {
         var name = $"test_latin_{Environment.ProcessId}";
         await Databases.Administer(
@@ -52,7 +52,7 @@ public class Starting
     }
 
     [PostgresFact]
-    public async Task is_refused_when_the_server_may_lose_commits()
+    public async Task a_start_is_refused_when_fsync_or_full_page_writes_is_off()
     {
         Skipping.Unless(PostgresServer.Binaries is not null, PostgresServer.Missing);
 
@@ -69,7 +69,7 @@ public class Starting
     }
 
     [Theory, InlineData("DELETE", "FULL"), InlineData("WAL", "NORMAL"), InlineData("WAL", "OFF")]
-    public void is_refused_when_the_file_may_lose_commits(string journal, string synchronous)
+    public void sqlite_journal_and_sync_modes_without_durability_are_reported_as_unsafe(string journal, string synchronous)
     {
         var folder = Databases.Folder();
         using (var connection = new SqliteConnection($"Data Source={folder}/a.db;Pooling=false"))
@@ -86,7 +86,7 @@ public class Starting
     }
 
     [Fact]
-    public async Task is_refused_when_the_file_stays_in_another_mode()
+    public async Task a_start_is_refused_when_a_locked_sqlite_file_cannot_switch_to_wal_mode()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var other = new SqliteConnection($"Data Source={database.Folder}/network.db;Pooling=false");
@@ -107,7 +107,7 @@ public class Starting
     }
 
     [Fact]
-    public async Task is_refused_without_a_database()
+    public async Task a_start_is_refused_when_postgres_is_unreachable()
     {
         var folder = Databases.Folder();
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
@@ -125,7 +125,7 @@ public class Starting
     }
 
     [Fact]
-    public async Task is_refused_without_a_folder_to_write_in()
+    public async Task a_start_is_refused_when_the_data_folder_is_not_writable()
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
             OpenStorage.Open(new StorageOptions { DataFolder = "/proc/network" })
@@ -135,7 +135,7 @@ public class Starting
     }
 
     [Fact]
-    public async Task is_refused_on_a_file_that_is_no_database()
+    public async Task a_start_is_refused_when_the_sqlite_file_is_not_a_database()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await File.WriteAllTextAsync(
@@ -147,7 +147,7 @@ public class Starting
     }
 
     [Theory, InlineData(false), InlineData(true), UnsupportedOSPlatform("windows")]
-    public async Task keeps_the_file_from_everybody_else(bool isThere)
+    public async Task the_sqlite_files_are_accessible_only_to_their_owner(bool isThere)
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         File.SetUnixFileMode(database.Folder, (UnixFileMode)0b111_101_101);
@@ -169,7 +169,7 @@ public class Starting
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task makes_a_key_that_only_its_owner_can_read(DatabaseKind kind)
+    public async Task the_generated_journal_key_is_readable_only_by_its_owner(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         var options = database.Options with { JournalKey = null };
@@ -196,7 +196,7 @@ public class Starting
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_refused_with_another_key(DatabaseKind kind)
+    public async Task a_start_is_refused_with_a_wrong_missing_or_malformed_journal_key(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (await OpenStorage.Open(database)) { }
@@ -218,7 +218,7 @@ public class Starting
     }
 
     [Fact]
-    public void keeps_what_a_connection_string_says()
+    public void connection_string_settings_override_the_defaults()
     {
         var given = PostgresDialect.ReaderConnection(
             new() { PostgresConnectionString = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a", DataFolder = "x" }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class TheChain
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task holds_over_what_was_written(DatabaseKind kind)
+    public async Task the_hash_chain_verifies_after_appends(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
@@ -15,7 +15,7 @@ public class TheChain
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task holds_after_a_restart(DatabaseKind kind)
+    public async Task the_hash_chain_continues_and_verifies_after_a_restart(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await (await Written(database)).DisposeAsync();
@@ -27,7 +27,7 @@ public class TheChain
     }
 
     [Theory, MemberData(nameof(Tamperings))]
-    public async Task breaks_where_somebody_tampered(
+    public async Task verification_reports_the_stream_and_version_of_tampering(
         DatabaseKind kind,
         string sql,
         string? stream,
@@ -47,7 +47,7 @@ public class TheChain
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task breaks_for_any_field_of_any_event(DatabaseKind kind)
+    public async Task verification_detects_a_change_to_any_field_of_an_event(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
@@ -73,7 +73,7 @@ public class TheChain
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task breaks_at_an_event_of_somebody_without_the_key(DatabaseKind kind)
+    public async Task verification_detects_an_event_appended_with_another_key(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Storage;
 public class TheJournal
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task gives_back_what_was_appended(DatabaseKind kind)
+    public async Task appended_events_are_read_back_with_all_their_fields(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -32,7 +32,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task reads_a_part_of_a_stream_in_order(DatabaseKind kind)
+    public async Task a_range_of_a_stream_is_read_in_order(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -43,7 +43,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task refuses_a_stale_version(DatabaseKind kind)
+    public async Task an_append_at_an_outdated_version_is_stale(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -56,7 +56,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task refuses_a_gap(DatabaseKind kind)
+    public async Task an_append_beyond_the_current_version_is_stale(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -69,7 +69,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task carries_a_command_out_once(DatabaseKind kind)
+    public async Task a_repeated_command_is_recorded_only_once(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -85,7 +85,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task carries_a_command_out_on_one_stream_only(DatabaseKind kind)
+    public async Task one_command_id_sent_to_several_streams_is_recorded_on_only_one(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -105,7 +105,7 @@ public class TheJournal
 
     /// <summary>As after a commit whose answer was lost: its rows cannot be written a second time either.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task knows_a_request_again_whose_rows_are_there(DatabaseKind kind)
+    public async Task a_repeated_command_is_recognised_although_its_rows_would_violate_a_unique_key(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -123,7 +123,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task tells_a_repeated_command_also_to_one_with_an_old_version(DatabaseKind kind)
+    public async Task a_repeated_command_with_an_outdated_version_is_reported_as_repeated(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -134,7 +134,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task remembers_a_command_that_changed_nothing(DatabaseKind kind)
+    public async Task a_command_without_events_is_still_recorded(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -156,7 +156,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task writes_rows_with_the_position_of_their_event(DatabaseKind kind)
+    public async Task read_model_rows_get_the_position_of_their_event(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -178,7 +178,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task refuses_what_would_break_a_rule(DatabaseKind kind)
+    public async Task an_append_violating_a_guarded_statement_is_refused_and_not_recorded(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -210,7 +210,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task keeps_texts_and_leaves_redacted_ones_out(DatabaseKind kind)
+    public async Task stored_texts_are_read_back_except_redacted_ones(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -238,7 +238,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task lists_what_is_still_to_be_told(DatabaseKind kind)
+    public async Task the_outbox_lists_messages_until_they_are_marked_delivered(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -268,7 +268,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task gives_a_bug_to_its_caller_and_records_the_others(DatabaseKind kind)
+    public async Task a_faulty_append_fails_alone_and_concurrent_appends_are_recorded(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -298,7 +298,7 @@ public class TheJournal
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task takes_requests_to_one_stream_in_the_order_of_the_calls(DatabaseKind kind)
+    public async Task appends_to_one_stream_are_recorded_in_call_order(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

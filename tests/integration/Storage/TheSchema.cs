@@ -18,7 +18,7 @@ public class TheSchema
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_made_once(DatabaseKind kind)
+    public async Task each_migration_is_applied_only_once(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -29,7 +29,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task is_made_once_by_many_at_the_same_time(DatabaseKind kind)
+    public async Task concurrent_starts_create_the_schema_only_once(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         var databases = Enumerable.Range(0, 6).Select(_ => Reach(fresh)).ToArray();
@@ -44,7 +44,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task with_a_changed_script_is_refused(DatabaseKind kind)
+    public async Task a_migration_changed_after_being_applied_refuses_the_start(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -58,7 +58,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task with_a_missing_script_is_refused(DatabaseKind kind)
+    public async Task an_applied_migration_missing_from_this_version_refuses_the_start(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -70,7 +70,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task of_a_newer_program_is_refused_where_that_says_so(DatabaseKind kind)
+    public async Task a_newer_schema_with_a_higher_compatibility_level_refuses_the_start(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -86,7 +86,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task of_a_newer_program_is_no_hindrance_where_that_does_not_say_so(DatabaseKind kind)
+    public async Task a_newer_schema_with_the_same_compatibility_level_is_accepted(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -96,7 +96,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task asks_for_the_read_model_anew_where_a_script_says_so(DatabaseKind kind)
+    public async Task a_migration_marked_rebuild_triggers_exactly_one_read_model_rebuild(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -124,7 +124,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task needs_no_read_model_anew_where_there_is_none(DatabaseKind kind)
+    public async Task a_migration_marked_rebuild_triggers_no_rebuild_on_a_new_database(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -141,7 +141,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task takes_no_script_before_one_that_it_has(DatabaseKind kind)
+    public async Task a_migration_numbered_below_an_applied_one_is_refused(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -151,7 +151,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task stays_as_it_was_when_a_script_fails(DatabaseKind kind)
+    public async Task a_failing_migration_leaves_the_schema_unchanged(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
@@ -164,7 +164,7 @@ public class TheSchema
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task of_this_program_is_found_again(DatabaseKind kind)
+    public async Task a_second_start_finds_the_schema_at_the_latest_version(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var first = await OpenStorage.Open(fresh);
@@ -177,7 +177,7 @@ public class TheSchema
     }
 
     [Theory, InlineData("sqlite"), InlineData("postgres")]
-    public void has_one_script_for_each_number_and_no_unknown_word(string dialect)
+    public void migrations_have_unique_numbers_and_no_untranslated_placeholders(string dialect)
     {
         var scripts = MigrationScript.LoadEmbedded(dialect);
 

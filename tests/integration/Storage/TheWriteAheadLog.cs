@@ -7,7 +7,7 @@ public class TheWriteAheadLog
 {
     /// <summary>The writer itself copies only after 64 MB.</summary>
     [Fact]
-    public async Task is_copied_into_the_file_beside_the_writer()
+    public async Task the_write_ahead_log_is_checkpointed_while_the_writer_runs()
     {
         await using var fresh = await Databases.Empty(DatabaseKind.Sqlite);
         await using var database = OpenStorage.Reach(fresh.Options);

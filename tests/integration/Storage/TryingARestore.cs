@@ -33,7 +33,7 @@ public sealed class TryingARestore : IAsyncLifetime
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task removes_the_copy_however_it_ends_and_records_only_a_success(DatabaseKind kind)
+    public async Task a_trial_restore_always_removes_its_copy_and_records_only_a_success(DatabaseKind kind)
     {
         await Begin(kind);
         await Refuses("There is no backup in", Try);
@@ -59,7 +59,7 @@ public sealed class TryingARestore : IAsyncLifetime
     }
 
     [Fact]
-    public async Task removes_the_copy_when_interrupted_and_leaves_that_of_a_running_trial()
+    public async Task an_interrupted_trial_restore_removes_its_copy_and_a_concurrent_trial_is_refused()
     {
         await Begin(DatabaseKind.Sqlite);
         await BackUp();
@@ -77,7 +77,7 @@ public sealed class TryingARestore : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task finds_a_changed_event_log_and_never_empties_a_database_with_tables()
+    public async Task a_trial_restore_detects_a_tampered_log_and_refuses_a_scratch_database_with_tables()
     {
         await Begin(DatabaseKind.Postgres);
         await storage.Run("ALTER TABLE journal DISABLE TRIGGER USER; UPDATE journal SET type = 'forged'");
@@ -93,7 +93,7 @@ public sealed class TryingARestore : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task holds_beside_what_a_provider_has_added()
+    public async Task a_trial_restore_works_with_extensions_and_tables_added_by_a_hosting_provider()
     {
         await Begin(DatabaseKind.Postgres);
         await Databases.Administer(

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class TwoProcesses
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task carry_a_command_out_once_between_them(DatabaseKind kind)
+    public async Task a_command_sent_to_two_processes_is_recorded_once(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);
@@ -29,7 +29,7 @@ public class TwoProcesses
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task write_one_version_once_between_them(DatabaseKind kind)
+    public async Task only_one_of_two_processes_can_append_a_given_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);
@@ -51,7 +51,7 @@ public class TwoProcesses
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task see_at_once_what_the_other_was_acknowledged(DatabaseKind kind)
+    public async Task an_append_acknowledged_by_one_process_is_immediately_visible_to_the_other(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);
@@ -65,7 +65,7 @@ public class TwoProcesses
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task cannot_commit_what_follows_a_wrong_memory(DatabaseKind kind)
+    public async Task an_append_based_on_an_outdated_cached_hash_is_stale_and_succeeds_on_retry(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var one = await Open(database);

@@ -10,7 +10,7 @@ public class TellingWhatCameOfAnAppend
     private const string Stream = "centre/c:kbt";
 
     [Fact]
-    public void names_what_each_came_to()
+    public void each_append_result_is_reported_with_its_own_outcome_label()
     {
         AppendResult?[] results =
         [

@@ -14,7 +14,7 @@ public class TellingWhatWaits
     private const double Hour = 3600;
 
     [Theory, OnDatabases]
-    public async Task says_how_much_and_since_when(DatabaseKind kind)
+    public async Task gauges_report_the_outbox_size_and_the_age_of_undelivered_and_unanchored_events(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -37,7 +37,7 @@ public class TellingWhatWaits
     }
 
     [Theory, OnDatabases]
-    public async Task says_that_nothing_does(DatabaseKind kind)
+    public async Task backlog_gauges_are_zero_when_everything_is_delivered_and_anchored(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);

@@ -17,7 +17,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
-    public async Task takes_those_of_the_servers_own_version()
+    public async Task pg_dump_and_pg_restore_of_the_servers_own_version_are_chosen()
     {
         string[] folders = [Install("newer", 17), Install("older", 14), Install("mixed", 16, 17), Install("same", 16)];
 
@@ -28,7 +28,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
 
     /// <summary>What 17 dumps cannot be restored on 15, by neither.</summary>
     [Fact]
-    public async Task refuses_newer_ones_and_says_which_to_install()
+    public async Task client_programs_of_other_versions_are_refused_naming_the_package_to_install()
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
             PostgresPrograms.FindForServerVersion(Connection, 15, [Install("one", 17), Install("other", 14)])
@@ -43,7 +43,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     }
 
     [Fact]
-    public async Task says_when_there_are_none()
+    public async Task missing_pg_dump_and_pg_restore_are_reported()
     {
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
             PostgresPrograms.FindForServerVersion(Connection, 15, [folder])
@@ -56,7 +56,7 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     [InlineData("SSL Mode=VerifyFull", "trusts /.+")]
     [InlineData("SSL Mode=VerifyCA;Root Certificate=/own.crt", "trusts /own.crt")]
     [InlineData("SSL Mode=Require", "trusts nobody")]
-    public async Task gives_them_the_authorities_that_the_server_trusts(string settings, string trusted)
+    public async Task pg_dump_gets_the_root_certificates_matching_the_connections_ssl_mode(string settings, string trusted)
     {
         var found = await PostgresPrograms.FindForServerVersion($"{Connection};{settings}", 16, [Install("same", 16)]);
 

@@ -11,7 +11,7 @@ public class DyingInBetween
     public static TheoryData<DatabaseKind> Kinds => Databases.All;
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task a_backup_leaves_nothing_that_a_restore_would_take(DatabaseKind kind)
+    public async Task a_killed_backup_is_refused_by_a_restore_as_incomplete(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await Write(home);
@@ -29,7 +29,7 @@ public class DyingInBetween
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task a_restore_leaves_nothing_that_can_be_started(DatabaseKind kind)
+    public async Task a_killed_restore_refuses_the_start_until_restored_again(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await Write(home);
@@ -50,7 +50,7 @@ public class DyingInBetween
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task the_first_start_is_made_good_by_the_next(DatabaseKind kind)
+    public async Task the_next_start_completes_a_restore_after_the_first_start_was_killed(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         var cursor = await Write(home);
@@ -72,7 +72,7 @@ public class DyingInBetween
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task a_restore_goes_on_where_half_a_file_is_left(DatabaseKind kind)
+    public async Task a_restore_succeeds_despite_half_written_files_from_an_earlier_attempt(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await Write(home);
@@ -90,7 +90,7 @@ public class DyingInBetween
 
     /// <summary>The copy may also run elsewhere: what was restored for one database says nothing about another.</summary>
     [Theory, MemberData(nameof(Kinds))]
-    public async Task the_word_of_a_restore_is_for_its_own_database(DatabaseKind kind)
+    public async Task a_restore_marker_of_another_database_refuses_the_start(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await Write(home);

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Backups;
 public class GivingACentreItsData
 {
     [Fact]
-    public async Task saves_every_page_also_of_what_is_not_public()
+    public async Task the_centre_export_script_saves_every_page_including_non_public_data()
     {
         await using var home = await Installation.Empty(DatabaseKind.Sqlite);
         await using var server = await home.Start();

@@ -11,7 +11,7 @@ public class RefusingABackup
     public static TheoryData<DatabaseKind> Kinds => Databases.All;
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task where_something_is_there_already(DatabaseKind kind)
+    public async Task backup_and_restore_refuse_to_overwrite_existing_data(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         var backup = await Backup(home);
@@ -31,7 +31,7 @@ public class RefusingABackup
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task where_a_byte_is_another(DatabaseKind kind)
+    public async Task a_backup_with_a_changed_or_missing_file_is_not_restored(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         var backup = await Backup(home, "--with-secrets");
@@ -58,7 +58,7 @@ public class RefusingABackup
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task where_its_journal_is_another(DatabaseKind kind)
+    public async Task a_tampered_event_log_fails_the_backup_or_the_restore(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await using (var server = await home.Start())
@@ -95,7 +95,7 @@ public class RefusingABackup
     }
 
     [Theory, MemberData(nameof(Kinds))]
-    public async Task of_another_kind_or_without_its_secrets(DatabaseKind kind)
+    public async Task a_restore_is_refused_without_the_secrets_or_into_another_kind_of_database(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         var backup = await Backup(home);
@@ -125,7 +125,7 @@ public class RefusingABackup
     }
 
     [PostgresFact]
-    public async Task where_tables_are_there()
+    public async Task a_restore_into_a_postgres_database_with_tables_is_refused()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
         var backup = await Backup(home, "--with-secrets");
@@ -140,7 +140,7 @@ public class RefusingABackup
 
     /// <summary>The word of a restore would stand beside the process that serves, and keep its next start away.</summary>
     [PostgresFact]
-    public async Task beside_a_process_that_serves()
+    public async Task a_restore_is_refused_while_a_server_uses_the_data_folder()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
         var backup = await Backup(home);

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Backups;
 public class RestoringABackup
 {
     [Theory, OnDatabases]
-    public async Task brings_back_what_was_acknowledged_before_it_began(DatabaseKind kind)
+    public async Task a_restore_contains_every_write_acknowledged_before_the_backup_began(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await using var other = await Installation.Nowhere(kind);
@@ -72,7 +72,7 @@ public class RestoringABackup
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     [Trait("Size", "long")]
-    public async Task needs_nothing_else_where_the_secrets_are_in_it(DatabaseKind kind)
+    public async Task a_backup_with_secrets_can_be_restored_without_other_files(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         await using var other = await Installation.Nowhere(kind);

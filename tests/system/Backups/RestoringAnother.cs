@@ -11,7 +11,7 @@ public class RestoringAnother
 {
     /// <summary>Its anchors go on in another way than the journal of the right one.</summary>
     [Theory, OnDatabases]
-    public async Task works_after_the_wrong_one_was_restored_and_used(DatabaseKind kind)
+    public async Task the_right_backup_can_be_restored_after_a_wrong_one_was_restored_and_used(DatabaseKind kind)
     {
         await using var home = await Installation.Empty(kind);
         var (older, newer) = (Path.Combine(Databases.Folder(), "older"), Path.Combine(Databases.Folder(), "newer"));
@@ -43,7 +43,7 @@ public class RestoringAnother
 
     /// <summary>The patience for statements is for those who serve.</summary>
     [PostgresFact]
-    public async Task takes_the_time_that_it_takes()
+    public async Task a_restore_ignores_the_statement_timeout()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
         await Write(home, "kbt");
@@ -69,7 +69,7 @@ public class RestoringAnother
     }
 
     [PostgresFact]
-    public async Task would_know_less_from_a_backup_of_another_folder_which_says_so()
+    public async Task a_backup_with_the_wrong_data_folder_succeeds_but_warns_that_anchors_log_is_missing()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
         await Write(home, "kbt");

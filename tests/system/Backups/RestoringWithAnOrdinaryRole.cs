@@ -8,7 +8,7 @@ public class RestoringWithAnOrdinaryRole
 {
     [PostgresFact]
     [Trait("Size", "long")]
-    public async Task leaves_out_what_an_administrator_has_added()
+    public async Task a_restore_skips_and_reports_extensions_and_publications_added_by_an_administrator()
     {
         await using var from = await Installation.Empty(DatabaseKind.Postgres);
         await using var to = await Installation.Empty(DatabaseKind.Postgres);

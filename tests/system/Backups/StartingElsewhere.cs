@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Backups;
 public class StartingElsewhere
 {
     [PostgresFact]
-    public async Task is_refused_until_the_word_of_the_restore_is_there_or_given()
+    public async Task a_restored_database_does_not_start_from_another_folder_without_the_restore_marker()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
         string cursor,
@@ -45,7 +45,7 @@ public class StartingElsewhere
     }
 
     [PostgresFact]
-    public async Task begins_an_epoch_when_the_start_is_told()
+    public async Task the_restored_option_begins_a_new_epoch_from_another_data_folder()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
         string cursor;

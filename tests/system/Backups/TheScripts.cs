@@ -19,7 +19,7 @@ public class TheScripts
     [InlineData("migrate.sh", "--data is required", "--from", "x", "--to", "Host=x")]
     [InlineData("migrate.sh", "--to is required", "--from", "x", "--data", "y")]
     [InlineData("migrate.sh", "--take-back and --data cannot be combined", "--from", "x", "--data", "y", "--take-back")]
-    public async Task refuse_what_makes_no_sense(string script, string sentence, params string[] given)
+    public async Task the_backup_scripts_exit_with_2_and_one_line_on_invalid_arguments(string script, string sentence, params string[] given)
     {
         var (code, said) = await Installation.Ended(Server.Script(script, given));
 
@@ -33,7 +33,7 @@ public class TheScripts
     [InlineData("restore.sh", "--from", "x", "--data")]
     [InlineData("migrate.sh", "--to", "Host=x", "--data", "x", "--from")]
     [InlineData("migrate.sh", "--to", "Host=x", "--from", "x", "--data")]
-    public async Task say_when_the_folder_is_another_users(string script, params string[] given)
+    public async Task the_backup_scripts_warn_when_the_folder_belongs_to_another_user(string script, params string[] given)
     {
         var ours = Databases.Folder();
         var theirs = Environment.UserName == "root" ? Databases.Folder() : "/usr";
@@ -56,7 +56,7 @@ public class TheScripts
     }
 
     [Theory, InlineData("backup.sh"), InlineData("restore.sh"), InlineData("migrate.sh")]
-    public async Task say_what_they_take(string script)
+    public async Task the_backup_scripts_print_their_usage_with_the_help_option(string script)
     {
         var (code, said) = await Installation.Ended(Server.Script(script, ["--help"]));
 

@@ -9,7 +9,7 @@ public class CheckingTheDesksScript
 {
     /// <summary>Each line of the files in <c>TooNew</c> must be found, and nothing else.</summary>
     [ClientFact(Generators.TypeScript)]
-    public async Task finds_nothing_in_scripts_and_styles_that_the_oldest_browser_lacks()
+    public async Task scripts_and_styles_use_no_feature_missing_from_the_oldest_supported_browser()
     {
         var here = Path.Combine(Repository.Root, "tests", "system", "Clients");
         var tooNew = Directory.GetFiles(Path.Combine(here, "TooNew"));
@@ -28,7 +28,7 @@ public class CheckingTheDesksScript
     }
 
     [ClientFact(Generators.TypeScript)]
-    public async Task finds_no_wrong_type()
+    public async Task the_desk_scripts_pass_the_typescript_type_check()
     {
         var folder = Directory.CreateTempSubdirectory("desk-script-").FullName;
         try

@@ -4,7 +4,7 @@ namespace NetworkBackend.Tests.Clients;
 public class WritingInCSharp
 {
     [ClientFact(Generators.CSharp)]
-    public async Task takes_the_readmes_tour()
+    public async Task a_generated_csharp_client_completes_the_readme_tour()
     {
         await using var by = await Integrator.With(Generators.CSharp);
 

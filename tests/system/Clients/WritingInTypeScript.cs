@@ -9,12 +9,12 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
     : IClassFixture<WritingInTypeScript.Compiled>
 {
     [ClientFact(Generators.TypeScript)]
-    public async Task takes_the_readmes_tour() =>
+    public async Task a_generated_typescript_client_completes_the_readme_tour() =>
         Integrator.AssertTour(Generators.TypeScript, await compiled.By.Try("node", "tour.js"));
 
     /// <summary>By npm's standardwebhooks, which knows nothing of how a delivery was signed.</summary>
     [ClientFact(Generators.TypeScript)]
-    public async Task is_told_of_changes_that_the_standards_library_believes() =>
+    public async Task the_standard_webhooks_library_verifies_deliveries_and_rejects_altered_ones() =>
         Assert.Equal(
             [
                 "as it came: no.recoveryknutepunkt.update.published.v1",
@@ -30,7 +30,7 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
 
     /// <summary>With a client by @hey-api/openapi-ts, which sends a file as it is only if the first type of the body says that it is one.</summary>
     [ClientFact(Generators.TypeScript)]
-    public async Task uploads_a_picture_with_a_client_of_functions()
+    public async Task a_client_generated_by_hey_api_uploads_a_picture()
     {
         await compiled.By.Run("node", "node_modules/@hey-api/openapi-ts/bin/run.js", "--silent");
         await compiled.By.Run("node", "node_modules/typescript/bin/tsc", "--exactOptionalPropertyTypes", "false");

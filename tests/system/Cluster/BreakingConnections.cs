@@ -14,7 +14,7 @@ public class BreakingConnections
     private static readonly int refusals = Trials.Size(2, 3, 9);
 
     [PostgresFact]
-    public async Task to_a_database_that_hangs_or_is_cut_off_loses_nothing_and_no_silo()
+    public async Task a_hanging_or_cut_database_connection_loses_no_write_and_no_silo()
     {
         var database = await ClusterDatabase.OfItsOwn();
         NpgsqlConnectionStringBuilder server = new(database.Connection);
@@ -47,7 +47,7 @@ public class BreakingConnections
     }
 
     [PostgresFact]
-    public async Task to_a_silo_with_or_without_a_sign_loses_nothing()
+    public async Task a_cut_or_silent_connection_from_gateway_to_silo_loses_no_write()
     {
         await using var cluster = await Cluster.Begin(silos: 2);
         await cluster.StartSilos();
@@ -74,7 +74,7 @@ public class BreakingConnections
     }
 
     [PostgresFact]
-    public async Task to_a_silo_for_good_has_its_grains_respond_through_the_other()
+    public async Task a_gateway_permanently_cut_off_from_one_silo_reaches_its_grains_through_the_other()
     {
         await using var cluster = await Cluster.Begin(silos: 2);
         await cluster.StartSilos();

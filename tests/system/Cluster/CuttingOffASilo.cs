@@ -21,7 +21,7 @@ public class CuttingOffASilo
     private static readonly int rounds = Trials.Size(1, 2, 10);
 
     [PostgresFact]
-    public async Task leaves_one_winner_of_every_revision()
+    public async Task each_revision_has_exactly_one_winner_during_a_network_partition()
     {
         using var namespaces = Namespaces.Make(3, out var reason);
         Skipping.Unless(namespaces is not null, $"no silo can be cut off: {reason}");

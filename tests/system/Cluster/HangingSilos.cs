@@ -11,7 +11,7 @@ public class HangingSilos
     private static readonly int rounds = Trials.Size(1, 1, 4);
 
     [PostgresFact]
-    public async Task are_left_out_by_old_and_new_gateways_and_nothing_is_lost_or_doubled()
+    public async Task gateways_bypass_a_hanging_silo_and_no_write_is_lost_or_duplicated()
     {
         await using var cluster = await Cluster.Begin(silos: 2);
         await cluster.StartAll();

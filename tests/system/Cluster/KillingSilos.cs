@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Cluster;
 public class KillingSilos
 {
     [PostgresFact]
-    public async Task under_load_loses_nothing_and_does_nothing_twice()
+    public async Task killing_silos_under_load_loses_and_duplicates_no_write()
     {
         var kills = Trials.Size(2, 4, 20);
         Random random = new(Trials.Seed);

@@ -9,7 +9,7 @@ public class LosingAGateway
 {
     /// <summary>Writers, readers and the follower go on by the other one, from where they were.</summary>
     [PostgresFact]
-    public async Task is_not_noticed_by_those_who_go_on_by_the_other()
+    public async Task clients_continue_through_the_other_gateway_when_one_is_killed()
     {
         var kills = Trials.Size(2, 3, 10);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);

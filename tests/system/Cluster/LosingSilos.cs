@@ -13,7 +13,7 @@ public class LosingSilos
     private static readonly int rounds = Trials.Size(1, 1, 5);
 
     [PostgresFact]
-    public async Task has_their_grains_answer_elsewhere_and_loses_nothing()
+    public async Task the_grains_of_killed_silos_respond_from_other_silos_and_no_write_is_lost()
     {
         List<TimeSpan> one = [];
         List<(TimeSpan FromKill, TimeSpan FromReturn)> all = [];
@@ -39,7 +39,7 @@ public class LosingSilos
     }
 
     [PostgresFact]
-    public async Task is_said_by_gateways_until_there_is_one()
+    public async Task a_gateway_returns_503_until_a_silo_is_available()
     {
         await using var cluster = await Cluster.Begin(silos: 1);
         var gateway = cluster.BeginGateway(0);

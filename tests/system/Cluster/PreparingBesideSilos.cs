@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Cluster;
 public class PreparingBesideSilos
 {
     [PostgresFact]
-    public async Task is_done_as_one_of_them_in_a_data_folder_of_its_own()
+    public async Task prepare_beside_running_silos_needs_the_advertise_option_and_its_own_data_folder()
     {
         var database = await ClusterDatabase.OfItsOwn();
         await using var cluster = await Cluster.Begin(silos: 1, database: database);

@@ -17,7 +17,7 @@ public class ReadingWhatWasJustPublished
     private const string Page = "/v1/feeds/all?limit=50";
 
     [PostgresFact]
-    public async Task shows_it_on_every_gateway_once_the_request_has_returned()
+    public async Task a_publication_is_visible_on_every_gateway_once_the_request_returns()
     {
         var each = Trials.Size(8, 50, 300);
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);

@@ -11,7 +11,7 @@ public class RestartingAll
     private static readonly int rounds = Trials.Size(1, 1, 5);
 
     [PostgresFact]
-    public async Task fails_no_request_of_clients_that_try_again_once()
+    public async Task a_rolling_restart_fails_no_request_of_clients_with_one_retry()
     {
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();

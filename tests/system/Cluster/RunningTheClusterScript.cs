@@ -31,7 +31,7 @@ public sealed class RunningTheClusterScript : IDisposable
     }
 
     [PostgresFact]
-    public async Task loses_a_silo_gets_it_back_and_keeps_its_data_through_any_end()
+    public async Task the_cluster_script_restarts_a_killed_silo_and_keeps_its_data_after_being_killed()
     {
         string key;
         await using (var first = await Running("--dashboard"))
@@ -74,7 +74,7 @@ public sealed class RunningTheClusterScript : IDisposable
     [PostgresTheory]
     [InlineData("Starting PostgreSQL")]
     [InlineData("Starting the first silo")]
-    public async Task stops_everything_in_the_middle_of_the_start(string step)
+    public async Task stopping_the_cluster_script_during_startup_ends_all_its_processes(string step)
     {
         await using var script = Begin();
         await Waiting.Until(() => script.Output.Contains(step, StringComparison.Ordinal));

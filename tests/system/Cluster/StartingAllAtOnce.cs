@@ -13,7 +13,7 @@ public class StartingAllAtOnce
     private static readonly int rounds = Trials.Size(1, 1, 6);
 
     [PostgresFact]
-    public async Task brings_up_every_silo_on_an_empty_database_and_after_a_crash()
+    public async Task silos_started_concurrently_all_come_up_on_an_empty_database_and_after_a_crash()
     {
         await using var cluster = await Cluster.Begin(silos.Length);
         cluster.HasDemo = true;
@@ -38,7 +38,7 @@ public class StartingAllAtOnce
     }
 
     [PostgresFact]
-    public async Task leaves_the_operators_key_with_one_silo_also_without_the_demo_network()
+    public async Task exactly_one_silo_writes_the_operator_key_without_the_demo_network()
     {
         await using var cluster = await Cluster.Begin(silos.Length);
 

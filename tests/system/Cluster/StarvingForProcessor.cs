@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Cluster;
 public class StarvingForProcessor
 {
     [PostgresFact]
-    public async Task has_no_silo_taken_for_dead()
+    public async Task no_silo_is_declared_dead_under_cpu_starvation()
     {
         var length = TimeSpan.FromSeconds(Trials.Size(10, 20, 60));
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 1);

@@ -13,7 +13,7 @@ public class TracingAcrossProcesses
     private const string Caller = "b7ad6b7169203331";
 
     [PostgresFact]
-    public async Task is_one_trace_from_the_gateway_over_the_silos_to_the_database()
+    public async Task a_request_is_one_trace_from_the_gateway_through_the_silos_to_the_database()
     {
         await using var collector = await Tests.Telemetry.Collector.Start();
         await using var cluster = await Cluster.Begin(silos: 2);

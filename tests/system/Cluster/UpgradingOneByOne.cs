@@ -26,7 +26,7 @@ public class UpgradingOneByOne
         ?? "it takes the previous release's program, which deploy/test.sh --long builds, or its folder in NETWORK_TEST_PREVIOUS";
 
     [Fact]
-    public async Task fails_no_request_and_loses_nothing_there_and_back()
+    public async Task a_rolling_upgrade_and_rollback_fail_no_request_and_lose_no_write()
     {
         Skipping.Unless(previous is not null, whyNot);
 

@@ -16,7 +16,7 @@ public class WithoutPostgres
     private static readonly TimeSpan outage = TimeSpan.FromSeconds(Trials.Size(10, 20, 60));
 
     [PostgresFact]
-    public async Task reads_of_hot_pages_go_on_writes_are_refused_and_all_heals_by_itself()
+    public async Task during_a_postgres_outage_cached_pages_are_served_writes_get_503_and_the_cluster_recovers()
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();

@@ -39,7 +39,7 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [PostgresFact]
-    public async Task the_first_night_reports_the_backup_and_the_lack_of_room_to_the_servers()
+    public async Task the_first_backup_records_its_success_and_the_disk_shortfall_in_the_database()
     {
         Assert.StartsWith("The disk lacks", await BackUp(), StringComparison.Ordinal);
 
@@ -77,7 +77,7 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     }
 
     [Fact]
-    public async Task nothing_is_deleted_if_that_would_not_make_room()
+    public async Task no_dump_is_deleted_if_deleting_would_not_free_enough_space()
     {
         string[] before = ["2001.dump", "2002.dump", "other-1", "other-2"];
         AddFiles(before);

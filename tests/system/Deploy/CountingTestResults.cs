@@ -13,7 +13,7 @@ public sealed class CountingTestResults
     [InlineData(1, TwoFailed, "5 passed, 2 failed", 1)]
     [InlineData(1, $"{NoneFailed}\nTest Run Aborted.", "7 passed, 1 failed", 1)]
     [InlineData(137, "", "0 passed, 1 failed", 1)]
-    public async Task a_stage_and_the_total_count_failures_and_crashes(
+    public async Task stage_and_total_summaries_count_failures_and_crashes(
         int stageExitCode,
         string log,
         string counts,
@@ -40,7 +40,7 @@ public sealed class CountingTestResults
     }
 
     [Fact]
-    public async Task a_failure_that_quotes_control_characters_is_listed()
+    public async Task a_failure_message_with_control_characters_is_listed()
     {
         const string Failure = "  Failed Random.test [1 s]\n  Error Message:\n   seed 7: a\0b\u0003\n";
         var folder = Databases.Folder();

@@ -11,7 +11,7 @@ public class FindingTheCommandsForSystemd
     }
 
     [Fact]
-    public void finds_the_upgrade_rollback_and_restore_of_the_package()
+    public void the_manual_has_the_upgrade_rollback_and_restore_commands_for_the_package()
     {
         Assert.Contains("apt-get install", PackageManual.Upgrade, StringComparison.Ordinal);
         Assert.Matches("--allow-downgrades.*\n.*--restore-from", PackageManual.Rollback);
@@ -19,7 +19,7 @@ public class FindingTheCommandsForSystemd
     }
 
     [Fact]
-    public void finds_the_installation_from_the_settings_to_the_start()
+    public void the_manual_has_the_installation_commands_from_settings_to_service_start()
     {
         Assert.StartsWith(
             "install -d -m 700 /etc/network-backend\n",
@@ -34,21 +34,21 @@ public class FindingTheCommandsForSystemd
     }
 
     [Fact]
-    public void finds_the_steps_for_postgres_in_place_of_those_for_sqlite()
+    public void the_manuals_postgres_installation_replaces_the_sqlite_steps()
     {
         Assert.Matches("(?s)^install -d .*openssl .*createdb .*systemctl enable", SystemdManual.InstallationOnPostgres);
         Assert.DoesNotContain("sqlite", SystemdManual.InstallationOnPostgres, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void finds_the_first_sign_in_and_backup()
+    public void the_manual_has_the_commands_for_the_first_sign_in_and_backup()
     {
         Assert.Contains("sign-in-link", SystemdManual.FirstSignIn, StringComparison.Ordinal);
         Assert.Contains("--try-restore", SystemdManual.FirstBackup, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void finds_the_restore_from_the_choice_of_a_backup_to_the_start()
+    public void the_manual_has_the_restore_commands_from_choosing_a_backup_to_service_start()
     {
         Assert.StartsWith("    backup=", SystemdManual.Restore, StringComparison.Ordinal);
         Assert.EndsWith(" systemctl start network-backend", SystemdManual.Restore, StringComparison.Ordinal);

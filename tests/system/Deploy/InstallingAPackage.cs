@@ -30,7 +30,7 @@ public sealed class InstallingAPackage : IAsyncLifetime
     }
 
     [Fact]
-    public async Task publishes_an_update_from_each()
+    public async Task both_archives_and_the_dotnet_tool_install_and_publish_an_update()
     {
         // With libraries for all systems they have 200 MB.
         Assert.All(Directory.GetFiles(Packages), it => Assert.InRange(new FileInfo(it).Length, 1, 80_000_000));

@@ -42,7 +42,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     public Task DisposeAsync() => machine.DisposeAsync();
 
     [DebianFact]
-    public async Task keeps_the_data_from_installation_through_upgrade_and_rollback_to_purge()
+    public async Task the_data_survives_installation_upgrade_rollback_and_purge()
     {
         await InstallAndSignIn();
         await AddCentre();
@@ -69,7 +69,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     }
 
     [DebianFact]
-    public async Task takes_over_the_previous_archive_after_the_printed_commands_and_allows_a_return()
+    public async Task the_package_takes_over_an_archive_installation_with_the_printed_commands_and_can_be_reverted()
     {
         Skipping.Unless(DebianMachine.Previous is not null, "this needs the previous release in NETWORK_TEST_PREVIOUS");
         await machine.Unpack("/mnt/previous");
@@ -101,7 +101,7 @@ public sealed class InstallingTheDebianPackage : IAsyncLifetime
     }
 
     [DebianFact]
-    public async Task uses_postgres_if_a_database_is_configured()
+    public async Task the_package_installs_backs_up_and_restores_with_a_configured_postgres_database()
     {
         var setup = SystemdManual.PostgresSetup.Replace("…", "hemmelig", StringComparison.Ordinal);
         await machine.Do(setup, "hemmelig\nhemmelig\n");

@@ -13,7 +13,7 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
     public Task DisposeAsync() => machine.DisposeAsync();
 
     [DebianFact]
-    public async Task reaches_the_first_sign_in_and_a_restorable_backup_on_sqlite()
+    public async Task the_manuals_sqlite_installation_reaches_the_first_sign_in_and_a_restorable_backup()
     {
         await machine.Unpack();
         await machine.Do(SystemdManual.Installation);
@@ -29,7 +29,7 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
     }
 
     [DebianFact]
-    public async Task serves_returns_after_a_crash_restores_a_backup_and_keeps_private_links_out_of_the_log()
+    public async Task the_postgres_installation_survives_a_crash_restores_a_backup_and_logs_no_private_links()
     {
         await machine.Unpack();
         var steps = SystemdManual.InstallationOnPostgres.Replace("…", "hemmelig", StringComparison.Ordinal);

@@ -62,7 +62,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task tags_it_with_its_notes_and_begins_the_next()
+    public async Task the_release_script_tags_the_release_with_its_notes_and_begins_the_next_version()
     {
         await Prepare(
             "# Releases\n\n## 0.2.0\n\nThis version is not released yet.\n\n"
@@ -97,7 +97,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task tags_nothing_if_earlier_source_would_not_compile()
+    public async Task no_tag_is_made_if_the_source_compatibility_test_fails()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
         var sdk = Path.Combine(folder, "bin/dotnet");
@@ -109,7 +109,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task tags_the_earlier_ones_too()
+    public async Task the_release_script_also_tags_earlier_untagged_releases()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n\n## 0.1.0\n\n- Updates.\n");
         await File.WriteAllTextAsync(
@@ -123,7 +123,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task lets_the_manual_check_it_out_in_a_clone_without_tags()
+    public async Task the_manuals_commands_check_out_the_latest_release_in_a_clone_without_tags()
     {
         var steps = string.Join(
             '\n',
@@ -147,7 +147,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task packs_a_manual_whose_commands_and_links_work_in_the_archive()
+    public async Task the_packed_manuals_commands_and_links_work_inside_the_archive()
     {
         await Prepare("# Releases\n");
         await File.WriteAllTextAsync(
@@ -200,7 +200,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task has_a_licence_text_for_every_library_of_the_server()
+    public async Task the_notices_include_a_licence_text_for_every_server_library()
     {
         var dependencies = Path.Combine(AppContext.BaseDirectory, "NetworkBackend.Api.deps.json");
         Assert.Equal("0", await Run("bash", Path.Combine(DeploymentFile.Root, "notices.sh"), dependencies, "."));
@@ -212,7 +212,7 @@ public sealed class MakingARelease
     }
 
     [Fact]
-    public async Task changes_nothing_without_notes()
+    public async Task a_release_without_notes_or_with_a_lower_next_version_changes_nothing()
     {
         await Prepare("# Releases\n");
 

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Deploy;
 public class MakingSecrets
 {
     [Fact]
-    public async Task writes_each_once_into_a_folder_of_its_owners()
+    public async Task the_secrets_script_writes_each_secret_once_into_an_owner_only_folder()
     {
         var deploy = Directory.CreateDirectory(Path.Combine(Databases.Folder(), "deploy")).FullName;
         var script = Path.Combine(deploy, "secrets.sh");

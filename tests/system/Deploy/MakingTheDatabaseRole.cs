@@ -11,7 +11,7 @@ public class MakingTheDatabaseRole
 {
     /// <summary>The script that compose gives to PostgreSQL's image, on a server that has just been made.</summary>
     [Fact]
-    public async Task gives_the_program_its_database_and_nothing_more()
+    public async Task the_database_role_owns_its_database_and_has_no_other_privileges()
     {
         Skipping.Unless(PostgresServer.Binaries is not null, PostgresServer.Missing);
 

@@ -34,7 +34,7 @@ public partial class RunningTheBenchmarks
     };
 
     [Fact]
-    public async Task covers_every_mode_that_the_script_names()
+    public async Task the_benchmark_test_covers_every_mode_in_the_scripts_help()
     {
         await using var help = Server.Script("bench.sh", ["--help"]);
         Assert.Equal(0, await help.Ended());
@@ -45,7 +45,7 @@ public partial class RunningTheBenchmarks
 
     /// <summary>In two halves at once, because it would otherwise be the last test to end.</summary>
     [BenchmarkFact]
-    public Task prints_the_table_of_every_mode() =>
+    public Task every_benchmark_mode_prints_its_result_table() =>
         Task.WhenAll(lastRows.Keys.Chunk((lastRows.Count + 1) / 2).Select(PrintsTheTable));
 
     private static async Task PrintsTheTable(string[] modes)

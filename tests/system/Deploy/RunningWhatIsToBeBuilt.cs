@@ -15,7 +15,7 @@ public class RunningWhatIsToBeBuilt
     [InlineData("--port", "{0}")]
     [InlineData("--empty", "--port={0}")]
     [InlineData("--bind=0.0.0.0", "--port={0}")]
-    public async Task says_before_the_build_that_the_port_is_taken(params string[] arguments)
+    public async Task the_run_script_reports_a_port_in_use_before_building(params string[] arguments)
     {
         using TcpListener taken = new(IPAddress.Loopback, 0);
         taken.Start();

@@ -19,13 +19,13 @@ public sealed class ServingBehindAProxy : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [ProgramFact(Caddy)]
-    public Task works_with_Caddy() => VisitThroughCaddy(hasTwoGateways: false);
+    public Task the_site_works_behind_caddy() => VisitThroughCaddy(hasTwoGateways: false);
 
     [ProgramFact(Caddy)]
-    public Task works_with_Caddy_before_two_gateways() => VisitThroughCaddy(hasTwoGateways: true);
+    public Task the_site_works_behind_caddy_with_two_gateways() => VisitThroughCaddy(hasTwoGateways: true);
 
     [ProgramFact(Nginx)]
-    public async Task works_with_nginx_and_serves_the_challenge_of_a_renewal()
+    public async Task nginx_proxies_the_site_serves_acme_challenges_and_logs_no_query_strings()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--trusted-proxies", "127.0.0.1/32");

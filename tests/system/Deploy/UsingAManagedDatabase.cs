@@ -25,7 +25,7 @@ public class UsingAManagedDatabase
     private readonly Dictionary<string, string> environment = [];
 
     [ProgramFact(PgBouncer)]
-    public async Task works_from_the_installation_to_a_restored_backup()
+    public async Task installation_backup_and_restore_work_on_postgres_behind_a_tls_pooler()
     {
         var (certificate, key) = LoopbackService.WriteCertificate(folder);
         await using var pooler = await StartPooler(await StartPostgres(), certificate, key);

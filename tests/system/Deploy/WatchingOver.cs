@@ -43,7 +43,7 @@ public class WatchingOver
     private static readonly Lazy<Task<IReadOnlyList<Instrument>>> told = new(Told);
 
     [PostgresFact]
-    public async Task names_what_the_program_tells()
+    public async Task alerts_and_dashboards_use_only_metrics_and_labels_emitted_by_the_server()
     {
         var series = Named(await told.Value);
         var asked = Asked(series).SelectMany(it => it.Series.Select(one => (it.Where, one.Name, one.Labels))).ToList();
@@ -56,7 +56,7 @@ public class WatchingOver
     }
 
     [PostgresFact]
-    public async Task tests_alerts_with_series_that_the_program_sends()
+    public async Task alert_tests_use_only_series_emitted_by_the_server()
     {
         var sent = Named(await told.Value);
         var inputs = new DeploymentFile("observability/alerts.test.yaml")
@@ -70,7 +70,7 @@ public class WatchingOver
     }
 
     [PostgresFact]
-    public async Task shows_what_the_program_tells()
+    public async Task every_emitted_metric_has_a_dashboard_panel_or_an_exemption()
     {
         var shown = Expression.Panels().SelectMany(it => it.Series).Select(it => it.Name).ToHashSet();
         var hidden = (await told.Value)
@@ -90,7 +90,7 @@ public class WatchingOver
     }
 
     [PostgresFact]
-    public async Task groups_by_what_the_program_tells()
+    public async Task alerts_and_dashboards_group_only_by_labels_emitted_by_the_server()
     {
         var series = Named(await told.Value);
 
@@ -102,7 +102,7 @@ public class WatchingOver
     }
 
     [Fact]
-    public void has_something_in_the_runbook_for_each_alert()
+    public void every_alert_links_to_an_existing_runbook_heading()
     {
         var alerts = new DeploymentFile("observability/alerts.yaml")
             .Document()

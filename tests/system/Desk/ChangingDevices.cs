@@ -14,7 +14,7 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
     private readonly Inbox inbox = new(server, "kari@fyret.example");
 
     [BrowserFact]
-    public async Task a_sole_leader_goes_from_phone_to_computer_and_later_follows_her_e_mails()
+    public async Task a_sole_leader_moves_from_phone_to_computer_and_later_signs_in_from_email_links()
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(

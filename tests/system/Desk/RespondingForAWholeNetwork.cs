@@ -11,7 +11,7 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
     private static readonly string[] centres = [.. Enumerable.Range(1, 65).Select(it => $"senter-{it}")];
 
     [BrowserFact]
-    public async Task the_lead_needs_fourteen_taps_from_the_first_page_to_sent()
+    public async Task the_lead_needs_fourteen_taps_to_submit_a_response_for_sixty_organisations()
     {
         await CreateNetwork();
         using var playwright = await Playwright.CreateAsync();

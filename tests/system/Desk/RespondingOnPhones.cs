@@ -27,7 +27,7 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         );
 
     [BrowserFact]
-    public async Task the_letter_and_the_page_are_true_for_each_of_five_centres()
+    public async Task the_letter_and_the_public_page_state_each_of_five_centres_verdicts_correctly()
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(

@@ -35,7 +35,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     private int taps;
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task needs_the_operator_only_for_organisations_and_first_leaders()
+    public async Task running_networks_needs_the_operator_only_to_add_organisations_and_first_leaders()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()

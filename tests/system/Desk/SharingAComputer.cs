@@ -17,7 +17,7 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
     private string Desk => $"{site.Address}/desk/sagatun";
 
     [BrowserFact]
-    public async Task no_name_stays_in_the_history_or_the_form_data()
+    public async Task no_name_stays_in_the_browser_history_or_autofill_data()
     {
         await OpenActivity();
         using SharedComputer computer = new(site, Secrets());

@@ -17,7 +17,7 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
     private readonly List<string> barriers = [];
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task meets_no_barrier_on_a_small_phone()
+    public async Task first_sign_in_and_operator_pages_have_no_accessibility_violation_on_a_small_phone()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()

@@ -7,13 +7,13 @@ namespace NetworkBackend.Tests.Desk;
 public partial class WorkingInABrowser
 {
     [BrowserFact]
-    public Task publishes_and_moves_an_activity_in_few_taps() => PublishAndMove(hasScripts: true);
+    public Task staff_publish_and_reschedule_an_activity_in_few_taps() => PublishAndMove(hasScripts: true);
 
     [BrowserFact]
-    public Task publishes_and_moves_an_activity_without_scripts() => PublishAndMove(hasScripts: false);
+    public Task staff_publish_and_reschedule_an_activity_without_javascript() => PublishAndMove(hasScripts: false);
 
     [BrowserFact]
-    public async Task invites_one_member_and_names_another_in_one_save()
+    public async Task one_save_of_an_activity_invites_one_member_and_names_another_as_partner()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await BeginActivity(context);
@@ -32,7 +32,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task keeps_typed_values_in_view_when_an_answer_changes()
+    public async Task filled_in_activity_fields_stay_visible_when_another_option_is_chosen()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await BeginActivity(context);

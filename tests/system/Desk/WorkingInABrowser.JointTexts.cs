@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Desk;
 public partial class WorkingInABrowser
 {
     [BrowserFact, Trait("Size", "long")]
-    public async Task writes_an_op_ed_and_the_notes_for_an_oral_hearing_together()
+    public async Task several_organisations_write_an_op_ed_and_oral_hearing_notes_together()
     {
         await using var lead = await Author.SignIn(site, "kbt");
         await using var second = await Author.SignIn(site, "sagatun");

@@ -14,7 +14,7 @@ public partial class WorkingInABrowser
     private const string MenuHeight = "Math.round(document.querySelector('header nav').getBoundingClientRect().height)";
 
     [BrowserFact]
-    public async Task publishes_a_joint_item_on_a_phone_from_a_short_form()
+    public async Task a_joint_update_can_be_published_from_a_short_form_on_a_phone()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()

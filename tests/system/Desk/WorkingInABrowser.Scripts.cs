@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Desk;
 public partial class WorkingInABrowser
 {
     [BrowserFact]
-    public async Task picks_organisations_by_keyboard_and_keeps_them_as_unsaved_input()
+    public async Task organisations_can_be_picked_by_keyboard_and_are_kept_as_unsaved_input()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await BeginUpdate(context);
@@ -32,7 +32,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task keeps_the_text_when_the_cursor_moves_while_a_paste_is_cleaned()
+    public async Task moving_the_cursor_while_a_paste_is_being_cleaned_keeps_the_text_intact()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await BeginUpdate(context);
@@ -61,7 +61,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task says_that_scripts_fail_and_publishes_from_the_plain_form()
+    public async Task failing_scripts_show_a_warning_and_the_plain_form_still_publishes()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         await context.AddInitScriptAsync("document.execCommand = URL.createObjectURL = window.Option = undefined");

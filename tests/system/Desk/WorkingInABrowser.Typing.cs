@@ -77,14 +77,14 @@ public partial class WorkingInABrowser
     };
 
     [BrowserFact]
-    public Task shows_the_text_of_an_item_again_whatever_happens() => LoseText(["/desk/sagatun/svar/ny"], ways.Keys);
+    public Task typed_text_in_the_new_response_form_survives_every_kind_of_interruption() => LoseText(["/desk/sagatun/svar/ny"], ways.Keys);
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task shows_the_text_of_every_form_again_whatever_happens() =>
+    public async Task typed_text_in_every_desk_form_survives_every_kind_of_interruption() =>
         await LoseText((await Addresses()).Where(it => it.StartsWith("/desk/", StringComparison.Ordinal)), ways.Keys);
 
     [BrowserFact]
-    public async Task shows_a_text_that_arrives_while_its_form_is_on_the_way()
+    public async Task unsaved_text_reaching_the_server_while_the_form_loads_is_still_shown()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
@@ -123,7 +123,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task forgets_a_text_that_has_arrived_also_after_a_link_that_left_the_page_open()
+    public async Task autosaved_text_leaves_local_storage_even_after_a_cancelled_navigation()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
@@ -142,7 +142,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task leaves_nothing_on_a_shared_computer()
+    public async Task no_typed_text_stays_in_local_storage_on_a_shared_computer()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
@@ -193,7 +193,7 @@ public partial class WorkingInABrowser
 
     /// <summary>Version 0.3 kept text in the browser only.</summary>
     [BrowserFact, Trait("Size", "long")]
-    public async Task takes_over_what_an_earlier_version_stored()
+    public async Task unsaved_text_in_local_storage_from_an_earlier_version_is_restored()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Desk;
 public partial class WorkingInABrowser
 {
     [BrowserFact]
-    public async Task writes_as_it_looks_and_changes_no_byte_that_was_left_alone()
+    public async Task the_rich_text_editor_saves_formatting_and_leaves_untouched_text_byte_for_byte()
     {
         await using var context = await site.Browser.NewContextAsync(
             new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] }
@@ -58,7 +58,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task both_editors_report_review_marks_and_advise_on_a_dropped_file()
+    public async Task both_editors_warn_about_pasted_tracked_changes_and_advise_on_a_dropped_file()
     {
         await using var context = await site.Browser.NewContextAsync(
             new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] }
@@ -96,7 +96,7 @@ public partial class WorkingInABrowser
 
     /// <summary>By keyboard alone: one Tab to the buttons, the next one to the text.</summary>
     [FirefoxFact, Trait("Size", "long")]
-    public async Task writes_the_same_in_Firefox()
+    public async Task the_rich_text_editor_produces_the_expected_markdown_in_firefox()
     {
         await using var firefox = await Firefox.Start();
         await firefox.Open($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "editor")}");
@@ -123,7 +123,7 @@ public partial class WorkingInABrowser
 
     /// <summary>On-screen keyboards and spelling correction replace what they have written so far, and send no keys.</summary>
     [BrowserFact]
-    public async Task takes_what_an_on_screen_keyboard_writes_once_and_where_it_belongs()
+    public async Task on_screen_keyboard_input_is_inserted_once_and_at_the_cursor()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()
@@ -183,7 +183,7 @@ public partial class WorkingInABrowser
     }
 
     [BrowserFact]
-    public async Task shows_a_chosen_picture_and_asks_what_it_shows_before_the_upload()
+    public async Task a_chosen_picture_is_previewed_and_needs_alt_text_before_the_upload()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await OpenItem(context);
@@ -228,7 +228,7 @@ public partial class WorkingInABrowser
 
     /// <summary>Three taps replace a report: on the field, on the file, and on the button.</summary>
     [BrowserFact]
-    public async Task shares_a_report_and_replaces_it_on_a_phone()
+    public async Task a_report_can_be_attached_and_replaced_at_the_same_url_on_a_phone()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()

@@ -17,7 +17,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     ];
 
     [BrowserFact]
-    public async Task has_no_barrier_where_staff_come_each_day() =>
+    public async Task the_most_used_desk_pages_have_no_accessibility_violation() =>
         Assert.Equal(
             "",
             await site.Barriers(
@@ -29,7 +29,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         );
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task has_no_barrier_on_any_page_by_day_and_by_night()
+    public async Task no_desk_page_has_an_accessibility_violation_in_light_or_dark_mode()
     {
         var all = await Addresses();
         foreach (
@@ -47,7 +47,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     }
 
     [BrowserFact]
-    public async Task signs_in_with_a_passkey()
+    public async Task a_leader_and_the_operator_can_create_a_passkey_and_sign_in()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()
@@ -129,7 +129,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     }
 
     [BrowserFact]
-    public async Task keeps_what_was_typed_when_the_window_is_closed()
+    public async Task typed_text_is_restored_after_the_window_is_closed()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
@@ -150,7 +150,7 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     }
 
     [BrowserFact]
-    public async Task is_in_nobodys_way_who_goes_back_and_changes_more()
+    public async Task going_back_after_saving_and_editing_again_causes_no_conflict()
     {
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();

@@ -11,7 +11,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     private const string Editor = "//*[@contenteditable]";
 
     [WebKitFact]
-    public async Task publishes_a_joint_update_with_bold_text_and_photographs()
+    public async Task staff_publish_a_joint_update_with_bold_text_and_photographs_in_webkit()
     {
         var centre = await gateway.Centre();
         var members = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => gateway.Member()));
@@ -43,7 +43,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     }
 
     [WebKitFact]
-    public async Task asks_answers_corrects_and_finishes_a_joint_response()
+    public async Task a_joint_response_can_be_answered_corrected_and_submitted_in_webkit()
     {
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
@@ -77,7 +77,7 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     }
 
     [WebKitFact]
-    public async Task signs_a_guest_up()
+    public async Task a_guest_can_sign_up_for_an_activity_in_webkit()
     {
         var created = await gateway.Operator.Post(
             "/v1/activities",

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Desk;
 public class WorkingOnTwoGateways
 {
     [PostgresFact]
-    public async Task publishes_together_wherever_a_request_arrives()
+    public async Task co_publishing_and_signing_out_work_whichever_gateway_gets_each_request()
     {
         await using var cluster = await Cluster.Cluster.Begin(silos: 1, gateways: 2);
         await cluster.StartAll();

@@ -18,7 +18,7 @@ public class AStandbyThatIsAway
     private static readonly AppendRequest request = Request("update/u:1", 1, "b") with { CommandToRemember = new("c", "print") };
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task has_nothing_acknowledged_that_it_lacks(DatabaseKind kind)
+    public async Task no_append_is_acknowledged_while_the_synchronous_standby_is_down(DatabaseKind kind)
     {
         using var postgres = await Started(kind);
         await using var storage = await Open(Options(postgres, seconds: 2));
@@ -38,7 +38,7 @@ public class AStandbyThatIsAway
     }
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task has_nothing_acknowledged_when_somebody_ends_the_wait(DatabaseKind kind)
+    public async Task an_append_is_not_acknowledged_when_the_wait_for_the_standby_is_cancelled(DatabaseKind kind)
     {
         using var postgres = await Started(kind);
         await using var storage = await Open(Options(postgres, seconds: 3));
@@ -66,7 +66,7 @@ public class AStandbyThatIsAway
     }
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task refuses_what_is_sent_until_it_is_back(DatabaseKind kind)
+    public async Task writes_get_503_until_the_synchronous_standby_returns(DatabaseKind kind)
     {
         using var postgres = await Started(kind);
         await using var server = Server.Begin([

@@ -11,7 +11,7 @@ public class FailingOver
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(60);
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task ends_the_program_that_knows_more_until_it_is_told_of_a_restore(DatabaseKind kind)
+    public async Task a_failover_to_an_older_copy_stops_the_server_until_started_with_the_restored_option(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
@@ -63,7 +63,7 @@ public class FailingOver
     }
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task is_noticed_by_the_next_start_where_the_program_was_stopped_meanwhile(DatabaseKind kind)
+    public async Task a_failover_to_an_older_copy_while_the_server_was_stopped_refuses_the_next_start(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
@@ -94,7 +94,7 @@ public class FailingOver
 
     /// <summary>Orleans would go on for two minutes to write that the silo stops; deploy/compose.yaml gives it 30 seconds.</summary>
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task lets_a_silo_stop_before_its_supervisor_kills_it(DatabaseKind kind)
+    public async Task a_silo_shuts_down_within_a_minute_while_the_database_is_down(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
@@ -111,7 +111,7 @@ public class FailingOver
 
     /// <summary>What a silo of a cluster knows must be in the data folder also where it is killed.</summary>
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task is_noticed_by_the_next_start_of_a_silo_that_was_killed_meanwhile(DatabaseKind kind)
+    public async Task a_failover_to_an_older_copy_after_a_silo_was_killed_refuses_the_next_start(DatabaseKind kind)
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();

@@ -28,7 +28,7 @@ public class Overloading
     private static readonly TimeSpan calm = TimeSpan.FromSeconds(Trials.Size(2, 3, 5));
 
     [Theory, OnDatabases]
-    public async Task is_answered_quickly_and_soon_forgotten(DatabaseKind kind)
+    public async Task tenfold_overload_gets_503_responses_and_the_server_recovers_afterwards(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         // Each request that waits has a connection of its own here, and what is told of is how requests are refused.

@@ -18,7 +18,7 @@ public class CrowdingIn
     private static readonly string[] switches = ["--requests-at-once", "2", "--requests-waiting", "4"];
 
     [Fact]
-    public async Task is_answered_at_once_by_503_for_whom_there_is_no_room()
+    public async Task a_full_request_queue_returns_503_immediately_and_still_serves_a_cached_feed()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(
@@ -59,7 +59,7 @@ public class CrowdingIn
 
     /// <summary>Who sends a body and never ends keeps nobody out.</summary>
     [Fact]
-    public async Task is_not_done_by_bodies_that_take_their_time()
+    public async Task slow_request_bodies_do_not_block_other_writes()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, switches);
@@ -90,7 +90,7 @@ public class CrowdingIn
     }
 
     [Fact]
-    public async Task leaves_half_of_the_room_to_others_than_one_address()
+    public async Task one_client_address_can_take_only_half_of_the_request_capacity()
     {
         using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1),
@@ -110,7 +110,7 @@ public class CrowdingIn
     }
 
     [Fact]
-    public async Task leaves_room_to_who_writes_however_many_read()
+    public async Task the_request_limiter_reserves_slots_for_writes_however_many_reads_wait()
     {
         using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
         ClientKey one = new(null, 1, 1);
@@ -133,7 +133,7 @@ public class CrowdingIn
 
     /// <summary>Random coming and going of many leaves nothing behind, and never lets in more than there is room for.</summary>
     [Fact]
-    public async Task comes_out_even()
+    public async Task the_request_limiter_keeps_its_limits_and_leaks_nothing_under_random_cancellation()
     {
         using RequestLimiter crowd = new(new() { RequestsAtOnce = 8, RequestsWaiting = 100 }, TestClock.Provider);
         int[] inside = [0, 0],

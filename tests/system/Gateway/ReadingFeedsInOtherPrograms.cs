@@ -13,7 +13,7 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
     [OtherFeedReadersFact]
-    public async Task shows_feedparser_everything_right()
+    public async Task feedparser_reads_every_atom_and_rss_entry_correctly()
     {
         var (centre, updates) = await Posted(30);
         foreach (var format in new[] { "atom", "rss" })
@@ -57,7 +57,7 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
     }
 
     [OtherFeedReadersFact]
-    public async Task shows_feedparser_a_revision_as_an_update_and_a_withdrawal_as_gone()
+    public async Task feedparser_sees_a_revision_as_an_updated_entry_and_no_withdrawn_entry()
     {
         var (centre, updates) = await Posted(3);
         await Change(updates);
@@ -78,7 +78,7 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
     }
 
     [OtherFeedReadersFact]
-    public async Task shows_newsboat_everything_right_and_then_what_changed()
+    public async Task newsboat_reads_every_entry_correctly_and_picks_up_a_revision()
     {
         var (centre, updates) = await Posted(5);
         foreach (var format in new[] { "atom", "rss" })

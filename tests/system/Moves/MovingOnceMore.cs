@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Moves;
 public class MovingOnceMore
 {
     [PostgresFact]
-    public async Task waits_for_the_epoch_of_one_that_was_taken_back()
+    public async Task a_second_migration_after_a_rollback_is_refused_until_the_server_has_started_once()
     {
         await using var home = await Begun(3);
         await using var first = await Installation.Nowhere(DatabaseKind.Postgres);
@@ -37,7 +37,7 @@ public class MovingOnceMore
     }
 
     [PostgresFact]
-    public async Task waits_for_the_epoch_of_a_restore()
+    public async Task a_migration_after_a_restore_is_refused_until_the_new_epoch_has_begun()
     {
         await using var home = await Begun(3);
         await Starts(home);
@@ -54,7 +54,7 @@ public class MovingOnceMore
     }
 
     [PostgresFact]
-    public async Task leaves_the_earlier_target_half_moved_for_good()
+    public async Task an_abandoned_migration_target_can_be_neither_started_nor_resumed()
     {
         await using var home = await Begun(3);
         await using var first = await Installation.Nowhere(DatabaseKind.Postgres);
@@ -69,7 +69,7 @@ public class MovingOnceMore
     }
 
     [PostgresFact]
-    public async Task is_not_needed_by_whoever_takes_half_a_move_back()
+    public async Task rolling_back_an_incomplete_migration_keeps_change_cursors_valid()
     {
         await using var home = await Begun(3);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
@@ -93,7 +93,7 @@ public class MovingOnceMore
     }
 
     [PostgresFact]
-    public async Task marks_nothing_where_nothing_may_be_made()
+    public async Task a_migration_refused_for_missing_privileges_leaves_the_sqlite_installation_usable()
     {
         await using var home = await Begun(3);
         await using var there = await Installation.Empty(DatabaseKind.Postgres);

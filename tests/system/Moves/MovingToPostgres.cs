@@ -15,7 +15,7 @@ public class MovingToPostgres
     private const int Seed = 20240611;
 
     [PostgresFact]
-    public async Task changes_no_answer()
+    public async Task a_migration_to_postgres_changes_no_api_response()
     {
         await using var home = await Begun(300);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
@@ -55,7 +55,7 @@ public class MovingToPostgres
     }
 
     [PostgresFact]
-    public async Task leaves_one_installation_that_starts_when_it_is_taken_back()
+    public async Task after_a_rollback_only_the_sqlite_installation_can_start()
     {
         await using var home = await Begun(3);
         await using var another = await Begun(3);
@@ -82,7 +82,7 @@ public class MovingToPostgres
 
     /// <summary>If it began anew each time it would never come to an end.</summary>
     [PostgresFact]
-    public async Task goes_on_after_each_kill()
+    public async Task a_migration_resumes_after_each_kill()
     {
         await using var home = await Begun(100);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
@@ -111,7 +111,7 @@ public class MovingToPostgres
     }
 
     [PostgresFact]
-    public async Task ends_when_it_died_before_it_said_so()
+    public async Task a_migration_killed_just_before_completion_is_finished_by_a_rerun()
     {
         await using var home = await Begun(5);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
@@ -126,7 +126,7 @@ public class MovingToPostgres
     }
 
     [PostgresFact]
-    public async Task finds_what_is_another_in_the_target()
+    public async Task a_migration_fails_when_a_table_differs_in_the_target()
     {
         await using var home = await Begun(30);
         foreach (
@@ -152,7 +152,7 @@ public class MovingToPostgres
     }
 
     [PostgresFact]
-    public async Task is_refused_into_what_is_not_empty_or_another_installations()
+    public async Task a_migration_is_refused_into_a_database_with_tables_or_another_installations_migration()
     {
         await using var home = await Begun(3);
         await using var another = await Begun(3);
@@ -174,7 +174,7 @@ public class MovingToPostgres
     }
 
     [PostgresFact]
-    public async Task can_be_taken_back()
+    public async Task rolling_back_a_completed_migration_begins_a_new_epoch()
     {
         await using var home = await Begun(3);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);

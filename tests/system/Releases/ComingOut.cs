@@ -13,7 +13,7 @@ public class ComingOut
     public static TheoryData<string> Out => [.. Release.All.Where(it => it.IsOut).Select(it => it.Version)];
 
     [Fact]
-    public void is_still_to_come_for_the_version_at_hand()
+    public void the_current_version_is_unreleased_and_higher_than_all_releases()
     {
         Assert.False(
             Release.Current.IsOut,
@@ -28,7 +28,7 @@ public class ComingOut
     }
 
     [Fact]
-    public void leaves_all_its_files() =>
+    public void every_release_has_all_its_golden_files() =>
         Assert.Equal(
             "",
             string.Join(
@@ -41,7 +41,7 @@ public class ComingOut
         );
 
     [Theory, MemberData(nameof(Out))]
-    public void refuses_to_write_its_files_again(string version)
+    public void the_golden_files_of_a_released_version_cannot_be_regenerated(string version)
     {
         Release release = new(version);
         var missing = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
@@ -58,7 +58,7 @@ public class ComingOut
 
     /// <summary>Where git has that commit, its files are those of then; what a release did not keep yet was taken from its program later.</summary>
     [Theory, MemberData(nameof(Out))]
-    public async Task changes_its_files_no_more(string version)
+    public async Task the_golden_files_of_a_release_are_unchanged_since_its_commit(string version)
     {
         Release release = new(version);
         Assert.Matches("^[0-9a-f]{40}$", release.Commit);

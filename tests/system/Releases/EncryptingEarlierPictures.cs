@@ -15,7 +15,7 @@ public class EncryptingEarlierPictures
     private static readonly Release release = new("0.6.0");
 
     [PostgresTheory, InlineData(""), InlineData("postgres")]
-    public async Task keeps_addresses_and_bytes_through_a_kill_and_erasures_through_a_restore(string variant)
+    public async Task encrypting_old_pictures_keeps_urls_and_bytes_through_a_kill_and_erasures_through_a_restore(string variant)
     {
         await using var data = await GoldenData.Of(release, variant);
         var files = await PlainFiles(data.Home);
@@ -49,7 +49,7 @@ public class EncryptingEarlierPictures
     }
 
     [PostgresFact]
-    public async Task keeps_them_in_a_move_to_postgres()
+    public async Task old_pictures_are_still_served_after_a_migration_to_postgres()
     {
         await using var data = GoldenData.Of(release);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);

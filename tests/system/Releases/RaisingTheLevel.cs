@@ -22,7 +22,7 @@ public class RaisingTheLevel
     private static Release Last => Release.All.Last(it => it.IsOut);
 
     [Fact]
-    public async Task changed_events_contracts_or_search_terms_need_a_higher_level()
+    public async Task changed_events_contracts_or_search_terms_need_a_higher_compatibility_level()
     {
         var level = await NumberIn(Last, "SELECT max(form) FROM schema_script");
         var changed = await ChangedSince(Last);
@@ -35,11 +35,11 @@ public class RaisingTheLevel
     }
 
     [Theory, InlineData("sqlite"), InlineData("postgres")]
-    public void a_migration_stores_the_level_of_the_server(string dialect) =>
+    public void the_highest_compatibility_level_in_the_migrations_equals_the_servers_level(string dialect) =>
         Assert.Equal(Migrations.Form, MigrationScript.LoadEmbedded(dialect).Max(it => it.CompatibilityLevel));
 
     [Fact]
-    public async Task a_patch_release_needs_no_full_stop()
+    public async Task a_patch_release_has_no_migration_requiring_a_full_cluster_stop()
     {
         var isPatch = Version.Parse(Last.Version).ToString(2) == Version.Parse(Release.Current.Version).ToString(2);
         var stop = await FullStop.After(Last);
@@ -48,18 +48,18 @@ public class RaisingTheLevel
     }
 
     [Fact]
-    public async Task all_three_kinds_of_change_are_found_since_0_3_0() =>
+    public async Task changes_to_events_contracts_and_search_terms_are_detected_since_0_3_0() =>
         Assert.Equal(["events", "grain contracts", "search terms"], await ChangedSince(new("0.3.0")));
 
     [Fact]
-    public void the_form_of_an_event_has_unset_fields_and_all_enum_values() =>
+    public void the_recorded_shape_of_an_event_includes_unset_fields_and_all_enum_values() =>
         Assert.Equal(
             """{"Note":"String","Kind":["Unspecified | Utc | Local"]}""",
             EventForms.Of(typeof(Example)).ToJsonString()
         );
 
     [Fact]
-    public void the_golden_file_of_event_forms_equals_the_code_that_writes_it() =>
+    public void the_serialised_event_shapes_equal_the_shapes_in_the_code() =>
         Assert.True(JsonNode.DeepEquals(EventForms.Now(), JsonNode.Parse(EventForms.Text())));
 
     private static async Task<List<string>> ChangedSince(Release release)

@@ -23,7 +23,7 @@ public class ReadingWhatAReleaseWrote
         Trials.AreLong ? Versions : [Release.All[0].Version, Release.All[^1].Version];
 
     [Theory, MemberData(nameof(VersionsOnSqlite))]
-    public async Task verifies_it_and_answers_as_it_was_answered(string version)
+    public async Task a_releases_golden_data_verifies_and_gives_the_recorded_responses(string version)
     {
         await using var data = GoldenData.Of(new(version));
         Assert.NotEmpty(data.Rows("SELECT name FROM grain_state WHERE payload IS NOT NULL"));
@@ -59,7 +59,7 @@ public class ReadingWhatAReleaseWrote
     }
 
     [PostgresTheory, MemberData(nameof(Variants))]
-    public async Task opens_its_other_data_whole(string version, string variant)
+    public async Task each_variant_of_a_releases_golden_data_verifies_and_gives_the_recorded_responses(string version, string variant)
     {
         Release release = new(version);
         await using var data = await GoldenData.Of(release, variant);
@@ -70,7 +70,7 @@ public class ReadingWhatAReleaseWrote
     }
 
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
-    public async Task answers_the_same_without_snapshots(string version)
+    public async Task golden_data_gives_the_recorded_responses_without_snapshots(string version)
     {
         await using var data = GoldenData.Of(new(version));
         data.Run("DELETE FROM grain_state");
@@ -79,7 +79,7 @@ public class ReadingWhatAReleaseWrote
     }
 
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
-    public async Task answers_the_same_after_the_read_model_was_made_anew(string version)
+    public async Task golden_data_gives_the_recorded_responses_after_a_read_model_rebuild(string version)
     {
         await using var data = GoldenData.Of(new(version));
         data.Run(
@@ -91,7 +91,7 @@ public class ReadingWhatAReleaseWrote
     }
 
     [Theory, MemberData(nameof(Versions)), Trait("Size", "long")]
-    public async Task answers_the_same_after_a_move_to_postgres(string version)
+    public async Task golden_data_gives_the_recorded_responses_after_a_migration_to_postgres(string version)
     {
         Skipping.Unless(Databases.HasPostgres, PostgresServer.Missing);
 

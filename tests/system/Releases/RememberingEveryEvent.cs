@@ -34,7 +34,7 @@ public class RememberingEveryEvent
     ];
 
     [Fact]
-    public async Task has_each_in_the_journal_of_some_release()
+    public async Task every_event_type_occurs_in_the_golden_data_of_some_release()
     {
         Skipping.Unless(Release.Current.IsWritten, "this version has no golden files yet");
 
@@ -49,12 +49,12 @@ public class RememberingEveryEvent
     }
 
     [Theory, MemberData(nameof(Versions))]
-    public async Task knows_each_by_its_name(string version) =>
+    public async Task every_event_type_stored_by_a_release_is_still_known(string version) =>
         Assert.Empty((await Events(new(version))).Select(it => it.Type).Except(Known));
 
     /// <summary>The hash of an event's texts belongs to the event log, which stores them beside it, and not to the event.</summary>
     [Theory, MemberData(nameof(Versions))]
-    public async Task has_everything_that_each_had(string version) =>
+    public async Task events_stored_by_a_release_lose_no_field_in_a_round_trip(string version) =>
         Assert.Empty(
             (await Events(new(version)))
                 .SelectMany(stored =>

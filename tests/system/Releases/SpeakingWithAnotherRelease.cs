@@ -7,17 +7,17 @@ namespace NetworkBackend.Tests.Releases;
 public class SpeakingWithAnotherRelease
 {
     [Fact]
-    public async Task has_every_grain_method_and_member_that_it_had() =>
+    public async Task every_grain_method_and_member_of_a_compatible_release_still_exists() =>
         Assert.Empty(
             (await Neighbours()).SelectMany(it => Differences.Of(it.Version, Parsed(it.Contracts), WireContract.Now()))
         );
 
     [Fact]
-    public void has_nothing_that_its_own_files_have_not() =>
+    public void the_current_versions_golden_contracts_include_every_grain_method_and_member() =>
         Kept(it => Differences.Of("now", WireContract.Now(), Parsed(it.Contracts)));
 
     [Fact]
-    public async Task reads_the_bytes_that_it_sent() =>
+    public async Task wire_payloads_of_a_compatible_release_are_deserialised_correctly() =>
         Assert.Empty(
             from release in await Neighbours()
             from difference in Misread(release.Version, Parsed(release.Payloads))
@@ -26,14 +26,14 @@ public class SpeakingWithAnotherRelease
 
     /// <summary>Finds a type that cannot be written when it is added, and not on the day of the release.</summary>
     [Fact]
-    public void reads_the_bytes_that_this_version_sends() =>
+    public void wire_payloads_of_the_current_version_are_deserialised_correctly() =>
         Assert.Empty(Misread(Release.Current.Version, JsonNode.Parse(WirePayloads.Text())!));
 
     [Fact]
-    public async Task never_meets_0_3_0() => Assert.NotNull(await FullStop.After(new Release("0.3.0")));
+    public async Task upgrading_from_0_3_0_requires_a_full_cluster_stop() => Assert.NotNull(await FullStop.After(new Release("0.3.0")));
 
     [Fact]
-    public void has_bytes_of_everything_that_crosses() =>
+    public void the_current_versions_golden_payloads_cover_every_wire_type() =>
         Kept(it =>
             WirePayloads.Types.Select(WireContract.Name).Except(Parsed(it.Payloads).AsObject().Select(line => line.Key))
         );

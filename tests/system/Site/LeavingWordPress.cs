@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Site;
 public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<LeavingWordPress.EmptySite>
 {
     [BrowserFact, Trait("Size", "long")]
-    public async Task gives_the_network_its_front_page_and_a_member_its_report_with_photographs()
+    public async Task a_network_gets_its_front_page_and_a_member_publishes_a_report_with_photographs()
     {
         var centre = await site.Centre("regional");
         var member = await site.Member();

@@ -10,7 +10,7 @@ public sealed class ReadingEnglishInABrowser(SiteInAnOrdinaryWeek site) : IClass
     private const int Width = 320;
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task meets_no_barrier_on_the_site()
+    public async Task the_english_site_has_no_accessibility_violation()
     {
         using Visitor reader = new(site.Public.Http.BaseAddress!);
         var pages = await EnglishCrawl
@@ -22,7 +22,7 @@ public sealed class ReadingEnglishInABrowser(SiteInAnOrdinaryWeek site) : IClass
     }
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task meets_no_barrier_at_the_desk()
+    public async Task the_english_desk_has_no_accessibility_violation()
     {
         using var leader = await Visitor.For(site, Centre, "leader");
         var pages = await EnglishCrawl.Pages(leader, ofEachKind: 1, $"/desk/{Centre}").ToListAsync();

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Site;
 public class ShowingDoorsWithoutSilos
 {
     [PostgresFact]
-    public async Task keeps_a_gateway_ready_and_ends_when_a_silo_is_back()
+    public async Task a_gateway_without_silos_serves_fallback_pages_as_degraded_until_a_silo_returns()
     {
         await using var cluster = await Cluster.Cluster.Begin(silos: 1);
         cluster.Everywhere = ["--log-level", "information"];

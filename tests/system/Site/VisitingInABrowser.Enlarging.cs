@@ -8,7 +8,7 @@ public partial class VisitingInABrowser
     private const int PhoneWidth = 390;
 
     [BrowserFact]
-    public async Task no_word_is_broken_at_200_percent_where_most_visitors_come()
+    public async Task no_word_is_broken_at_200_percent_text_size_on_the_most_visited_pages()
     {
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
@@ -32,7 +32,7 @@ public partial class VisitingInABrowser
     }
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task no_word_is_broken_at_200_percent_on_any_page()
+    public async Task no_word_is_broken_at_200_percent_text_size_on_any_page()
     {
         await using var context = await site.Browser.NewContextAsync();
         var pages = await Addresses();

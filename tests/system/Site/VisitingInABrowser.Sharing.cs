@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Site;
 public partial class VisitingInABrowser
 {
     [BrowserFact]
-    public async Task makes_the_addresses_that_partners_wish_for()
+    public async Task the_sharing_page_builds_working_feed_urls_from_a_partners_choices()
     {
         var update = (
             await site.Operator.Post(
@@ -75,7 +75,7 @@ public partial class VisitingInABrowser
     }
 
     [BrowserFact]
-    public async Task is_told_what_is_wrong_with_a_snippet()
+    public async Task a_misconfigured_embed_snippet_shows_an_explanatory_error()
     {
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();

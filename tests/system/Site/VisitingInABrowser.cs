@@ -9,7 +9,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 {
     /// <summary>Every kind of page with everything that can be on it, and what stands for a missing one.</summary>
     [BrowserFact, Trait("Size", "long")]
-    public async Task has_no_barrier_on_any_page_by_day_and_by_night()
+    public async Task no_public_page_has_an_accessibility_violation_in_light_or_dark_mode()
     {
         var all = await Addresses();
         Assert.Equal("", await site.Barriers(all, 320, ColorScheme.Dark));
@@ -19,7 +19,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     }
 
     [BrowserFact]
-    public async Task has_no_barrier_where_most_visitors_come() =>
+    public async Task the_most_visited_pages_have_no_accessibility_violation() =>
         Assert.Equal(
             "",
             await site.Barriers(
@@ -30,7 +30,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         );
 
     [BrowserFact]
-    public async Task would_notice_pale_text_and_a_picture_without_description()
+    public async Task the_accessibility_check_detects_low_contrast_and_missing_alt_text()
     {
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
@@ -52,7 +52,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 
     /// <summary>As somebody would who knows only the address, without JavaScript.</summary>
     [BrowserFact]
-    public async Task finds_what_is_on_who_signed_and_whom_to_call()
+    public async Task a_visitor_without_javascript_finds_an_activity_signatories_and_a_phone_number()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()
@@ -80,7 +80,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 
     /// <summary>Two taps from the front page, for somebody who only knows where they are.</summary>
     [BrowserFact]
-    public async Task finds_what_is_on_near_a_place_and_prints_it_on_one_page()
+    public async Task a_visitor_finds_the_weeks_agenda_near_a_place_and_prints_one_page()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()
@@ -102,7 +102,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 
     /// <summary>The last snippet of the guide for webmasters, in a page of their own.</summary>
     [BrowserFact]
-    public async Task finds_news_and_what_is_on_in_the_page_of_a_partner()
+    public async Task the_guides_embed_snippet_shows_news_and_agenda_on_a_partners_page()
     {
         var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "partners", "embed.md"));
         var snippet = HtmlBlock()
@@ -133,7 +133,7 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 
     /// <summary>The front page is small, and nothing on it is outside of a phone's screen when the text is twice as large.</summary>
     [BrowserFact]
-    public async Task starts_with_a_page_that_is_small_and_can_be_enlarged()
+    public async Task the_front_page_is_under_20_kb_and_fits_a_phone_at_200_percent_text_size()
     {
         await using var context = await site.Browser.NewContextAsync(
             new()

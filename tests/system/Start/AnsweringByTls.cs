@@ -34,7 +34,7 @@ public sealed class AnsweringByTls : IDisposable
     }
 
     [Fact]
-    public async Task speaks_http_2_and_1_and_nothing_without_it()
+    public async Task the_tls_port_serves_http_1_and_2_and_refuses_plain_http()
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
@@ -70,7 +70,7 @@ public sealed class AnsweringByTls : IDisposable
     }
 
     [Fact]
-    public async Task shows_a_renewed_certificate_without_a_restart()
+    public async Task a_renewed_certificate_is_served_without_a_restart()
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
@@ -105,7 +105,7 @@ public sealed class AnsweringByTls : IDisposable
 
     /// <summary>HTTP/2 has no header that closes a connection.</summary>
     [Fact]
-    public async Task has_clients_open_another_connection_while_it_leaves()
+    public async Task a_draining_server_makes_clients_open_new_connections()
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
@@ -142,7 +142,7 @@ public sealed class AnsweringByTls : IDisposable
     [Theory]
     [InlineData(1, "The certificate expires at ")]
     [InlineData(-1, "The certificate has expired at ")]
-    public async Task warns_of_a_certificate_that_is_not_renewed(int hours, string sentence)
+    public async Task an_expiring_or_expired_certificate_logs_a_warning(int hours, string sentence)
     {
         File.WriteAllText(Certificate, Issued(key, TestClock.Real.GetUtcNow().AddHours(hours)));
         File.WriteAllText(Key, key.ExportPkcs8PrivateKeyPem());
@@ -163,7 +163,7 @@ public sealed class AnsweringByTls : IDisposable
     [InlineData(false, "nothing", "cannot be used: ")]
     [InlineData(true, "nothing", "cannot be used: ")]
     [InlineData(true, "other", "cannot be used: ")]
-    public async Task says_why_it_does_not_start(bool hasCertificate, string with, string sentence)
+    public async Task a_missing_certificate_or_wrong_key_refuses_the_start_with_a_reason(bool hasCertificate, string with, string sentence)
     {
         Renew();
         if (!hasCertificate)

@@ -10,7 +10,7 @@ public class Listening
 
     /// <summary>What asks for no key, as a silo's own port, is open to nobody where one process is the whole system.</summary>
     [Fact]
-    public async Task is_on_the_one_port_that_the_start_says()
+    public async Task the_server_listens_only_on_the_port_printed_at_startup()
     {
         Skipping.Unless(OperatingSystem.IsLinux(), "only Linux lists a process's ports in /proc");
 

@@ -11,7 +11,7 @@ public class PreparingADatabase
     private const string Nothing = "Nothing to do: the database is ready for this version.";
 
     [Theory, OnDatabases]
-    public async Task brings_an_empty_one_as_far_as_a_start_does_and_says_so(DatabaseKind kind)
+    public async Task prepare_migrates_an_empty_database_and_a_second_run_has_nothing_to_do(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
 
@@ -26,7 +26,7 @@ public class PreparingADatabase
     }
 
     [Theory, OnDatabases]
-    public async Task makes_the_read_model_anew_where_that_is_due_and_says_how_far_it_is(DatabaseKind kind)
+    public async Task prepare_runs_a_due_read_model_rebuild_and_prints_its_progress(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using (var server = await Server.On(database))
@@ -56,7 +56,7 @@ public class PreparingADatabase
     }
 
     [Theory, OnDatabases]
-    public async Task is_refused_beside_a_process_that_must_be_the_only_one(DatabaseKind kind)
+    public async Task prepare_is_refused_while_a_standalone_server_runs(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using var server = await Server.On(database);
@@ -73,7 +73,7 @@ public class PreparingADatabase
 
     /// <summary>The epoch begins with the start: if both began one, followers would read everything twice.</summary>
     [Theory, OnDatabases]
-    public async Task leaves_a_new_epoch_to_the_start_after_a_restore(DatabaseKind kind)
+    public async Task prepare_with_the_restored_option_leaves_the_new_epoch_to_the_next_start(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await (await Server.On(database)).DisposeAsync();
@@ -86,7 +86,7 @@ public class PreparingADatabase
     }
 
     [Theory, OnDatabases]
-    public async Task is_refused_on_an_older_copy_that_nobody_spoke_of(DatabaseKind kind)
+    public async Task prepare_is_refused_on_an_older_copy_without_the_restored_option(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using (var server = await Server.On(database))

@@ -45,7 +45,7 @@ public class RefusingToStart
         "Host=127.0.0.1;Port=1;Username=u;Password=hush"
     )]
     [InlineData("The data folder '/dev/null/data' is not writable", "--port", "0", "--data", "/dev/null/data")]
-    public Task for_settings_that_make_no_sense(string sentence, params string[] switches) =>
+    public Task invalid_command_line_options_refuse_the_start_with_a_reason(string sentence, params string[] switches) =>
         Refuses(sentence, switches);
 
     [Theory]
@@ -57,7 +57,7 @@ public class RefusingToStart
     [InlineData("--advertise must be an IP address, not 'silo'", "--advertise", "silo", "--database", "Host=db")]
     [InlineData("Several silos need PostgreSQL", "--advertise", "127.0.0.1")]
     [InlineData("--role must be both or silo or api, not 'boss'", "--role", "boss")]
-    public Task for_a_role_that_makes_no_sense(string sentence, params string[] switches) =>
+    public Task inconsistent_role_and_cluster_options_refuse_the_start_with_a_reason(string sentence, params string[] switches) =>
         Refuses(sentence, switches);
 
     [Theory]
@@ -67,7 +67,7 @@ public class RefusingToStart
     [InlineData("NETWORK_DRAIN_SECONDS", "many", "NETWORK_DRAIN_SECONDS must be a whole number")]
     [InlineData("NETWORK_JOURNAL_KEY", "abc", "The journal key must be 64 hex digits")]
     [InlineData("NETWORK_TRUSTED_PROXIES", "10.0.0.0/8,next door", "NETWORK_TRUSTED_PROXIES")]
-    public async Task for_an_environment_that_makes_no_sense(string name, string value, string sentence)
+    public async Task an_invalid_environment_variable_refuses_the_start_with_a_reason(string name, string value, string sentence)
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await Refuses(sentence, ["--data", database.Folder, "--port", "0"], new() { [name] = value });
@@ -77,7 +77,7 @@ public class RefusingToStart
     [InlineData("""{ "Network": { "Prot": 1 } }""", "Unknown setting 'Network:Prot'")]
     [InlineData("""{ "Network": { "Port": "many" } }""", "Network:Port must be a whole number")]
     [InlineData("""{ "Network": """, "is unreadable or invalid")]
-    public async Task for_a_file_with_settings_that_make_no_sense(string settings, string sentence)
+    public async Task an_invalid_settings_file_refuses_the_start_with_a_reason(string settings, string sentence)
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         var file = Path.Combine(database.Folder, "settings.json");
@@ -86,7 +86,7 @@ public class RefusingToStart
     }
 
     [Fact]
-    public async Task when_the_port_is_taken()
+    public async Task a_start_is_refused_when_the_port_is_in_use()
     {
         using TcpListener other = new(IPAddress.Loopback, 0);
         other.Start();
@@ -95,7 +95,7 @@ public class RefusingToStart
     }
 
     [Fact]
-    public async Task on_the_data_folder_of_another_process()
+    public async Task a_start_is_refused_while_another_server_uses_the_data_folder()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var first = await Server.On(database);
@@ -111,7 +111,7 @@ public class RefusingToStart
 
     /// <summary>On PostgreSQL too, whatever the database: each process writes the anchors of its own.</summary>
     [PostgresFact]
-    public async Task on_the_data_folder_of_another_process_with_a_database_of_its_own()
+    public async Task a_start_is_refused_on_another_servers_data_folder_even_with_a_different_database()
     {
         await using var database = await Databases.Empty(DatabaseKind.Postgres);
         await using var other = await Databases.Empty(DatabaseKind.Postgres);
@@ -127,7 +127,7 @@ public class RefusingToStart
     }
 
     [Fact]
-    public async Task on_a_file_that_is_no_database()
+    public async Task a_start_is_refused_when_the_sqlite_file_is_not_a_database()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await File.WriteAllTextAsync(Path.Combine(database.Folder, "network.db"), new string('x', 8192));
@@ -135,7 +135,7 @@ public class RefusingToStart
     }
 
     [Theory, OnDatabases]
-    public async Task on_a_schema_that_is_newer(DatabaseKind kind)
+    public async Task a_start_is_refused_on_the_schema_of_a_newer_version(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var storage = await OpenStorage.Open(database))
@@ -149,7 +149,7 @@ public class RefusingToStart
     }
 
     [Fact]
-    public async Task with_another_key_than_the_journal_was_begun_with()
+    public async Task a_start_is_refused_with_the_wrong_journal_key()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using (await OpenStorage.Open(database)) { }
@@ -161,7 +161,7 @@ public class RefusingToStart
     }
 
     [Theory, OnDatabases]
-    public async Task without_the_secret_that_the_keys_are_made_of(DatabaseKind kind)
+    public async Task a_start_is_refused_when_the_api_key_secret_is_missing_or_wrong(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         var file = Path.Combine(database.Folder, "keys.secret");
@@ -188,7 +188,7 @@ public class RefusingToStart
     }
 
     [Fact]
-    public async Task with_a_demo_network_that_is_not_there()
+    public async Task a_start_is_refused_when_the_demo_network_file_is_missing()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await Refuses(

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Start;
 public class RegainingControl
 {
     [Fact]
-    public async Task happens_by_itself_when_no_operators_key_works_any_more()
+    public async Task a_start_issues_a_new_operator_key_when_all_are_revoked()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         var lost = await Revoked(database);
@@ -19,7 +19,7 @@ public class RegainingControl
     }
 
     [Fact]
-    public async Task is_asked_for_by_whoever_lost_a_key_that_works()
+    public async Task the_new_operator_key_option_replaces_a_lost_but_valid_key()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         string lost;

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Start;
 public class SharingADatabase
 {
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task is_refused_to_a_second_process_until_the_first_is_gone(DatabaseKind kind)
+    public async Task a_second_server_on_the_same_database_is_refused_until_the_first_is_gone(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using var first = await Server.On(database);
@@ -26,7 +26,7 @@ public class SharingADatabase
     }
 
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task ends_the_process_that_lost_the_database_to_another(DatabaseKind kind)
+    public async Task a_server_exits_when_another_takes_over_its_database(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using var server = await Server.On(database);

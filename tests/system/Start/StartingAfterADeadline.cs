@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Start;
 public class StartingAfterADeadline
 {
     [Theory, OnDatabases]
-    public async Task keeps_to_where_it_was_moved_right_before_the_process_was_killed(DatabaseKind kind)
+    public async Task consultation_deadlines_moved_just_before_a_kill_apply_after_the_restart(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         var due = TestClock.Now.AddHours(1);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Start;
 public class StartingAfterARestore
 {
     [Theory, OnDatabases, Trait("Size", "long")]
-    public async Task tells_whoever_follows_changes_to_read_anew(DatabaseKind kind)
+    public async Task change_cursors_from_before_a_restore_get_410_and_newer_ones_work(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using (var server = await Server.On(database))

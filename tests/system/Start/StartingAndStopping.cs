@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Start;
 public class StartingAndStopping
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task says_where_it_answers_on_what_and_where_the_first_key_is(DatabaseKind kind)
+    public async Task a_start_prints_the_url_the_database_and_the_path_of_the_operator_key(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         Dictionary<string, string> ofBaseImage = new() { ["ASPNETCORE_HTTP_PORTS"] = "8080" };
@@ -27,7 +27,7 @@ public class StartingAndStopping
     }
 
     [Fact, UnsupportedOSPlatform("windows")]
-    public async Task keeps_the_operators_key_from_everybody_else()
+    public async Task the_operator_key_is_in_an_owner_only_file_and_never_printed()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var server = await Server.On(database);
@@ -37,7 +37,7 @@ public class StartingAndStopping
     }
 
     [Fact]
-    public async Task loads_the_demo_network_once()
+    public async Task the_demo_network_is_loaded_only_at_the_first_start()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using (var first = await Server.On(database, "--demo-network"))
@@ -72,7 +72,7 @@ public class StartingAndStopping
     }
 
     [Fact]
-    public async Task leaves_an_empty_database_empty_when_told_so()
+    public async Task a_start_without_the_demo_network_has_no_centres()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var server = await Server.On(database);
@@ -82,7 +82,7 @@ public class StartingAndStopping
     }
 
     [Theory, OnDatabases]
-    public async Task goes_on_with_the_same_data_and_the_same_key(DatabaseKind kind)
+    public async Task a_restart_keeps_the_data_and_the_operator_key(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         string key;
@@ -100,7 +100,7 @@ public class StartingAndStopping
     }
 
     [Fact]
-    public async Task does_not_write_the_first_key_again_once_it_was_moved_away()
+    public async Task a_removed_operator_key_file_is_not_written_again()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using (var first = await Server.On(database))
@@ -118,7 +118,7 @@ public class StartingAndStopping
     [Theory]
     [InlineData("TERM")]
     [InlineData("INT")]
-    public async Task ends_with_0_when_told_to_stop(string signal)
+    public async Task a_stop_signal_ends_the_server_with_exit_code_0(string signal)
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--drain-seconds", "300");
@@ -130,7 +130,7 @@ public class StartingAndStopping
     }
 
     [Fact]
-    public async Task finishes_a_request_under_way_before_it_stops()
+    public async Task a_request_in_flight_completes_before_the_server_stops()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using (var first = await Server.On(database))
@@ -153,7 +153,7 @@ public class StartingAndStopping
     }
 
     [Fact]
-    public async Task goes_on_answering_after_it_was_told_to_stop_and_says_that_it_goes()
+    public async Task during_the_drain_delay_the_server_reports_not_ready_but_still_serves_requests()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--drain-delay-seconds", "300", "--drain-seconds", "300");

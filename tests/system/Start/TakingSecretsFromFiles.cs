@@ -8,7 +8,7 @@ public class TakingSecretsFromFiles
     private static readonly string secret = new('5', 64);
 
     [Theory, OnDatabases]
-    public async Task starts_with_them_and_makes_none_of_its_own(DatabaseKind kind)
+    public async Task a_server_with_secrets_from_files_starts_and_generates_no_secrets(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using var server = Server.Begin(Switches(database));
@@ -28,7 +28,7 @@ public class TakingSecretsFromFiles
     [Theory]
     [InlineData("secret", "The journal key must be 64 hex digits")]
     [InlineData("secrets", "The secret of the API keys must be 64 hex digits")]
-    public async Task says_what_one_must_be(string file, string sentence)
+    public async Task a_malformed_secret_refuses_the_start_without_printing_its_value(string file, string sentence)
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         var switches = Switches(database);

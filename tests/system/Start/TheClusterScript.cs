@@ -21,7 +21,7 @@ public sealed class TheClusterScript : IDisposable
     [InlineData(2, "--port must be a number from 1024 to 65000", "--port", "http")]
     [InlineData(2, "--port must be a number from 1024 to 65000", "--port=65535")]
     [InlineData(2, "--port must be a number from 1024 to 65000", "--port", "080")]
-    public async Task explains_its_options(int code, string sentence, params string[] switches)
+    public async Task the_cluster_script_prints_its_usage_and_explains_invalid_options(int code, string sentence, params string[] switches)
     {
         await using var script = Server.Script("cluster.sh", switches);
 
@@ -35,7 +35,7 @@ public sealed class TheClusterScript : IDisposable
     [InlineData("journal.key", "has the secrets of another database")]
     [InlineData("cluster/postgres/PG_VERSION", "has a cluster with its own PostgreSQL", "--database", Database)]
     [InlineData("cluster/postgres/PG_VERSION", "needs PostgreSQL 99: install it")]
-    public async Task leaves_other_data_as_it_is(string file, string sentence, params string[] switches)
+    public async Task the_cluster_script_refuses_a_folder_with_incompatible_data_and_changes_nothing(string file, string sentence, params string[] switches)
     {
         await Write(file, "99");
 
@@ -44,7 +44,7 @@ public sealed class TheClusterScript : IDisposable
     }
 
     [Fact]
-    public async Task has_a_folder_that_the_run_script_leaves_alone()
+    public async Task the_run_script_refuses_the_data_folder_of_a_cluster()
     {
         await Write("cluster/postgres/PG_VERSION", "15");
 
@@ -56,7 +56,7 @@ public sealed class TheClusterScript : IDisposable
     }
 
     [Fact]
-    public async Task says_what_to_install()
+    public async Task the_cluster_script_names_the_package_to_install_when_postgres_is_missing()
     {
         Assert.Contains(
             "apt install postgresql",
@@ -67,7 +67,7 @@ public sealed class TheClusterScript : IDisposable
     }
 
     [Fact]
-    public async Task says_that_its_port_is_taken()
+    public async Task the_cluster_script_reports_a_port_in_use()
     {
         var port = Ports.Take();
         using TcpListener other = new(IPAddress.Loopback, port);

@@ -9,7 +9,7 @@ public class TheRunScript
     private static readonly TimeSpan building = TimeSpan.FromMinutes(25);
 
     [Fact, Trait("Size", "long")]
-    public async Task builds_what_is_not_built_and_that_once()
+    public async Task the_run_script_builds_the_server_only_on_the_first_run()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         string[] switches = ["--port", "0", "--empty", "--data", database.Folder];
@@ -26,7 +26,7 @@ public class TheRunScript
     }
 
     [Fact]
-    public async Task passes_signals_on_and_says_where_a_port_is_taken()
+    public async Task the_run_script_forwards_signals_and_reports_a_port_in_use()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var first = Server.ByScript("--sandbox", "--port", "0", "--empty", "--data", database.Folder);
@@ -51,7 +51,7 @@ public class TheRunScript
     [Theory]
     [InlineData("Unknown option '--prot'", "--prot")]
     [InlineData("", "--help")]
-    public async Task passes_on_how_it_ended(string sentence, string given)
+    public async Task the_run_script_passes_on_the_servers_exit_code(string sentence, string given)
     {
         await using var server = Server.ByScript(given);
 

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Start;
 public class VerifyingTheJournal
 {
     [Theory, OnDatabases]
-    public async Task says_that_it_holds_beside_the_process_that_runs(DatabaseKind kind)
+    public async Task verify_reports_an_intact_event_log_while_the_server_runs(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using var server = await Begun(database);
@@ -21,7 +21,7 @@ public class VerifyingTheJournal
     }
 
     [Theory, OnDatabases]
-    public async Task names_the_event_that_is_another(DatabaseKind kind)
+    public async Task verify_names_the_stream_and_version_of_a_changed_event(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await (await Begun(database)).DisposeAsync();
@@ -35,7 +35,7 @@ public class VerifyingTheJournal
     }
 
     [Theory, OnDatabases]
-    public async Task names_the_text_that_is_another(DatabaseKind kind)
+    public async Task verify_reports_a_changed_text_and_a_text_removed_without_redaction(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await (await Begun(database)).DisposeAsync();
@@ -47,7 +47,7 @@ public class VerifyingTheJournal
     }
 
     [Theory, OnDatabases]
-    public async Task finds_a_tail_that_was_cut_off(DatabaseKind kind)
+    public async Task verify_detects_events_cut_off_the_end_of_the_log(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using (var server = await Begun(database))
@@ -64,7 +64,7 @@ public class VerifyingTheJournal
     }
 
     [Theory, OnDatabases]
-    public async Task is_refused_where_there_is_none(DatabaseKind kind)
+    public async Task verify_fails_without_a_database_and_creates_no_files(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         await using var verifying = Server.Begin([.. Server.Places(database), "--verify"]);

@@ -14,7 +14,7 @@ public class HangingWhileSending
     ];
 
     [PostgresFact]
-    public async Task keeps_the_others_from_writing_only_for_a_while()
+    public async Task a_writer_stalled_while_sending_blocks_other_writers_only_until_its_timeout()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var other = await Open(database);
@@ -36,7 +36,7 @@ public class HangingWhileSending
     }
 
     [PostgresFact]
-    public async Task does_not_end_maintenance_which_has_no_time_limit()
+    public async Task a_stalled_maintenance_write_without_a_time_limit_is_not_terminated()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var other = await Open(database);

@@ -34,7 +34,7 @@ public class WhenTheDatabaseFails
     }
 
     [PostgresFact]
-    public async Task a_lost_connection_is_made_anew()
+    public async Task reads_and_appends_reconnect_after_a_lost_connection()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
@@ -52,7 +52,7 @@ public class WhenTheDatabaseFails
     }
 
     [PostgresFact]
-    public async Task a_server_that_is_away_is_told_and_comes_back()
+    public async Task an_unreachable_database_gives_storage_unavailable_until_connections_are_allowed_again()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
@@ -73,7 +73,7 @@ public class WhenTheDatabaseFails
     }
 
     [PostgresFact]
-    public async Task a_read_only_server_is_told()
+    public async Task an_append_to_a_read_only_database_gives_storage_unavailable()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await (await Open(database)).DisposeAsync();
@@ -92,7 +92,7 @@ public class WhenTheDatabaseFails
     }
 
     [PostgresFact]
-    public async Task a_process_that_stopped_in_a_transaction_loses_it()
+    public async Task a_transaction_left_idle_by_a_paused_process_times_out_and_unblocks_appends()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var options = database.Options with { IdleTransactionTimeout = brief };
@@ -114,7 +114,7 @@ public class WhenTheDatabaseFails
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_lock_held_too_long_is_told_and_resolves(DatabaseKind kind)
+    public async Task a_lock_timeout_gives_storage_unavailable_and_appends_resume_after_the_release(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(
@@ -134,7 +134,7 @@ public class WhenTheDatabaseFails
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_caller_who_leaves_takes_only_its_own_request_along(DatabaseKind kind)
+    public async Task cancelling_a_queued_append_drops_only_the_cancelled_append(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
@@ -158,7 +158,7 @@ public class WhenTheDatabaseFails
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task a_full_disk_is_told_loses_nothing_and_the_service_returns(DatabaseKind kind)
+    public async Task a_full_disk_refuses_appends_loses_nothing_and_recovers_once_space_is_freed(DatabaseKind kind)
     {
         var disk = await SmallDisk.Mount(kind);
         await using (disk)

@@ -10,7 +10,7 @@ public class FollowingARequest
     private const string Caller = "b7ad6b7169203331";
 
     [Theory, OnDatabases]
-    public async Task is_one_trace_from_the_request_over_the_grain_call_to_the_sql(DatabaseKind kind)
+    public async Task a_request_is_one_trace_from_http_through_the_grain_call_to_the_sql(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var collector = await Collector.Start();
@@ -39,7 +39,7 @@ public class FollowingARequest
     [Theory]
     [InlineData("--otlp-endpoint")]
     [InlineData("OTEL_EXPORTER_OTLP_ENDPOINT")]
-    public async Task counts_and_logs_go_to_the_same_collector(string name)
+    public async Task traces_metrics_and_logs_go_to_the_same_otlp_collector(string name)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var collector = await Collector.Start();
@@ -71,7 +71,7 @@ public class FollowingARequest
     }
 
     [Fact]
-    public async Task does_not_keep_the_program_from_stopping_when_the_collector_is_gone()
+    public async Task the_server_stops_cleanly_when_the_collector_is_unreachable()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(

@@ -53,7 +53,7 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
     }
 
     [Theory, OnDatabases]
-    public async Task of_logs_and_telemetry_and_refusals_and_the_database(DatabaseKind kind)
+    public async Task no_secret_appears_in_logs_telemetry_error_responses_or_the_database(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (server = await Started(database))

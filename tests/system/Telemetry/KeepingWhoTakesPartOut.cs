@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Telemetry;
 public class KeepingWhoTakesPartOut
 {
     [Theory, OnDatabases]
-    public async Task of_every_log_and_of_all_telemetry(DatabaseKind kind)
+    public async Task no_participant_identifier_appears_in_logs_or_telemetry(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var collector = await Collector.Start();

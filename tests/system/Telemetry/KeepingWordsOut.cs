@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Telemetry;
 public class KeepingWordsOut
 {
     [Theory, OnDatabases]
-    public async Task of_every_log_and_of_all_telemetry(DatabaseKind kind)
+    public async Task no_user_written_text_appears_in_logs_or_telemetry_at_trace_level(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var collector = await Collector.Start();

@@ -24,7 +24,7 @@ public class WatchingAHealthyServer
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task shows_each_gauge_below_its_alert_and_no_failed_statement(DatabaseKind kind)
+    public async Task a_healthy_server_has_every_gauge_below_its_alert_threshold_and_no_failed_statement(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using (var storage = await OpenStorage.Open(database))

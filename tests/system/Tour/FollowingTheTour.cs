@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Tour;
 public class FollowingTheTour
 {
     [Theory, OnDatabases]
-    public async Task prints_what_the_page_says(DatabaseKind kind)
+    public async Task every_command_of_the_tour_prints_the_documented_output(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var server = await Server.On(database, "--demo-network", "--offline");
@@ -19,7 +19,7 @@ public class FollowingTheTour
     }
 
     [Fact]
-    public async Task brings_the_joint_update_of_the_readme_into_the_feed()
+    public async Task the_readme_commands_publish_a_joint_update_to_the_joint_feed()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--demo-network", "--offline");
@@ -30,7 +30,7 @@ public class FollowingTheTour
 
     /// <summary>Each page has to work for somebody who has read none of the others.</summary>
     [Fact]
-    public async Task prints_what_the_other_pages_say()
+    public async Task the_commands_in_the_other_docs_print_the_documented_output()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--demo-network", "--offline");
@@ -52,7 +52,7 @@ public class FollowingTheTour
     }
 
     [Fact]
-    public void reads_every_statement_of_a_block() =>
+    public void the_tour_parser_reads_every_statement_of_a_bash_block() =>
         Assert.Equal(
             [new("a=1", null), new("b '\n c'", "2"), new("d \\\n e", null)],
             Lines.Of([
@@ -77,7 +77,7 @@ public class FollowingTheTour
     [InlineData("""{ "state": "full", "at": "2026-01-01" }""", false)]
     [InlineData("""{ "state": "open" }""", false)]
     [InlineData("", false)]
-    public void compares_a_shown_response_with_the_real_one(string printed, bool isAsShown)
+    public void the_tour_checker_compares_a_documented_json_response_with_the_real_one(string printed, bool isAsShown)
     {
         var lines = Lines.Of([
             "```bash",

@@ -23,13 +23,13 @@ public partial class AreaDirection
     private static readonly string[] upwardUses = [.. UpwardUses().Distinct().Order(StringComparer.Ordinal)];
 
     [Fact]
-    public void holds_apart_from_the_exceptions() => Assert.All(upwardUses, it => Assert.Contains(it, exceptions));
+    public void an_area_uses_only_lower_areas_apart_from_the_listed_exceptions() => Assert.All(upwardUses, it => Assert.Contains(it, exceptions));
 
     [Fact]
-    public void has_no_exception_that_is_not_needed() => Assert.Empty(exceptions.Except(upwardUses));
+    public void every_listed_exception_is_still_needed() => Assert.Empty(exceptions.Except(upwardUses));
 
     [Fact]
-    public void is_checked_for_every_type() =>
+    public void every_type_belongs_to_an_area_with_a_level() =>
         Assert.Empty(
             from type in types
             where !type.IsNested && !type.Name.Contains('<') && LevelOf(type) is null

@@ -14,7 +14,7 @@ public class ComparingRecords
     private static readonly string[] known = ["Section.Stored", "Section.Findings"];
 
     [Fact]
-    public void heeds_every_member()
+    public void hand_written_equals_methods_compare_every_field_except_the_known_ones()
     {
         var compared = new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }
             .SelectMany(it => it.GetTypes())
@@ -38,7 +38,7 @@ public class ComparingRecords
     }
 
     [Fact]
-    public void compares_lists_by_value()
+    public void records_with_equal_lists_are_equal_and_have_the_same_hash_code()
     {
         static NetworkProfile Profile(string goal) => new(NetworkKind.Learning, "Nettverk", [goal], null, null);
         Assert.Equal(Profile("Lære"), Profile("Lære"));

@@ -81,7 +81,7 @@ public class EventsInARestore
         """;
 
     [Fact]
-    public void are_each_listed_once_as_repeated_or_lost()
+    public void every_event_type_is_listed_once_as_repeated_or_lost_in_a_restore()
     {
         var declared = Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1])).ToArray();
         string[] listed = [.. TypesIn(RepeatedAsRemoval), .. TypesIn(RepeatedAsErasure), .. TypesIn(Lost)];
@@ -93,7 +93,7 @@ public class EventsInARestore
     }
 
     [Fact]
-    public void are_repeated_as_removals_in_exactly_the_concepts_that_implement_them()
+    public void the_concepts_listed_with_repeated_removals_are_exactly_those_implementing_removals()
     {
         var implemented =
             from type in typeof(IRemovals<,>).Assembly.GetTypes()

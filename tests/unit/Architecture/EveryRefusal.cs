@@ -11,7 +11,7 @@ public class EveryRefusal
     private static readonly IReadOnlyList<string> codes = [.. CodesOf(typeof(ConsultationRefusals)).Distinct()];
 
     [Fact]
-    public void has_a_test() =>
+    public void every_refusal_code_appears_in_a_test() =>
         Assert.Empty(
             WithoutTest(
                 codes,
@@ -22,7 +22,7 @@ public class EveryRefusal
         );
 
     [Fact]
-    public void would_be_noticed_if_it_were_otherwise()
+    public void the_check_finds_the_refusal_codes_and_detects_an_untested_code()
     {
         Assert.True(codes.Count > 70);
         Assert.Contains(ConsultationRefusals.NotFound.Code, codes);

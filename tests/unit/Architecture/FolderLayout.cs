@@ -10,7 +10,7 @@ public class FolderLayout
     [InlineData("grains")]
     [InlineData("grains.interfaces")]
     [InlineData("api", "Desk", "Http", "Site", "Start")]
-    public void has_every_concept_in_an_area(string project, params string[] hosting)
+    public void every_top_level_folder_is_an_area_or_a_hosting_folder(string project, params string[] hosting)
     {
         var folders = Repository.SourceFiles(project).Where(it => it.Contains('/')).Select(it => it.Split('/')[0]);
 
@@ -18,7 +18,7 @@ public class FolderLayout
     }
 
     [Fact]
-    public void has_a_concept_in_the_same_area_of_every_project()
+    public void a_concept_is_in_the_same_area_in_every_project()
     {
         var concepts = Concepts.All.Select(it => it.Namespace!["NetworkBackend.".Length..]).Distinct().ToList();
 
@@ -42,7 +42,7 @@ public class FolderLayout
     [InlineData("tests/unit", "NetworkBackend.Tests")]
     [InlineData("tests/integration", "NetworkBackend.Tests")]
     [InlineData("tests/system", "NetworkBackend.Tests")]
-    public void gives_the_namespace_without_the_area(string project, string root) =>
+    public void a_namespace_matches_its_folder_path_without_the_area(string project, string root) =>
         Assert.Empty(
             from file in Declarations(project)
             let inArea = Areas.All.Contains(file.Folders.FirstOrDefault())
@@ -66,7 +66,7 @@ public class FolderLayout
     [InlineData("lib/formats/PersonalDataDetector", "NetworkBackend.Shared.PersonalData")]
     [InlineData("lib/formats/PlainText", "NetworkBackend.Shared.Texts")]
     [InlineData("lib/formats/WordForms", "NetworkBackend.Shared.Search.Words")]
-    public void gives_the_namespace_where_there_are_no_areas(string folder, string root) =>
+    public void a_namespace_matches_its_folder_path_in_projects_without_areas(string folder, string root) =>
         Assert.Empty(
             from file in Declarations(folder)
             where file.Namespace != NamespaceOf(root, file.Folders)

@@ -33,7 +33,7 @@ public class GrainCalls
     private readonly Dictionary<MethodBase, MethodBase[]> callees = [];
 
     [Fact]
-    public void never_come_back_to_the_caller()
+    public void grain_calls_form_no_cycle_except_the_listed_harmless_ones()
     {
         var cycles =
             from grain in Concepts.GrainClasses
@@ -46,7 +46,7 @@ public class GrainCalls
     }
 
     [Fact]
-    public void are_followed_through_other_grains()
+    public void the_cycle_check_follows_calls_through_other_grains()
     {
         var settle = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.SettleContact))!;
         var follow = typeof(IHoursGrain).GetMethod(nameof(IHoursGrain.FollowContact))!;

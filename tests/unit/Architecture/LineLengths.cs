@@ -13,7 +13,7 @@ public partial class LineLengths
     );
 
     [Fact]
-    public void are_within_the_limit() =>
+    public void no_source_line_exceeds_the_length_limit() =>
         Assert.Empty(
             from folder in new[]
             {
@@ -38,7 +38,7 @@ public partial class LineLengths
         );
 
     [Fact]
-    public void would_be_noticed_if_they_were_not()
+    public void the_check_reports_long_code_lines_and_ignores_long_strings()
     {
         var (code, text) = (new string('x', limit), $"\"{new string('y', limit)}\"");
         Assert.Equal(

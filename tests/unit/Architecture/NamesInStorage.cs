@@ -13,7 +13,7 @@ public class NamesInStorage
     }
 
     [Fact]
-    public void a_concept_is_called_as_its_grain_is_pinned()
+    public void a_concepts_stored_name_equals_its_pinned_grain_type()
     {
         var pairs = Concepts
             .GrainClasses.SelectMany(grain =>
@@ -30,7 +30,7 @@ public class NamesInStorage
     }
 
     [Fact]
-    public void an_event_is_named_once_and_after_its_concept()
+    public void every_event_name_is_unique_and_has_its_concepts_prefix()
     {
         var names = Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1])).ToList();
 
@@ -61,7 +61,7 @@ public class NamesInStorage
 
     /// <summary>The rules themselves: each sees what it is there for.</summary>
     [Fact]
-    public void would_be_noticed_if_it_were_otherwise()
+    public void the_checks_detect_an_unpinned_grain_and_a_duplicate_name()
     {
         Assert.Null(Concepts.GrainTypeOf(typeof(Unpinned)));
         Assert.Equal(["a"], Contracts.Twice(["a", "b", "a"]));

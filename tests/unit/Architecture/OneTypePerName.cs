@@ -34,11 +34,11 @@ public class OneTypePerName
     ];
 
     [Fact]
-    public void holds_everywhere() =>
+    public void no_two_types_share_a_name_apart_from_the_exceptions() =>
         Assert.Empty(repeated.Where(it => !IsException(it)).Select(it => string.Join(" and ", it.AsEnumerable())));
 
     [Fact]
-    public void would_be_noticed_if_it_did_not() => Assert.Contains(repeated, IsException);
+    public void the_check_detects_the_known_duplicate_type_names() => Assert.Contains(repeated, IsException);
 
     /// <summary>Razor names the class after the file.</summary>
     private static bool IsException(Type[] types) => types[0].Name == "_Imports";

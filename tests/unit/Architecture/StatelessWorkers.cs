@@ -16,14 +16,14 @@ public class StatelessWorkers
     ];
 
     [Fact]
-    public void are_found() => Assert.True(all.Length > 30);
+    public void the_check_finds_more_than_30_stateless_workers() => Assert.True(all.Length > 30);
 
     [Fact]
-    public void are_reentrant_or_name_their_limit() =>
+    public void every_stateless_worker_is_reentrant_or_declares_an_activation_limit() =>
         Assert.Empty(all.Where(it => !IsReentrant(it) && !HasLimit(it)).Select(it => it.Name));
 
     [Fact]
-    public void with_a_limit_do_not_write() =>
+    public void a_non_reentrant_worker_does_not_use_the_event_store() =>
         Assert.Empty(
             from worker in all
             where !IsReentrant(worker) && FieldsOf(worker).Any(it => it.FieldType == typeof(IEventStore))
@@ -32,7 +32,7 @@ public class StatelessWorkers
 
     /// <summary>Calls would interleave on it, and Orleans soon removes an idle worker. What is worth keeping belongs in a singleton.</summary>
     [Fact]
-    public void that_are_reentrant_have_no_state() =>
+    public void a_reentrant_worker_has_no_state() =>
         Assert.Empty(
             from worker in all
             where IsReentrant(worker)

@@ -9,7 +9,7 @@ public class WhatCrossesAGrain
     private static readonly IReadOnlyList<Type> interfaces = [.. Contracts.Interfaces(typeof(GrainAccess).Assembly)];
 
     [Fact]
-    public void is_an_immutable_record_with_an_alias() =>
+    public void every_grain_contract_type_is_an_immutable_record_with_an_alias() =>
         Assert.Empty(
             Contracts
                 .Crossing(interfaces)
@@ -21,7 +21,7 @@ public class WhatCrossesAGrain
     /// ToString.
     /// </summary>
     [Fact]
-    public void does_not_print_what_is_in_it() =>
+    public void no_grain_contract_prints_all_its_values_in_to_string() =>
         Assert.Empty(
             Contracts
                 .Crossing(interfaces)
@@ -30,20 +30,20 @@ public class WhatCrossesAGrain
         );
 
     [Fact]
-    public void prints_neither_names_nor_texts()
+    public void person_details_print_only_their_type_name()
     {
         Assert.True(Contracts.PrintsAll(typeof(Printed)));
         Assert.Equal("PersonDetails", new PersonDetails("Kari Nordmann", "kari@example.org").ToString());
     }
 
     [Fact]
-    public void is_asked_for_in_one_way() =>
+    public void every_grain_interface_follows_the_alias_and_signature_conventions() =>
         Assert.Empty(
             interfaces.SelectMany(type => Contracts.ProblemsOfInterface(type).Select(it => $"{type.Name}: {it}"))
         );
 
     [Fact]
-    public void has_an_alias_that_nothing_else_has() =>
+    public void every_serialisation_alias_is_unique() =>
         Assert.Empty(
             Contracts.Twice(
                 new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }
@@ -56,7 +56,7 @@ public class WhatCrossesAGrain
     private sealed record Printed(string Text);
 
     [Fact]
-    public void is_found_at_all()
+    public void the_check_finds_the_grain_interfaces_and_their_contract_types()
     {
         Assert.Contains(typeof(IUpdateGrain), interfaces);
         Assert.Contains(typeof(UpdateContent), Contracts.Crossing(interfaces));

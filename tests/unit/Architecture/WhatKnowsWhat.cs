@@ -26,28 +26,28 @@ public class WhatKnowsWhat
     private static readonly string?[] design = ["NetworkBackend.Web.Layout", "NetworkBackend.Web.Words"];
 
     [Fact]
-    public void the_gateway_knows_the_silo_only_where_it_is_composed() =>
+    public void only_the_gateways_composition_root_uses_the_silo_assembly() =>
         Assert.DoesNotContain(api.GetTypes(), it => !IsComposition(it) && Mentions.Assemblies(it).Contains(Silo));
 
     [Fact]
-    public void the_gateway_knows_contracts_and_no_grain() => Assert.DoesNotContain(Grains, References(api));
+    public void the_gateway_does_not_reference_the_grains_assembly() => Assert.DoesNotContain(Grains, References(api));
 
     [Fact]
-    public void the_site_knows_contracts_and_neither_grain_nor_silo_nor_gateway() =>
+    public void the_site_does_not_reference_grains_silo_or_gateway() =>
         Assert.Empty(References(site).Intersect([Grains, Silo, Api]));
 
     [Fact]
-    public void grains_know_neither_silo_nor_gateway_nor_the_web() =>
+    public void grains_do_not_reference_silo_gateway_or_aspnetcore() =>
         Assert.DoesNotContain(References(grains), it =>
             it is Silo or Api || it.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal)
         );
 
     [Fact]
-    public void contracts_know_nothing_of_who_keeps_them() =>
+    public void contracts_do_not_reference_grains_silo_or_gateway() =>
         Assert.Empty(References(contracts).Intersect([Silo, Api, Grains]));
 
     [Fact]
-    public void the_reader_of_lists_knows_only_contracts() =>
+    public void the_list_import_library_references_only_the_contracts() =>
         Assert.Equal(
             [contracts.GetName().Name],
             References(typeof(NetworkBackend.Lists.Rows.ImportedRow).Assembly)
@@ -55,7 +55,7 @@ public class WhatKnowsWhat
         );
 
     [Fact]
-    public void the_list_of_places_knows_only_contracts() =>
+    public void the_places_library_references_only_the_contracts() =>
         Assert.Equal(
             [contracts.GetName().Name],
             References(typeof(NetworkBackend.Places.Place).Assembly)
@@ -86,11 +86,11 @@ public class WhatKnowsWhat
     }
 
     [Fact]
-    public void the_silo_does_not_know_the_gateway() => Assert.DoesNotContain(Api, References(silo));
+    public void the_silo_does_not_reference_the_gateway() => Assert.DoesNotContain(Api, References(silo));
 
     /// <summary>Every other namespace of the grains is a concept.</summary>
     [Fact]
-    public void shared_services_know_no_concept()
+    public void shared_services_use_no_type_of_a_concept()
     {
         Assert.Contains(grains.GetTypes(), IsShared);
         Assert.Contains(grains.GetTypes(), IsOfConcept);
@@ -108,7 +108,7 @@ public class WhatKnowsWhat
     /// design.
     /// </summary>
     [Fact]
-    public void the_general_part_of_the_gateway_knows_no_concept()
+    public void the_gateways_general_http_code_uses_no_type_of_a_concept()
     {
         var concepts = grains.GetTypes().Where(IsOfConcept).Select(it => it.Namespace).Except(callers).ToHashSet();
         Assert.Contains("NetworkBackend.Updates", concepts);
@@ -131,7 +131,7 @@ public class WhatKnowsWhat
 
     /// <summary>The look-out itself: it sees what stands in a signature and what only stands in a body.</summary>
     [Fact]
-    public void would_be_noticed_if_it_were_otherwise()
+    public void the_dependency_check_detects_uses_in_signatures_and_method_bodies()
     {
         Assert.Contains(Silo, Mentions.Assemblies(typeof(InASignature)));
         Assert.Contains(Silo, Mentions.Assemblies(typeof(InABody)));

@@ -11,7 +11,7 @@ public class WhoActsWhenDue
     ];
 
     [Fact]
-    public void can_be_woken_up() =>
+    public void exactly_the_concepts_with_due_times_have_a_grain_that_can_be_woken() =>
         Assert.Equal(
             acting.Select(Concepts.NameOf).Order(),
             Concepts
@@ -21,5 +21,5 @@ public class WhoActsWhenDue
         );
 
     [Fact]
-    public void is_somebody() => Assert.NotEmpty(acting);
+    public void the_check_finds_at_least_one_concept_with_due_times() => Assert.NotEmpty(acting);
 }

@@ -8,7 +8,7 @@ public class WhoTells
 
     /// <summary>Others may be asked too: an update delivers what a release before 0.3.0 left in its outbox.</summary>
     [Fact]
-    public void can_be_asked_to() =>
+    public void every_concept_with_an_outbox_has_a_grain_that_can_deliver_the_outbox() =>
         Assert.Empty(
             telling.Except(
                 Concepts.GrainClasses.Where(it => it.IsAssignableTo(typeof(ITells))).SelectMany(Concepts.WrittenBy)
@@ -16,5 +16,5 @@ public class WhoTells
         );
 
     [Fact]
-    public void is_somebody() => Assert.NotEmpty(telling);
+    public void the_check_finds_at_least_one_concept_with_an_outbox() => Assert.NotEmpty(telling);
 }

@@ -13,67 +13,67 @@ public class ChoosingSilos
     private static readonly SiloChoice onlyA = both.AfterProbes([(a, Is("a@1")), (b, silent)]);
 
     [Fact]
-    public void uses_all_that_respond() => Assert.Equal<IPEndPoint>([a, b], both.UsedSilos);
+    public void all_responding_silos_are_used() => Assert.Equal<IPEndPoint>([a, b], both.UsedSilos);
 
     [Fact]
-    public void leaves_out_one_that_hangs() => Assert.Equal<IPEndPoint>([a], onlyA.UsedSilos);
+    public void a_hanging_silo_is_dropped() => Assert.Equal<IPEndPoint>([a], onlyA.UsedSilos);
 
     [Fact]
-    public void leaves_out_one_that_hangs_at_the_start() =>
+    public void a_silo_that_hangs_at_startup_is_not_used() =>
         Assert.Equal<IPEndPoint>([b], SiloChoice.Initial.AfterProbes([(a, silent), (b, Is("b@1"))]).UsedSilos);
 
     [Fact]
-    public void leaves_out_one_that_has_ended() =>
+    public void a_silo_that_refuses_connections_is_dropped() =>
         Assert.Equal<IPEndPoint>([b], both.AfterProbes([(a, refused), (b, Is("b@1"))]).UsedSilos);
 
     [Fact]
-    public void leaves_out_one_that_is_no_longer_named() =>
+    public void a_silo_that_is_no_longer_listed_is_dropped() =>
         Assert.Equal<IPEndPoint>([b], both.AfterProbes([(b, silent)]).UsedSilos);
 
     [Fact]
-    public void takes_back_one_that_wakes_in_time() =>
+    public void a_hanging_silo_that_responds_again_is_used_again() =>
         Assert.Equal<IPEndPoint>([a, b], onlyA.AfterProbes([(a, Is("a@1")), (b, Is("b@1"))]).UsedSilos);
 
     [Fact]
-    public void leaves_out_one_that_responds_but_is_dead() =>
+    public void a_responding_silo_declared_dead_by_another_is_dropped() =>
         Assert.Equal<IPEndPoint>([a], both.AfterProbes([(a, Is("a@1", "b@1")), (b, Is("b@1"))]).UsedSilos);
 
     [Fact]
-    public void takes_a_new_silo_on_the_port_of_a_dead_one() =>
+    public void a_new_silo_on_the_port_of_a_dead_silo_is_used() =>
         Assert.Equal<IPEndPoint>([a, b], onlyA.AfterProbes([(a, Is("a@1", "b@1")), (b, Is("b@2"))]).UsedSilos);
 
     [Fact]
-    public void remembers_who_is_dead_when_the_witness_is_slow() =>
+    public void a_dead_silo_stays_dropped_when_the_silo_that_reported_it_is_slow() =>
         Assert.Equal<IPEndPoint>(
             [a],
             both.AfterProbes([(a, Is("a@1", "b@1")), (b, silent)]).AfterProbes([(a, silent), (b, Is("b@1"))]).UsedSilos
         );
 
     [Fact]
-    public void keeps_all_when_all_are_slow() =>
+    public void all_silos_stay_in_use_when_all_are_slow() =>
         Assert.Equal<IPEndPoint>([a, b], both.AfterProbes([(a, silent), (b, silent)]).UsedSilos);
 
     [Fact]
-    public void does_not_return_to_a_hanging_one_when_the_other_is_slow() =>
+    public void a_hanging_silo_stays_dropped_when_the_silo_in_use_is_slow() =>
         Assert.Equal<IPEndPoint>([a], onlyA.AfterProbes([(a, silent), (b, silent)]).UsedSilos);
 
     [Fact]
-    public void tries_a_slow_one_when_the_other_has_ended() =>
+    public void a_slow_silo_is_tried_when_the_other_refuses_connections() =>
         Assert.Equal<IPEndPoint>([b], onlyA.AfterProbes([(a, refused), (b, silent)]).UsedSilos);
 
     [Fact]
-    public void tries_all_when_all_have_ended() =>
+    public void all_silos_are_tried_when_all_refuse_connections() =>
         Assert.Equal<IPEndPoint>([a, b], onlyA.AfterProbes([(a, refused), (b, refused)]).UsedSilos);
 
     [Fact]
-    public void has_none_without_names() => Assert.Empty(both.AfterProbes([]).UsedSilos);
+    public void no_silo_is_used_when_none_is_listed() => Assert.Empty(both.AfterProbes([]).UsedSilos);
 
     [Fact]
-    public void waits_long_only_for_silos_in_use() =>
+    public void only_silos_in_use_get_the_long_timeout() =>
         Assert.Equal((SiloChoice.LongTimeout, SiloChoice.ShortTimeout), (onlyA.ProbeTimeoutFor(a), onlyA.ProbeTimeoutFor(b)));
 
     [Fact]
-    public void waits_long_for_all_when_none_responded() =>
+    public void a_dropped_silo_gets_the_long_timeout_when_no_silo_responded() =>
         Assert.Equal(SiloChoice.LongTimeout, onlyA.AfterProbes([(a, silent), (b, silent)]).ProbeTimeoutFor(b));
 
     private static ProbeResult.Responded Is(string silo, params string[] dead) => new(silo, [.. dead]);

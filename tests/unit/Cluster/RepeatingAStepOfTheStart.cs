@@ -11,7 +11,7 @@ public class RepeatingAStepOfTheStart
     private static readonly SiloSettings inCluster = alone with { Cluster = new(IPAddress.Loopback, 11111, 30000) };
 
     [Fact]
-    public async Task outlasts_every_kind_of_outage()
+    public async Task a_startup_step_is_retried_after_every_kind_of_outage()
     {
         Queue<Exception> failures = new([
             new SiloUnavailableException(),
@@ -31,7 +31,7 @@ public class RepeatingAStepOfTheStart
     }
 
     [Fact]
-    public async Task ends_with_advice()
+    public async Task exhausted_retries_fail_with_advice_about_the_advertise_option()
     {
         var refused = await Assert.ThrowsAsync<SiloRefusedException>(() =>
             Retry(inCluster).RunWithRetry(_ => Task.FromException(new TimeoutException()), default)
@@ -41,19 +41,19 @@ public class RepeatingAStepOfTheStart
     }
 
     [Fact]
-    public Task is_not_for_a_single_process() =>
+    public Task a_single_process_server_does_not_retry() =>
         Assert.ThrowsAsync<TimeoutException>(() =>
             Retry(alone).RunWithRetry(_ => Task.FromException(new TimeoutException()), default)
         );
 
     [Fact]
-    public Task is_not_for_a_bug() =>
+    public Task an_exception_from_a_bug_is_not_retried() =>
         Assert.ThrowsAsync<FormatException>(() =>
             Retry(inCluster).RunWithRetry(_ => Task.FromException(new FormatException()), default)
         );
 
     [Fact]
-    public Task ends_when_the_server_is_stopped() =>
+    public Task retries_end_when_the_server_is_stopped() =>
         Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
             Retry(inCluster).RunWithRetry(Task.FromCanceled, new CancellationToken(canceled: true))
         );

@@ -19,7 +19,7 @@ public class ResolvingSilos
         });
 
     [Fact]
-    public async Task follows_the_name()
+    public async Task a_changed_dns_answer_changes_the_silo_addresses()
     {
         Assert.Equal<IPEndPoint>([a], await _silos.ResolveEndpoints());
         _answer = Task.FromResult<IPAddress[]>([b.Address]);
@@ -27,7 +27,7 @@ public class ResolvingSilos
     }
 
     [Fact]
-    public async Task waits_for_the_first_answer()
+    public async Task the_first_lookup_waits_for_the_dns_answer()
     {
         TaskCompletionSource<IPAddress[]> late = new();
         _answer = late.Task;
@@ -42,7 +42,7 @@ public class ResolvingSilos
         InlineData(SocketError.HostNotFound, 0),
         InlineData(SocketError.NoData, 0)
     ]
-    public async Task forgets_silos_only_if_the_name_is_gone(SocketError error, int left)
+    public async Task silos_are_forgotten_for_an_unknown_host_but_not_for_a_temporary_dns_failure(SocketError error, int left)
     {
         await _silos.ResolveEndpoints();
         _answer = Task.FromException<IPAddress[]>(new SocketException((int)error));
@@ -50,7 +50,7 @@ public class ResolvingSilos
     }
 
     [Fact]
-    public async Task goes_on_while_the_name_server_hangs()
+    public async Task the_last_known_silos_are_used_while_dns_hangs()
     {
         await _silos.ResolveEndpoints();
         _answer = new TaskCompletionSource<IPAddress[]>().Task;

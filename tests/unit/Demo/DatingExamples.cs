@@ -14,7 +14,7 @@ public class DatingExamples
     ];
 
     [Fact]
-    public void keeps_news_in_this_month_and_in_order() => Assert.All(moments, now =>
+    public void demo_news_is_dated_in_the_current_month_and_in_order() => Assert.All(moments, now =>
         {
             var (older, newer) = (DemoDates.DaysAgoWithinMonth(now, 6), DemoDates.DaysAgoWithinMonth(now, 0));
             Assert.InRange(newer, older, now);
@@ -26,14 +26,14 @@ public class DatingExamples
     [InlineData(4, 11, 9)] // a Saturday
     [InlineData(51, 12, 28)] // Christmas Eve
     [InlineData(143, 3, 30)] // Good Friday
-    public void plans_for_working_days(int daysAhead, int month, int day)
+    public void planned_demo_dates_fall_on_working_days(int daysAhead, int month, int day)
     {
         var planned = DemoDates.WorkingDayAhead(TestClock.OrdinaryDay, daysAhead);
         Assert.Equal((month, day), (planned.Month, planned.Day));
     }
 
     [Fact]
-    public void keeps_a_door_open_and_leaves_no_question_about_a_season() => Assert.All(moments, loaded =>
+    public void an_always_open_demo_centre_stays_open_for_58_days_without_a_season_question() => Assert.All(moments, loaded =>
         {
             WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
             WeeklyTimes week = new([always], DemoDates.UsualHoursForSeasons(Oslo.DayOf(loaded)), OnHolidays: true);

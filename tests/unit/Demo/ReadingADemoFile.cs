@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Demo;
 public class ReadingADemoFile
 {
     [Fact]
-    public async Task finds_nothing_invented_about_real_centres()
+    public async Task the_demo_file_has_invented_content_only_for_example_centres()
     {
         var demo = await DemoFile.Read(SiloHost.WholeDemoFile, CancellationToken.None);
         string[] inExamples =
@@ -34,7 +34,7 @@ public class ReadingADemoFile
     [InlineData("{}", "it has no centres")]
     [InlineData("""{ "extends": "missing.json" }""", "missing.json' cannot be read")]
     [InlineData("""{ "extends": "own.json" }""", "extends a file that extends another")]
-    public async Task says_what_is_wrong(string content, string message)
+    public async Task an_invalid_demo_file_is_refused_with_the_cause(string content, string message)
     {
         var folder = Directory.CreateTempSubdirectory("demo-");
         var file = Path.Combine(folder.FullName, "own.json");

@@ -9,7 +9,7 @@ public partial class AnsweringForAServerThatIsDown
     private static readonly string page = new DeploymentFile("proxy/unavailable.html").Text;
 
     [Fact]
-    public void has_the_help_numbers_of_the_site_in_all_languages_and_no_others() =>
+    public void the_outage_page_has_exactly_the_sites_help_numbers_in_all_languages() =>
         Assert.Equal(
             HelpNumbers
                 .ForLanguage("nb")
@@ -20,12 +20,12 @@ public partial class AnsweringForAServerThatIsDown
         );
 
     [Fact]
-    public void loads_nothing_from_the_server() => Assert.DoesNotMatch(OtherFile(), page);
+    public void the_outage_page_loads_no_other_file() => Assert.DoesNotMatch(OtherFile(), page);
 
     [Theory]
     [InlineData("proxy/nginx.conf", "error_page 502 504 /unavailable.html;")]
     [InlineData("proxy/Caddyfile", "rewrite * /unavailable.html")]
-    public void is_named_by_each_example(string example, string line) =>
+    public void each_example_proxy_configuration_serves_the_outage_page(string example, string line) =>
         Assert.Contains(line, new DeploymentFile(example).Text, StringComparison.Ordinal);
 
     [GeneratedRegex("""(href|src)="(?!tel:|data:)|url\(""")]

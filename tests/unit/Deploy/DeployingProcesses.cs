@@ -21,7 +21,7 @@ public partial class DeployingProcesses
     private static readonly string[] secrets = ["NETWORK_DATABASE", "NETWORK_JOURNAL_KEY", "NETWORK_KEYS_SECRET"];
 
     [Fact]
-    public void is_written_so_that_it_can_be_read()
+    public void every_deployment_yaml_and_json_file_parses()
     {
         var files = DeploymentFile.All("", ".yaml").Concat(DeploymentFile.All("observability", ".json")).ToList();
 
@@ -30,7 +30,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void is_done_everywhere()
+    public void the_check_finds_every_process_of_compose_kubernetes_and_systemd()
     {
         Assert.Equal(
             [
@@ -56,7 +56,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void gives_them_options_that_there_are() =>
+    public void every_environment_variable_is_a_known_option() =>
         Assert.All(Process.All(), process =>
             Assert.All(process.Environment.Keys, it =>
                 Assert.Contains(it, OptionReader.AllOptions.Select(option => option.Variable).Concat(others))
@@ -64,7 +64,7 @@ public partial class DeployingProcesses
         );
 
     [Fact]
-    public void gives_them_values_that_make_sense() =>
+    public void every_environment_value_is_valid_for_its_option() =>
         Assert.All(
             from process in Process.All()
             from option in OptionReader.AllOptions
@@ -74,7 +74,7 @@ public partial class DeployingProcesses
         );
 
     [Fact]
-    public void gives_them_secrets_in_files_alone()
+    public void secrets_are_passed_only_as_files_and_never_to_gateways()
     {
         Assert.All(Process.All(), process =>
             Assert.All(secrets, it => Assert.DoesNotContain(it, process.Environment.Keys))
@@ -88,7 +88,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void leaves_them_the_time_to_stop_that_they_were_given() =>
+    public void the_grace_period_exceeds_the_stop_timeout_by_at_least_five_seconds() =>
         Assert.All(Process.All(), process =>
             Assert.True(
                 process.Grace >= process.Stop + 5,
@@ -97,7 +97,7 @@ public partial class DeployingProcesses
         );
 
     [Fact]
-    public void names_images_exactly()
+    public void every_image_has_an_exact_tag_and_the_backend_has_the_current_version()
     {
         var images = DeploymentFile
             .All("", ".yaml")
@@ -114,7 +114,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void gives_a_pod_no_more_than_it_needs()
+    public void pods_run_as_non_root_with_least_privilege_and_health_probes()
     {
         Assert.All(Process.Pods(), pod =>
         {
@@ -148,7 +148,7 @@ public partial class DeployingProcesses
 
     /// <summary>A start in Kubernetes has ten minutes, and a large read model takes longer than that to be made anew.</summary>
     [Fact]
-    public void makes_the_database_ready_before_a_silo_starts()
+    public void an_init_container_prepares_the_database_with_the_silos_settings()
     {
         var silo = Process.Pods().Single(it => it.TryGetProperty("initContainers", out _));
         var (first, serving) = (
@@ -168,7 +168,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void keeps_gateways_from_the_database()
+    public void gateways_have_no_network_access_to_the_database()
     {
         var services = new DeploymentFile("compose.yaml").Document().GetProperty("services");
         var database = Networks(services.GetProperty("database"));
@@ -201,7 +201,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void asks_each_of_them_whether_it_is_ready()
+    public void the_collector_probes_the_readiness_of_every_compose_server()
     {
         var services = new DeploymentFile("compose.yaml")
             .Document()
@@ -222,7 +222,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void trusts_the_proxy_on_the_machine_of_Compose()
+    public void compose_gateways_trust_only_the_proxy_on_the_host()
     {
         var compose = new DeploymentFile("compose.yaml").Document();
         var bridge = compose.GetProperty("networks").GetProperty("outside").Every("gateway").Single();
@@ -233,7 +233,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void every_server_of_Compose_reads_optional_settings_that_git_ignores()
+    public void every_compose_server_reads_an_optional_env_file_that_git_ignores()
     {
         var services = new DeploymentFile("compose.yaml").Document().GetProperty("services");
         var settings = services.Every("env_file").Select(it => (it[0].Get("path"), it[0].Get("required"))).ToList();
@@ -244,7 +244,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void lets_the_reader_of_files_run_out_of_memory_alone()
+    public void the_file_reader_can_run_out_of_memory_without_killing_the_server()
     {
         var heap = Convert.ToInt64(
             Process.All().Single(it => it.Name == "Kubernetes, gateway").Environment["DOTNET_GCHeapHardLimit"],
@@ -263,7 +263,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void lets_silos_reach_every_kind_of_mail_server()
+    public void the_network_policy_lets_silos_reach_smtp_ports_25_465_and_587()
     {
         var silo = new DeploymentFile("kubernetes/policies.yaml")
             .Documents()
@@ -276,7 +276,7 @@ public partial class DeployingProcesses
     }
 
     [Fact]
-    public void builds_the_image_on_the_patch_that_the_packages_have()
+    public void the_base_image_has_the_same_patch_version_as_the_aspnetcore_packages()
     {
         var patch = XDocument
             .Parse(new DeploymentFile("../Directory.Packages.props").Text)

@@ -14,11 +14,11 @@ public partial class LoggingRequests
     [InlineData("/sok&q=selvmord", "/sok")]
     [InlineData("/v1/updates", "/v1")]
     [InlineData("/", "/")]
-    public void names_the_first_part_alone(string path, string logged) =>
+    public void nginx_logs_only_the_first_path_segment(string path, string logged) =>
         Assert.Equal(logged, Regex.Match(path, Part().Match(nginx.Text).Groups[1].Value).Groups["first"].Value);
 
     [Fact]
-    public void leaves_the_size_of_requests_to_the_server() =>
+    public void nginx_sets_no_request_size_limit_of_its_own() =>
         Assert.Contains("client_max_body_size 0;", nginx.Text, StringComparison.Ordinal);
 
     [GeneratedRegex(

@@ -4,7 +4,7 @@ namespace NetworkBackend.Tests.Deploy;
 public class TestingEveryAlert
 {
     [Fact]
-    public void has_a_quiet_and_a_firing_case_for_each()
+    public void every_alert_has_a_quiet_and_a_firing_test_case()
     {
         var alerts = Values("alerts.yaml", "alert");
         var firing = alerts.Select(it => $$"""count(ALERTS{alertname="{{it}}",alertstate="firing"})""").ToHashSet();

@@ -16,7 +16,7 @@ public class NoticingAMistypedAddress
         InlineData("kari@onlin.no", "kari@online.no")
     ]
     [InlineData("lise@gmail", "lise@gmail.com"), InlineData("lise@hotmial", "lise@hotmail.com")]
-    public void asks_whether_another_was_meant(string typed, string meant) =>
+    public void a_mistyped_email_address_gets_a_suggested_correction(string typed, string meant) =>
         Assert.Equal(meant, MistypedAddress.SuggestCorrection(typed));
 
     [Theory]
@@ -27,5 +27,5 @@ public class NoticingAMistypedAddress
         InlineData("kari@live.se")
     ]
     [InlineData(null), InlineData("@")]
-    public void leaves_others_alone(string? typed) => Assert.Null(MistypedAddress.SuggestCorrection(typed));
+    public void a_plausible_email_address_gets_no_suggestion(string? typed) => Assert.Null(MistypedAddress.SuggestCorrection(typed));
 }

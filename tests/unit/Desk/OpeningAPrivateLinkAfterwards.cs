@@ -68,7 +68,7 @@ public class OpeningAPrivateLinkAfterwards
     [InlineData(RegistrationState.Registered, true)]
     [InlineData(RegistrationState.Waitlisted, false)]
     [InlineData(RegistrationState.Cancelled, false)]
-    public void asks_only_those_with_a_seat_how_it_was(RegistrationState registration, bool isAsked) =>
+    public void only_participants_with_a_seat_are_asked_for_feedback(RegistrationState registration, bool isAsked) =>
         Assert.Equal(isAsked, Page(ActivityState.Held, registration).CanEvaluate);
 
     [Theory]
@@ -77,7 +77,7 @@ public class OpeningAPrivateLinkAfterwards
     [InlineData(ActivityState.Held, RegistrationState.Registered, -1, true)]
     [InlineData(ActivityState.Held, RegistrationState.Attended, 1, false)]
     [InlineData(ActivityState.Postponed, RegistrationState.Registered, 1, false)]
-    public void says_that_it_is_over_instead_of_promising_a_seat(
+    public void a_person_who_did_not_attend_is_shown_that_the_activity_is_over(
         ActivityState activity,
         RegistrationState registration,
         int hoursAfter,

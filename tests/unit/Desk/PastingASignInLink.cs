@@ -21,5 +21,5 @@ public class PastingASignInLink
     public void the_code_is_found_in_a_wrapped_link(string pasted) => Assert.Equal(Code, PastedLink.ExtractCode(pasted));
 
     [Fact]
-    public void a_cut_link_has_no_code() => Assert.Empty(PastedLink.ExtractCode(Code[..^1]));
+    public void a_truncated_link_gives_no_code() => Assert.Empty(PastedLink.ExtractCode(Code[..^1]));
 }

@@ -23,7 +23,7 @@ public class ReadingAProgramme
         InlineData("1000-1030 Kaffe\n1030-1200 Foredrag"),
         InlineData("kl 10 til 10.30 Kaffe\nklokka 10.30 til 12 Foredrag")
     ]
-    public void takes_times_as_they_come_from_word_and_excel(string text) =>
+    public void time_formats_pasted_from_word_and_excel_are_read(string text) =>
         Assert.Equal(["27.4. 10.00-10.30 Kaffe", "27.4. 10.30-12.00 Foredrag"], Read(text));
 
     [Theory]
@@ -41,7 +41,7 @@ public class ReadingAProgramme
         InlineData("28/4"),
         InlineData("28/04/2027:")
     ]
-    public void takes_a_date_on_a_line_of_its_own(string date) =>
+    public void a_date_on_its_own_line_applies_to_the_following_sessions(string date) =>
         Assert.Equal(
             ["27.4. 10.00-11.00 Kaffe", "28.4. 09.00-11.00 Gruppearbeid"],
             Read($"10.00–11.00 Kaffe\n\n{date}\n09.00–11.00 Gruppearbeid")
@@ -54,18 +54,18 @@ public class ReadingAProgramme
         InlineData("28.4 09.00–11.00 Gruppearbeid")
     ]
     [InlineData("Onsdag 09.00–11.00 Gruppearbeid"), InlineData("Onsdag kl. 9–11: Gruppearbeid")]
-    public void takes_a_date_before_the_time(string line) =>
+    public void a_date_before_the_time_sets_the_sessions_day(string line) =>
         Assert.Equal(["28.4. 09.00-11.00 Gruppearbeid"], Read(line));
 
     [Fact]
-    public void ends_a_session_when_the_next_one_begins_or_the_day_is_over() =>
+    public void a_session_without_an_end_lasts_until_the_next_session_or_the_activitys_end() =>
         Assert.Equal(
             ["27.4. 10.00-10.30 Kaffe", "27.4. 10.30-10.30 3 foredrag", "28.4. 09.00-14.00 Tur"],
             Read("10.00 Kaffe\n10.30 3 foredrag\nOnsdag\n09.00 Tur")
         );
 
     [Fact]
-    public void moves_dates_along_with_the_activity() =>
+    public void programme_dates_move_with_the_activity() =>
         Assert.Equal(
             ["5.5. 09.00-11.00 Gruppearbeid"],
             Read("28. april\n09.00–11.00 Gruppearbeid", TimeSpan.FromDays(7))
@@ -98,6 +98,6 @@ public class ReadingAProgramme
 
     [Theory]
     [InlineData("Først kaffe"), InlineData("10 på topp"), InlineData("10.00–11.00"), InlineData("10.00–25.00 Kaffe")]
-    public void names_the_line_that_it_does_not_understand(string line) =>
+    public void an_unreadable_programme_line_is_reported(string line) =>
         Assert.Equal(line, ProgrammeParser.Parse($"10.00–11.00 Velkommen\n{line}", starts, ends, default).Wrong);
 }

@@ -23,6 +23,6 @@ public class RecognisingABrowserWithinAnApp
     )]
     [InlineData("Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:145.0) Gecko/20100101 Firefox/145.0", false)]
     [InlineData("", false)]
-    public void goes_by_the_name_that_it_sends(string userAgent, bool? isWithinApp) =>
+    public void an_in_app_browser_is_recognised_by_its_user_agent(string userAgent, bool? isWithinApp) =>
         Assert.Equal(isWithinApp, DeviceNames.IsInAppBrowser(userAgent));
 }

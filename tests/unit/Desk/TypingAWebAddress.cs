@@ -9,7 +9,7 @@ public class TypingAWebAddress
     [InlineData("www.blåkors.example")]
     [InlineData("video.example/@senteret")]
     [InlineData("skjema.example:8443?til=https://senteret.example")]
-    public void adds_the_scheme_before_a_host_name(string typed) =>
+    public void a_bare_host_name_gets_the_https_scheme(string typed) =>
         Assert.Equal($"https://{typed}", TypedAddress.WithScheme(typed));
 
     [Theory]
@@ -21,5 +21,5 @@ public class TypingAWebAddress
     [InlineData("tlf.40000000")]
     [InlineData("Dagsavisen")]
     [InlineData("se senteret.example")]
-    public void leaves_everything_else_as_it_is(string typed) => Assert.Equal(typed, TypedAddress.WithScheme(typed));
+    public void a_text_that_is_not_a_bare_host_name_is_unchanged(string typed) => Assert.Equal(typed, TypedAddress.WithScheme(typed));
 }

@@ -68,7 +68,7 @@ public class WritingToEverybody
         );
 
     [Fact]
-    public void hides_the_addresses_from_each_other() =>
+    public void the_mailto_link_has_each_address_once_in_bcc() =>
         Assert.Equal(
             "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Ny%20tid%20%26%20sted&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
             List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example")
@@ -76,11 +76,11 @@ public class WritingToEverybody
         );
 
     [Fact]
-    public void leaves_only_those_without_an_address_to_call() =>
+    public void only_participants_without_an_email_address_are_listed_to_call() =>
         Assert.Equal(["Person 1"], List("ola@senteret.example", null).ToCall.Select(it => it.Details!.Name));
 
     [Fact]
-    public void gives_no_link_that_a_mail_program_would_cut()
+    public void no_mailto_link_is_offered_for_too_many_addresses()
     {
         var list = List([.. Enumerable.Range(0, 100).Select(it => $"person{it}@senteret.example")]);
 

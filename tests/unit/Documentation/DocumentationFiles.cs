@@ -29,7 +29,7 @@ public partial class DocumentationFiles
         .ToDictionary(it => it, File.ReadAllText);
 
     [Fact]
-    public void link_to_pages_and_headings_that_exist() =>
+    public void every_link_leads_to_an_existing_page_and_heading() =>
         Assert.Empty(
             from page in pages
             from Match link in Link().Matches(Code().Replace(page.Value, ""))
@@ -38,7 +38,7 @@ public partial class DocumentationFiles
         );
 
     [Fact]
-    public void are_found_where_sources_refer_to_them() =>
+    public void every_page_that_source_code_refers_to_exists() =>
         Assert.Empty(
             from folder in sources
             from file in Directory.EnumerateFiles(
@@ -55,7 +55,7 @@ public partial class DocumentationFiles
         );
 
     [Fact]
-    public void name_files_that_exist() =>
+    public void every_source_path_in_the_docs_exists() =>
         Assert.Empty(
             from page in pages
             where Path.GetFileName(page.Key) is not "configuration.md" // Generated from the options.
@@ -65,7 +65,7 @@ public partial class DocumentationFiles
         );
 
     [Fact]
-    public void name_options_that_exist()
+    public void every_option_named_in_the_docs_exists()
     {
         var scripts = string.Concat(
             Directory.GetFiles(Path.Combine(Repository.Root, "deploy"), "*.sh").Select(File.ReadAllText)
@@ -83,7 +83,7 @@ public partial class DocumentationFiles
     }
 
     [Fact]
-    public void quote_what_the_desk_shows()
+    public void every_desk_label_quoted_in_the_docs_exists_in_the_desk()
     {
         var words = string.Concat(
             Directory
@@ -103,7 +103,7 @@ public partial class DocumentationFiles
     }
 
     [Fact]
-    public void have_the_same_addresses_in_a_build_from_windows()
+    public void manual_pages_get_the_same_urls_from_windows_paths()
     {
         var text = "# Updates\r\n\r\n[Files](files.md)"u8.ToArray();
 

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Documentation;
 public class TheOperatorsCommands
 {
     [Fact]
-    public void rewrite_the_same_tables_as_the_nightly_job()
+    public void the_documented_vacuum_names_the_same_tables_as_the_nightly_job()
     {
         var command = Lines("docs/privacy/erasure.md").Single(it => it.StartsWith("VACUUM", StringComparison.Ordinal));
 
@@ -16,7 +16,7 @@ public class TheOperatorsCommands
     }
 
     [Fact]
-    public void name_every_setting_that_stops_the_start()
+    public void the_postgresql_page_names_every_setting_required_at_startup()
     {
         var words = Lines("docs/operate/postgresql.md").SelectMany(it => it.Split('`'));
 
@@ -24,7 +24,7 @@ public class TheOperatorsCommands
     }
 
     [Fact]
-    public void drop_removals_only_for_releases_that_cannot_read_them()
+    public void the_general_upgrade_guides_never_delete_removal_log_lines()
     {
         var general = Lines("docs/operate/upgrade.md").Concat(Lines("deploy/README.md"));
 
@@ -32,7 +32,7 @@ public class TheOperatorsCommands
     }
 
     [Fact]
-    public void restore_into_a_folder_that_git_ignores()
+    public void the_documented_restore_uses_a_folder_that_git_ignores()
     {
         var command = Lines("deploy/README.md")
             .Single(it => it.StartsWith("bash deploy/restore.sh --from", StringComparison.Ordinal));

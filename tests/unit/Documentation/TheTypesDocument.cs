@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Documentation;
 public partial class TheTypesDocument
 {
     [Fact]
-    public async Task lists_what_the_code_declares()
+    public async Task the_types_page_matches_the_types_and_metrics_in_the_code()
     {
         var page = $"""
             # Types and metrics

@@ -21,7 +21,7 @@ public class AnsweringThatNothingChanged
     [InlineData("\"7-gzip\"", "br", "\"7-gzip\"")]
     [InlineData("\"7\"", "gzip, br", "\"7\"")]
     [InlineData("\"7-br\"", "br", "\"7-br\"")]
-    public async Task names_what_the_caller_has(string has, string takes, string tag)
+    public async Task a_304_returns_the_etag_that_the_caller_sent(string has, string takes, string tag)
     {
         var response = await Get(("If-None-Match", has), ("Accept-Encoding", takes));
         Assert.Equal((304, tag), (response.StatusCode, response.Headers.ETag.ToString()));
@@ -34,14 +34,14 @@ public class AnsweringThatNothingChanged
     [InlineData("Sun, 06 Nov 1994 08:49:36 GMT", 200)]
     [InlineData("Sun, 06 Nov 1994 08:49:38 GMT", 200)]
     [InlineData("yesterday", 200)]
-    public async Task takes_a_date_in_each_form(string since, int status) =>
+    public async Task if_modified_since_is_read_in_every_http_date_format(string since, int status) =>
         Assert.Equal(status, (await Get(("If-Modified-Since", since))).StatusCode);
 
     [Theory]
     [InlineData(0.2, false)]
     [InlineData(1.9, false)]
     [InlineData(2.0, true)]
-    public void trusts_a_date_only_if_no_later_change_can_share_it(double readAfter, bool isTrusted)
+    public void a_modification_date_matches_only_if_no_later_change_can_share_its_second(double readAfter, bool isTrusted)
     {
         var second = TestClock.OrdinaryDay;
         ModificationDate read = new(second.AddSeconds(0.1), second.AddSeconds(readAfter));

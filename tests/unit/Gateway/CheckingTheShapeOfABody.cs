@@ -15,7 +15,7 @@ public class CheckingTheShapeOfABody
     private const string Text = """{"language":"nb","title":"T","body":""}""";
 
     [Fact]
-    public void lets_the_right_one_through() =>
+    public void a_valid_body_is_accepted() =>
         Assert.Null(Update($$"""{"owner":"kbt","texts":[{{Text}}],"topics":["hope"],"audience":"public"}"""));
 
     [Theory]
@@ -79,7 +79,7 @@ public class CheckingTheShapeOfABody
     )]
     [InlineData("""{"owner":"kbt","texts":[TEXT],"audience":0}""", "$.audience", "must be one of public, members")]
     [InlineData("""[]""", "$", "must be an object")]
-    public void names_what_is_wrong_by_its_path(string json, string path, string error) =>
+    public void each_error_is_reported_under_its_json_path(string json, string path, string error) =>
         Assert.Equal(error, Assert.Single(Update(json.Replace("TEXT", Text, StringComparison.Ordinal))!.Errors![path]));
 
     [Theory]
@@ -87,14 +87,14 @@ public class CheckingTheShapeOfABody
     [InlineData("organisationNumber", "9747606731")]
     [InlineData("organisationNumber", "97476067 x")]
     [InlineData("municipality", "")]
-    public void wants_no_empty_text_where_there_is_a_form(string member, string text) =>
+    public void an_empty_or_malformed_value_in_a_field_with_a_pattern_is_refused(string member, string text) =>
         Assert.Equal(
             $"$.{member}",
             Of(typeof(MemberRequest), $$"""{"kind":"ngo","name":"n","{{member}}":"{{text}}"}""")!.Errors!.Keys.Single()
         );
 
     [Fact]
-    public void finds_everything_at_once() =>
+    public void all_errors_of_a_body_are_reported_together() =>
         Assert.Equal(
             ["$.board.seats", "$.departments[0]", "$.kind", "$.name", "$.nme", "$.site"],
             Of(
@@ -108,14 +108,14 @@ public class CheckingTheShapeOfABody
     [InlineData("\"2026-01-01\"")]
     [InlineData("\"tomorrow\"")]
     [InlineData("1767225600")]
-    public void wants_times_with_their_offset(string time) =>
+    public void a_time_without_an_offset_is_refused(string time) =>
         Assert.Equal(
             "$.expires",
             Of(typeof(KeyBody), $$"""{"label":"l","role":"reader","expires":{{time}}}""")!.Errors!.Keys.Single()
         );
 
     [Fact]
-    public void lists_the_permissions()
+    public void the_error_for_an_unknown_scope_lists_the_valid_permissions()
     {
         var (path, errors) = Of(typeof(KeyBody), """{"label":"l","role":"reader","scopes":["updates.write","all"]}""")!
             .Errors!.Single();
@@ -126,24 +126,24 @@ public class CheckingTheShapeOfABody
     }
 
     [Fact]
-    public void refuses_null_in_a_patch() => Assert.Equal((422, "patch.null"), Brief(Patch("""{"tags":null}""")));
+    public void null_in_a_patch_gets_422() => Assert.Equal((422, "patch.null"), Brief(Patch("""{"tags":null}""")));
 
     [Fact]
-    public void takes_an_empty_patch() => Assert.Null(Patch("{}"));
+    public void an_empty_patch_is_accepted() => Assert.Null(Patch("{}"));
 
     [Fact]
-    public void stops_counting_after_fifty() =>
+    public void at_most_fifty_errors_are_reported() =>
         Assert.Equal(
             50,
             Update($$"""{ {{string.Join(',', Enumerable.Range(0, 500).Select(i => $"\"x{i}\":1"))}} }""")!.Errors!.Count
         );
 
     [Fact]
-    public void takes_no_value_for_right_after_fifty_errors() =>
+    public void a_wrong_value_after_fifty_errors_is_still_refused_with_fifty_errors() =>
         Assert.Equal(50, Update($$"""{ {{FiftyUnknown}}, "tags": [1] }""")!.Errors!.Count);
 
     [Fact]
-    public void reads_no_id_of_a_row_after_fifty_errors()
+    public void a_rows_external_id_is_not_read_after_fifty_errors()
     {
         var (_, id, problem) = RegistrationRequest.ParseListItem(Element($$"""{ {{FiftyUnknown}}, "externalId": 1 }"""));
 
@@ -151,7 +151,7 @@ public class CheckingTheShapeOfABody
     }
 
     [Fact]
-    public void looks_at_no_element_of_a_list_that_is_too_long() =>
+    public void a_list_that_is_too_long_gives_one_error_without_checking_its_elements() =>
         Assert.Equal(
             ["$.inviteCentres"],
             Update(

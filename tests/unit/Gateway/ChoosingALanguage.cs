@@ -17,12 +17,12 @@ public class ChoosingALanguage
     [InlineData("en se", "nb", "en")]
     [InlineData("nb se", "en", "nb")]
     [InlineData("se nb", null, "se")]
-    public void takes_the_nearest_there_is(string there, string? asked, string chosen)
+    public void the_closest_available_language_is_chosen(string there, string? asked, string chosen)
     {
         var texts = there.Split(' ').Select(language => new EntryText(language, "T", "")).ToImmutableArray();
         Assert.Equal(chosen, Languages.Choose(texts, asked)?.Language);
     }
 
     [Fact]
-    public void does_without_when_there_is_none() => Assert.Null(Languages.Choose([], "nb"));
+    public void no_language_is_chosen_when_there_are_no_texts() => Assert.Null(Languages.Choose([], "nb"));
 }

@@ -17,7 +17,7 @@ public class ChoosingARepresentation
     [InlineData("identity", nameof(ContentCoding.Identity))]
     [InlineData("", nameof(ContentCoding.Identity))]
     [InlineData("brotli", nameof(ContentCoding.Identity))]
-    public void packs_only_what_the_caller_unpacks(string accept, string coding) =>
+    public void a_response_is_compressed_only_with_an_accepted_encoding(string accept, string coding) =>
         Assert.Equal(Enum.Parse<ContentCoding>(coding), ContentCodings.Negotiate(accept));
 
     [Theory]
@@ -28,7 +28,7 @@ public class ChoosingARepresentation
     [InlineData("text/html", false)]
     [InlineData("application/xml;q=1, text/csv", false)]
     [InlineData("application/json;q=0, */*", false)]
-    public void speaks_json_only(string accept, bool takes)
+    public void the_accept_header_must_allow_json(string accept, bool takes)
     {
         var request = new DefaultHttpContext().Request;
         request.Headers.Accept = accept;
@@ -42,7 +42,7 @@ public class ChoosingARepresentation
     [InlineData("/v1//centres", false)]
     [InlineData("/v1/centres/a%2fb", false)]
     [InlineData("/v1/centres\\kbt", false)]
-    public void has_one_address_for_each_thing(string path, bool plain) =>
+    public void a_path_with_a_trailing_double_or_encoded_slash_is_not_canonical(string path, bool plain) =>
         Assert.Equal(plain, CanonicalUrlMiddleware.IsCanonicalPath(path));
 
     [Theory]
@@ -50,6 +50,6 @@ public class ChoosingARepresentation
     [InlineData("/v1/centres/KBT", true)]
     [InlineData("/V1/centres/kbt", false)]
     [InlineData("/v1/Centres/kbt", false)]
-    public void takes_words_as_they_are_written_and_leaves_ids_alone(string path, bool isAsWritten) =>
+    public void literal_path_segments_are_case_sensitive_and_ids_are_not_checked(string path, bool isAsWritten) =>
         Assert.Equal(isAsWritten, PathCaseMiddleware.MatchesRouteCase(RoutePatternFactory.Parse("/v1/centres/{id}"), path));
 }

@@ -15,7 +15,7 @@ public class ComparingEntityTags
     [InlineData("\"7-full-gzip\"")]
     [InlineData("\"6\", \"7-full\"")]
     [InlineData("*")]
-    public void finds_the_same_in_any_coding(string field) => Assert.NotNull(tag.FindMatchIn(field));
+    public void an_etag_matches_in_any_content_encoding(string field) => Assert.NotNull(tag.FindMatchIn(field));
 
     [Theory]
     [InlineData("\"7\"")]
@@ -24,17 +24,17 @@ public class ComparingEntityTags
     [InlineData("7-full")]
     [InlineData("\"7-full-zstd\"")]
     [InlineData("")]
-    public void tells_others_apart(string field) => Assert.Null(tag.FindMatchIn(field));
+    public void a_different_etag_does_not_match(string field) => Assert.Null(tag.FindMatchIn(field));
 
     [Theory]
     [InlineData("\"7-full-gzip\"", "\"7-full-gzip\"")]
     [InlineData("\"6\", W/\"7-full-br\"", "\"7-full-br\"")]
     [InlineData("*", "\"7-full\"")]
     [InlineData("\"7\"", null)]
-    public void says_which_of_them_the_caller_has(string field, string? named) => Assert.Equal(named, tag.FindMatchIn(field));
+    public void the_matching_etag_is_picked_from_the_header(string field, string? named) => Assert.Equal(named, tag.FindMatchIn(field));
 
     [Fact]
-    public void looks_at_every_line() => Assert.NotNull(tag.FindMatchIn(new StringValues(["\"1\"", "\"7-full\""])));
+    public void an_etag_on_a_second_header_line_matches() => Assert.NotNull(tag.FindMatchIn(new StringValues(["\"1\"", "\"7-full\""])));
 
     [Theory]
     [InlineData("\"7\"", 7L)]
@@ -47,10 +47,10 @@ public class ComparingEntityTags
     [InlineData("7", null)]
     [InlineData("\"7\", \"8\"", null)]
     [InlineData("", null)]
-    public void reads_a_version_for_a_strong_comparison(string field, long? version) =>
+    public void the_version_is_read_from_a_single_quoted_etag(string field, long? version) =>
         Assert.Equal(version, EntityTag.ParseVersion(field));
 
     [Fact]
-    public void gives_other_bytes_another_tag() =>
+    public void different_content_gets_a_different_etag() =>
         Assert.NotEqual(EntityTag.Of(Encoding.UTF8.GetBytes("a")), EntityTag.Of(Encoding.UTF8.GetBytes("b")));
 }

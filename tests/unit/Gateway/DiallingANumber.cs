@@ -18,6 +18,6 @@ public class DiallingANumber
     [InlineData("+46 8 123 456 78", "+46812345678")]
     [InlineData("0046 8 123 456 78", "+46812345678")]
     [InlineData("ring meg", "")]
-    public void calls_the_first_one_and_nobody_else(string written, string dialled) =>
+    public void only_the_first_phone_number_in_a_text_is_dialled(string written, string dialled) =>
         Assert.Equal(dialled, DialledNumber.Extract(written));
 }

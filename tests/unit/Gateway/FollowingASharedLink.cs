@@ -23,14 +23,14 @@ public class FollowingASharedLink
     [InlineData("?centre=kbt", "?centre=kbt")]
     [InlineData("?q=utm_source&from=2027-01-01T00:00:00%2B01:00", "?q=utm_source&from=2027-01-01T00:00:00%2B01:00")]
     [InlineData("?", "?")]
-    public void leaves_what_the_link_asks_for(string query, string kept) =>
+    public void tracking_parameters_are_removed_and_other_parameters_kept(string query, string kept) =>
         Assert.Equal(kept, TrackingParameters.RemoveFromQuery(query));
 
     [Theory]
     [InlineData("GET", "/feeds/all.rss?lang=nn")]
     [InlineData("HEAD", "/feeds/all.rss?lang=nn")]
     [InlineData("POST", "/feeds/all.rss?lang=nn&fbclid=1")]
-    public void is_done_for_reads_before_anything_looks_at_the_address(string method, string seen)
+    public void tracking_parameters_are_removed_from_the_query_and_raw_target_only_for_reads(string method, string seen)
     {
         var http = new DefaultHttpContext();
         http.Request.Method = method;

@@ -20,7 +20,7 @@ public class MakingCommandIds
     [InlineData("registrations.write", true, false)]
     [InlineData("keys.write", false, false)]
     [InlineData("keys.rotate", false, false)]
-    public void shares_them_with_a_successor_unless_a_repeat_reveals_something(
+    public void a_rotated_key_shares_command_ids_unless_a_replay_would_reveal_private_data(
         string permission,
         bool isPersonal,
         bool isShared
@@ -34,36 +34,36 @@ public class MakingCommandIds
     }
 
     [Fact]
-    public void gives_the_same_for_the_same() =>
+    public void the_same_request_and_idempotency_key_give_the_same_command_id() =>
         Assert.Equal(CommandIds.Create(mine, "POST", "/v1/updates", "k"), CommandIds.Create(mine, "POST", "/v1/updates", "k"));
 
     [Fact]
-    public void keeps_credentials_apart() =>
+    public void another_credential_gives_another_command_id() =>
         Assert.NotEqual(
             CommandIds.Create(mine, "POST", "/v1/updates", "k"),
             CommandIds.Create(others, "POST", "/v1/updates", "k")
         );
 
     [Fact]
-    public void keeps_methods_apart() =>
+    public void another_http_method_gives_another_command_id() =>
         Assert.NotEqual(
             CommandIds.Create(mine, "POST", "/v1/updates", "k"),
             CommandIds.Create(mine, "PUT", "/v1/updates", "k")
         );
 
     [Fact]
-    public void keeps_addresses_apart() =>
+    public void another_path_gives_another_command_id() =>
         Assert.NotEqual(CommandIds.Create(mine, "POST", "/v1/updates", "k"), CommandIds.Create(mine, "POST", "/v1/keys", "k"));
 
     [Fact]
-    public void never_repeats_without_a_key() =>
+    public void requests_without_an_idempotency_key_get_different_command_ids() =>
         Assert.NotEqual(
             CommandIds.Create(mine, "POST", "/v1/updates", null),
             CommandIds.Create(mine, "POST", "/v1/updates", null)
         );
 
     [Fact]
-    public void makes_ids_of_the_right_shape()
+    public void ids_derived_from_a_command_are_valid_update_person_and_key_ids()
     {
         Assert.True(UpdateId.TryFrom(CommandIds.DeriveResourceId("upd", "a command"), out _));
         Assert.True(PersonId.TryFrom(CommandIds.DeriveResourceId("per", "a command"), out _));
@@ -73,7 +73,7 @@ public class MakingCommandIds
     [Theory]
     [InlineData("""{"a":1,"b":[true,null,"å"]}""", """ { "b" : [ true , null, "\u00e5" ], "a" : 1 } """)]
     [InlineData("""{"a":{"c":1,"b":2}}""", """{"a":{"b":2,"c":1}}""")]
-    public void sees_through_the_way_a_body_is_written(string one, string other) =>
+    public void the_body_fingerprint_ignores_whitespace_escapes_and_member_order(string one, string other) =>
         Assert.Equal(Fingerprint(one), Fingerprint(other));
 
     [Theory]
@@ -81,7 +81,7 @@ public class MakingCommandIds
     [InlineData("""{"a":[1,2]}""", """{"a":[2,1]}""")]
     [InlineData("""{"a":null}""", """{}""")]
     [InlineData("""{"a":"1"}""", """{"a":1}""")]
-    public void tells_bodies_apart(string one, string other) => Assert.NotEqual(Fingerprint(one), Fingerprint(other));
+    public void different_bodies_get_different_fingerprints(string one, string other) => Assert.NotEqual(Fingerprint(one), Fingerprint(other));
 
     private static string Fingerprint(string json) =>
         CommandIds.FingerprintRequest(

@@ -66,7 +66,7 @@ public class MakingSafeHtml
         "<table><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>c</td><td>d</td></tr></tbody></table>"
     )]
     [InlineData("", "")]
-    public void renders_markdown(string markdown, string html) =>
+    public void markdown_is_rendered_as_html(string markdown, string html) =>
         Assert.Equal(html, Compact(HtmlSanitizer.RenderMarkdown(markdown)));
 
     [Theory]
@@ -77,7 +77,7 @@ public class MakingSafeHtml
         "<p>En <strong>dag</strong><br>til</p><ul><li>kaffe</li></ul>"
     )]
     [InlineData("Før<script>alert(1)</script> etter <style>p{}</style>nå", "<p>Før etter nå</p>")]
-    public void reads_html_that_was_pasted(string written, string html) =>
+    public void html_pasted_into_markdown_is_rendered_safely(string written, string html) =>
         Assert.Equal(html, Compact(HtmlSanitizer.RenderMarkdown(written)));
 
     [Theory]
@@ -100,18 +100,18 @@ public class MakingSafeHtml
     )]
     [InlineData("[Skjema](skjema.docx)", "Skjema (skjema.docx)")]
     [InlineData("[Trykk](javascript:alert(1))", "Trykk")]
-    public void leads_where_a_link_was_meant_to_or_says_where(string written, string html) =>
+    public void a_loosely_written_link_is_repaired_or_shown_with_its_target(string written, string html) =>
         Assert.Equal($"<p>{html}</p>", Compact(HtmlSanitizer.RenderMarkdown(written)));
 
     [Theory, MemberData(nameof(Hostile))]
-    public void lets_nothing_run(string text)
+    public void hostile_input_gives_html_without_executable_content(string text)
     {
         AssertSafe(HtmlSanitizer.RenderMarkdown(text));
         AssertSafe(HtmlSanitizer.SanitizeHtml(text));
     }
 
     [Fact]
-    public void lets_nothing_run_however_it_is_cut_and_joined()
+    public void randomly_cut_and_joined_hostile_input_gives_safe_html()
     {
         Random random = new(42);
         for (var i = 0; i < Trials.Size(600, 3_000, 20_000); i++)
@@ -130,7 +130,7 @@ public class MakingSafeHtml
     [InlineData("<b>")]
     [InlineData("[")]
     [InlineData("*a ")]
-    public void bears_any_depth(string nesting)
+    public void input_nested_3000_levels_deep_gives_safe_html(string nesting)
     {
         var text = string.Concat(Enumerable.Repeat(nesting, 3000)) + "x";
         AssertSafe(HtmlSanitizer.RenderMarkdown(text));
@@ -176,7 +176,7 @@ public class MakingSafeHtml
 
     /// <summary>Rows are filled up to the widest one: what is written in thousands of letters would come to millions of cells.</summary>
     [Fact]
-    public void of_a_table_wider_than_people_write_is_no_table()
+    public void a_table_that_would_expand_to_millions_of_cells_is_not_rendered_as_a_table()
     {
         var header =
             string.Concat(Enumerable.Repeat("|a", 150)) + "\n" + string.Concat(Enumerable.Repeat("|-", 150)) + "\n";
@@ -187,7 +187,7 @@ public class MakingSafeHtml
     }
 
     [Theory, InlineData("[a]("), InlineData("~a~~b"), InlineData("==a "), InlineData("**a _b")]
-    public void of_more_marks_than_people_write_is_shown_as_it_was_written(string marks)
+    public void a_paragraph_with_thousands_of_markdown_marks_is_shown_as_plain_text(string marks)
     {
         var html = HtmlSanitizer.RenderMarkdown(string.Concat(Enumerable.Repeat(marks, 12_000)));
         Assert.StartsWith($"<p>{marks}", html, StringComparison.Ordinal);
@@ -196,7 +196,7 @@ public class MakingSafeHtml
 
     /// <summary>A section of a joint response may be this long, and is no less read for it.</summary>
     [Fact]
-    public void of_a_long_text_with_a_few_marks_in_each_paragraph_is_whole()
+    public void a_long_text_with_few_marks_per_paragraph_is_fully_rendered()
     {
         var text = string.Concat(
             Enumerable.Repeat(
@@ -212,7 +212,7 @@ public class MakingSafeHtml
     }
 
     [Fact]
-    public void of_many_wide_tables_is_without_them() =>
+    public void a_thousand_tables_with_short_rows_are_not_rendered_as_tables() =>
         Assert.DoesNotContain(
             "<td>",
             HtmlSanitizer.RenderMarkdown(string.Concat(Enumerable.Repeat("|a|b|c|d\n|-|-|-|-\n|e\n\n", 1_000))),

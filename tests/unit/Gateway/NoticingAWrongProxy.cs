@@ -23,7 +23,7 @@ public class NoticingAWrongProxy
     [InlineData("10.0.0.7", "https", "Host"), InlineData("192.0.2.9:443", "https", "Host")]
     [InlineData(Site, null, "Scheme"), InlineData(Site, "http", "Scheme"), InlineData(Site, "on", "Scheme")]
     [InlineData(Site, "https", ""), InlineData(Site, "HTTPS", ""), InlineData("annet.example.org", "https", "")]
-    public async Task each_wrong_part_of_a_link_is_named(string host, string? scheme, string expected)
+    public async Task a_wrong_host_or_scheme_from_the_proxy_is_reported(string host, string? scheme, string expected)
     {
         var http = FromBrowser("::ffff:127.0.0.1");
         http.Request.Host = new(host);
@@ -50,7 +50,7 @@ public class NoticingAWrongProxy
     [InlineData("127.0.0.1", "Untrusted"), InlineData("::1", "Untrusted"), InlineData("::ffff:10.1.2.3", "Untrusted")]
     [InlineData("172.17.0.1", "Untrusted"), InlineData("192.168.1.1", "Untrusted"), InlineData("fd00::1", "Untrusted")]
     [InlineData("172.32.0.1", ""), InlineData("192.0.2.1", ""), InlineData("2001:db8::1", "")]
-    public async Task an_untrusted_peer_is_never_believed_and_reported_only_if_private(string peer, string expected)
+    public async Task an_untrusted_peers_forwarded_headers_are_ignored_and_reported_only_for_a_private_ip(string peer, string expected)
     {
         trustedProxies = [];
         var http = Forwarded(peer);

@@ -10,24 +10,24 @@ public class ReadingACursor
     [InlineData("kbt")]
     [InlineData("638000000000000000 upd-abcdefgh")]
     [InlineData("å/ø")]
-    public void gives_the_key_that_it_was_made_of(string key) =>
+    public void a_cursor_returns_its_key_in_a_round_trip(string key) =>
         Assert.Equal(key, Cursor.Decode(List, Cursor.Encode(List, key)));
 
     [Theory]
     [InlineData("/v1/centres?kind=regional")]
     [InlineData("/v1/centres?")]
     [InlineData("/v1/members?kind=local")]
-    public void is_refused_for_another_list_or_filter(string other) =>
+    public void a_cursor_from_another_list_or_filter_is_refused(string other) =>
         Assert.Null(Cursor.Decode(other, Cursor.Encode(List, "kbt")));
 
     [Theory]
     [InlineData("a\0b")]
     [InlineData("\0")]
-    public void is_refused_with_a_key_that_no_database_reads(string key) =>
+    public void a_cursor_whose_key_contains_nul_is_refused(string key) =>
         Assert.Null(Cursor.Decode(List, Cursor.Encode(List, key)));
 
     [Fact]
-    public void is_refused_wherever_one_character_is_changed()
+    public void a_cursor_with_any_one_character_changed_is_refused()
     {
         var cursor = Cursor.Encode(List, "kbt");
         for (var i = 0; i < cursor.Length; i++)
@@ -43,8 +43,8 @@ public class ReadingACursor
     [InlineData("!!!!")]
     [InlineData("AQ==")]
     [InlineData("a b")]
-    public void is_refused_when_it_is_none(string cursor) => Assert.Null(Cursor.Decode(List, cursor));
+    public void a_malformed_cursor_is_refused(string cursor) => Assert.Null(Cursor.Decode(List, cursor));
 
     [Fact]
-    public void is_refused_when_it_is_too_long() => Assert.Null(Cursor.Decode(List, new string('A', 5000)));
+    public void an_overlong_cursor_is_refused() => Assert.Null(Cursor.Decode(List, new string('A', 5000)));
 }

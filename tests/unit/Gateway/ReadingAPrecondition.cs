@@ -12,7 +12,7 @@ public class ReadingAPrecondition
     [InlineData("\"1\", \"6-full\"", null, 6L, false)]
     [InlineData("\"6-full\",\"1\", W/\"9\"", null, 9L, false)]
     [InlineData("\"a,b\"", null, -1L, false)]
-    public void takes_a_version_or_anything_or_nothing_there(
+    public void if_match_and_if_none_match_give_the_expected_version_or_existence(
         string? match,
         string? noneMatch,
         long? expected,
@@ -28,11 +28,11 @@ public class ReadingAPrecondition
     [InlineData(nameof(PreconditionRule.MatchOrCreate), "*, \"7\"", null, "precondition.invalid")]
     [InlineData(nameof(PreconditionRule.MatchOrCreate), "\"7\" 8", null, "precondition.invalid")]
     [InlineData(nameof(PreconditionRule.MatchOrCreate), "\"7\"", "*", "precondition.invalid")]
-    public void is_refused(string rule, string? match, string? noneMatch, string code) =>
+    public void a_missing_or_malformed_precondition_is_refused(string rule, string? match, string? noneMatch, string code) =>
         Assert.Equal(code, Of(Enum.Parse<PreconditionRule>(rule), match, noneMatch).Problem?.Code);
 
     [Fact]
-    public void may_be_left_out_where_nothing_can_be_read_first() =>
+    public void an_optional_precondition_can_be_omitted() =>
         Assert.Equal(default, Of(PreconditionRule.Optional, null, null));
 
     private static Precondition Of(PreconditionRule rule, string? match, string? noneMatch)

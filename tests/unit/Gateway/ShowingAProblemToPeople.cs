@@ -21,7 +21,7 @@ public class ShowingAProblemToPeople
     [InlineData("GET", "application/problem+json, text/html;q=0.5", false)]
     [InlineData("GET", "text/html;q=0, */*", false)]
     [InlineData("GET", ";;;", false)]
-    public void is_for_browsers_that_open_a_page(string method, string? accept, bool isWanted) =>
+    public void only_a_browser_that_opens_a_page_gets_an_html_error_page(string method, string? accept, bool isWanted) =>
         Assert.Equal(isWanted, ErrorPage.IsPreferredBy(Request(method, accept, null, "")));
 
     [Theory]
@@ -35,14 +35,14 @@ public class ShowingAProblemToPeople
     [InlineData("se", "", "nb")]
     [InlineData("en", "?lang=nn", "nn")]
     [InlineData("en", "?lang=lettlest", "nb")]
-    public void is_in_the_readers_language(string? accepted, string query, string language) =>
+    public void the_error_page_is_in_the_readers_language(string? accepted, string query, string language) =>
         Assert.Equal(language, ErrorPage.LanguageOf(Request("GET", Firefox, accepted, query)));
 
     [Theory]
     [InlineData(404, "Siden finnes ikke")]
     [InlineData(410, "Siden er fjernet")]
     [InlineData(503, "Prøv igjen om litt")]
-    public async Task says_what_happened_and_where_to_go_on(int status, string title)
+    public async Task the_error_page_has_a_heading_a_home_link_a_help_number_and_the_error_code(int status, string title)
     {
         var http = Request("GET", Firefox, null, "").HttpContext;
         using var body = new MemoryStream();
@@ -57,7 +57,7 @@ public class ShowingAProblemToPeople
     }
 
     [Fact]
-    public async Task names_a_full_disk()
+    public async Task the_error_page_for_a_full_disk_says_that_the_server_is_full()
     {
         var http = Request("POST", Firefox, null, "").HttpContext;
         using var body = new MemoryStream();

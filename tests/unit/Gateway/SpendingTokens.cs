@@ -9,7 +9,7 @@ public class SpendingTokens
     private readonly ClientKey _other = new("key-a", 0, 0);
 
     [Fact]
-    public void never_gives_out_more_than_there_are_however_many_ask_at_once()
+    public void concurrent_requests_never_take_more_tokens_than_the_bucket_holds()
     {
         using var buckets = Of(1000);
         var taken = 0;
@@ -25,14 +25,14 @@ public class SpendingTokens
     }
 
     [Fact]
-    public void says_how_long_the_next_one_takes()
+    public void an_empty_bucket_returns_the_seconds_until_the_next_token()
     {
         using var buckets = Of(1);
         Assert.Equal((0, 60), (Take(buckets, _one), Take(buckets, _one)));
     }
 
     [Fact]
-    public void takes_what_a_request_costs_and_says_how_long_the_rest_takes()
+    public void a_request_takes_its_cost_or_gets_the_wait_for_the_missing_tokens()
     {
         using var buckets = Of(60);
         Assert.Equal((0, 50), (buckets.TakeTokens(_one, 10, out var left), left));
@@ -42,14 +42,14 @@ public class SpendingTokens
     }
 
     [Fact]
-    public void lets_nobody_ask_in_vain_for_what_costs_more_than_there_can_be()
+    public void a_cost_above_the_capacity_is_capped_at_a_full_bucket()
     {
         using var buckets = Of(60);
         Assert.Equal((0, 60), (buckets.TakeTokens(_one, 1000, out _), buckets.TakeTokens(_one, 1000, out _)));
     }
 
     [Fact]
-    public async Task fills_up_with_time_and_forgets_who_has_everything_back()
+    public async Task a_bucket_refills_over_time_and_is_dropped_when_full()
     {
         using var buckets = Of(60_000); // a hundred every tenth of a second, of real time
         for (var i = 0; i < 150; i++)
@@ -66,7 +66,7 @@ public class SpendingTokens
     }
 
     [Fact]
-    public void has_none_where_there_is_no_limit() => Assert.Null(TokenBuckets.CreateIfLimited("read", 0, TestClock.Provider));
+    public void a_limit_of_zero_creates_no_buckets() => Assert.Null(TokenBuckets.CreateIfLimited("read", 0, TestClock.Provider));
 
     /// <summary>Nothing comes back by itself.</summary>
     private static TokenBuckets Of(int perMinute) => TokenBuckets.CreateIfLimited("read", perMinute, new Idle())!;

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Gateway;
 public class TellingWhatIsLeft
 {
     [Fact]
-    public void states_the_policy_and_the_rest()
+    public void the_ratelimit_headers_give_the_policy_and_the_remaining_quota()
     {
         var headers = new HeaderDictionary();
         new RateLimitHeaders("read", 600).Write(headers, 590, 0);
@@ -16,7 +16,7 @@ public class TellingWhatIsLeft
     }
 
     [Fact]
-    public void says_when_there_is_enough_again()
+    public void the_ratelimit_header_gives_the_seconds_until_enough_quota_returns()
     {
         var fields = new RateLimitHeaders("read", 6);
         var headers = new HeaderDictionary();
@@ -32,6 +32,6 @@ public class TellingWhatIsLeft
     [InlineData("2001:db8:0:1::1", "2001:db8:0:1:ffff::2", true)]
     [InlineData("2001:db8:0:1::1", "2001:db8:0:2::1", false)]
     [InlineData("10.0.0.1", "::1", false)]
-    public void counts_by_address_or_its_network(string one, string other, bool same) =>
+    public void clients_are_counted_by_ipv4_address_or_ipv6_network(string one, string other, bool same) =>
         Assert.Equal(same, RateLimits.ClientKeyOf(IPAddress.Parse(one)) == RateLimits.ClientKeyOf(IPAddress.Parse(other)));
 }

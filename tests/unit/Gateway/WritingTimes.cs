@@ -11,7 +11,7 @@ public class WritingTimes
     [InlineData("2027-03-20T08:00:00.000001Z", "2027-03-20T08:00:00.000001+00:00")]
     [InlineData("2027-03-20T08:00:00.0000001Z", "2027-03-20T08:00:00+00:00")]
     [InlineData("2027-03-20T10:00:00+02:00", "2027-03-20T10:00:00+02:00")]
-    public void has_six_decimals_or_none(string time, string written) =>
+    public void a_json_time_has_six_decimals_or_none(string time, string written) =>
         Assert.Equal(
             $"\"{written}\"",
             JsonSerializer.Serialize(

@@ -16,7 +16,7 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
                 .GetValue(output)!;
 
     [Fact]
-    public void adds_the_warnings_of_its_servers()
+    public void a_failure_message_includes_the_warnings_of_the_tests_servers()
     {
         warnings.Add("the disk is slow");
 
@@ -24,7 +24,7 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
-    public void adds_none_of_an_earlier_test()
+    public void a_failure_message_omits_warnings_from_an_earlier_test()
     {
         warnings.Add("the disk is slow");
 

@@ -14,7 +14,7 @@ public class SeededStories(ITestOutputHelper output)
         : Trials.Size(100, 400, 2000);
 
     [Fact]
-    public void keep_every_promise()
+    public void no_simulated_run_violates_an_invariant()
     {
         var started = TestClock.Provider.GetTimestamp();
         var trials = Enumerable.Range(1, seeds).AsParallel().Select(it => Trial.Run(it)).ToArray();
@@ -46,7 +46,7 @@ public class SeededStories(ITestOutputHelper output)
     [InlineData(1)]
     [InlineData(77)]
     [InlineData(1234)]
-    public void are_the_same_for_the_same_seed(int seed)
+    public void the_same_seed_gives_the_same_simulation_log(int seed)
     {
         List<string> first = [],
             second = [];

@@ -14,10 +14,10 @@ public class AddressingPages
     [InlineData("Čállit ođđa áššiid", "callit-odda-assiid")]
     [InlineData("17. mai 2026", "17-mai-2026")]
     [InlineData("🎉🎉", "")]
-    public void have_the_title_in_them(string title, string slug) => Assert.Equal(slug, SiteLinks.Slugify(title));
+    public void a_page_slug_is_made_from_the_title(string title, string slug) => Assert.Equal(slug, SiteLinks.Slugify(title));
 
     [Fact]
-    public void stay_short_and_end_after_a_word()
+    public void a_long_slug_is_cut_after_a_word_within_80_characters()
     {
         var slug = SiteLinks.Slugify(string.Join(' ', Enumerable.Repeat("regionalt brukerstyrt senter", 20)));
         Assert.InRange(slug.Length, 40, 80);
@@ -25,7 +25,7 @@ public class AddressingPages
     }
 
     [Fact]
-    public void are_the_id_alone_where_a_title_has_no_letters() =>
+    public void a_title_without_letters_gives_a_url_with_only_the_id() =>
         Assert.Equal($"/nyheter/{id}", new SiteLinks("").PathOf(id, "🎉"));
 
     [Theory]
@@ -34,7 +34,7 @@ public class AddressingPages
         InlineData("/nyheter/en-sak-upd-a", "/nn/nyheter/en-sak-upd-a"),
         InlineData("/nnyheter", "/nn/nnyheter")
     ]
-    public void have_a_counterpart_in_the_other_languages(string bokmal, string nynorsk)
+    public void a_page_url_has_a_counterpart_in_each_language(string bokmal, string nynorsk)
     {
         Assert.Equal(nynorsk, SiteLinks.PathInLanguage(SiteWords.Nynorsk, bokmal));
         Assert.Equal(bokmal, SiteLinks.PathInLanguage(SiteWords.Bokmal, nynorsk));
@@ -45,12 +45,12 @@ public class AddressingPages
     [InlineData("upd-aaaaaaaaaaaa")]
     [InlineData("en-tittel-upd-aaaaaaaaaaaa")]
     [InlineData("om-upd-bbbbbbbbbbbb-og-mer-upd-aaaaaaaaaaaa")]
-    public void lead_by_their_id(string part) => Assert.Equal(id, SiteLinks.ExtractId<UpdateId>(part, "upd"));
+    public void the_update_id_is_read_from_a_url_segment(string part) => Assert.Equal(id, SiteLinks.ExtractId<UpdateId>(part, "upd"));
 
     [Theory]
     [InlineData("en-tittel")]
     [InlineData("xupd-aaaaaaaaaaaa")]
     [InlineData("upd-AAAAAAAAAAAA")]
     [InlineData("upd-aaaaaaaaaaaa-")]
-    public void lead_nowhere_without_one(string part) => Assert.Null(SiteLinks.ExtractId<UpdateId>(part, "upd"));
+    public void a_url_segment_without_a_valid_id_gives_no_id(string part) => Assert.Null(SiteLinks.ExtractId<UpdateId>(part, "upd"));
 }

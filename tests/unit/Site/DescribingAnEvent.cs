@@ -22,14 +22,14 @@ public class DescribingAnEvent
     );
 
     [Fact]
-    public void has_an_address_also_where_nobody_wrote_one()
+    public void the_json_ld_location_falls_back_to_norway_without_an_address()
     {
         var place = Read(meeting with { PlaceName = "Salen" }).GetProperty("location");
         Assert.Equal(("Place", "Salen", "Norge"), (Text(place, "@type"), Text(place, "name"), Text(place, "address")));
     }
 
     [Fact]
-    public void names_both_ways_to_take_part()
+    public void the_json_ld_of_a_hybrid_event_has_a_place_and_a_virtual_location()
     {
         var json = Read(
             meeting with
@@ -47,7 +47,7 @@ public class DescribingAnEvent
     }
 
     [Fact]
-    public void leaves_out_what_is_unknown()
+    public void the_json_ld_omits_a_missing_description_and_place()
     {
         var json = Read(meeting with { OnlineUrl = "https://network.example/aktiviteter/1" });
         Assert.False(json.TryGetProperty("description", out _));
@@ -55,7 +55,7 @@ public class DescribingAnEvent
     }
 
     [Fact]
-    public void stays_within_its_element_of_the_page() =>
+    public void the_json_ld_escapes_angle_brackets() =>
         Assert.DoesNotContain("<", meeting.ToJsonLd(site), StringComparison.Ordinal);
 
     private static JsonElement Read(SchemaOrgEvent data) => JsonDocument.Parse(data.ToJsonLd(site)).RootElement;

@@ -32,7 +32,7 @@ public class FindingSomewhereToGoNow
     [InlineData(false, " For pårørende.", ForWhom.Relatives)]
     [InlineData(false, " For unge.", ForWhom.YoungPeople)]
     [InlineData(false, " For ansatte.", ForWhom.Staff)]
-    public Task all_pages_agree_before_during_and_after_an_offering(
+    public Task all_pages_show_the_same_opening_status_before_during_and_after_an_offering(
         bool counts,
         string audience,
         params ForWhom[] people
@@ -43,7 +43,7 @@ public class FindingSomewhereToGoNow
     [InlineData(true, "", "rus")]
     [InlineData(false, " For pårørende.", "pårørende")]
     [InlineData(false, " For unge.", "unge")]
-    public Task all_pages_agree_before_during_and_after_an_activity(
+    public Task all_pages_show_the_same_opening_status_before_during_and_after_an_activity(
         bool counts,
         string audience,
         params string[] tags
@@ -74,7 +74,7 @@ public class FindingSomewhereToGoNow
         InlineData(Visits.RingFirst, DoorState.RingFirst),
         InlineData(Visits.NoVisits, DoorState.NoVisits)
     ]
-    public async Task an_item_lights_the_house_but_answers_no_telephone(Visits visits, DoorState state)
+    public async Task a_drop_in_item_shows_the_centre_as_open_but_not_as_answering_the_phone(Visits visits, DoorState state)
     {
         var house = host with { Hours = host.Hours! with { Visits = visits } };
         var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.OpenCentresAt(
@@ -96,7 +96,7 @@ public class FindingSomewhereToGoNow
     [InlineData(7, 9, 8, "Bare kom Kafé nå, til 9.", "Åpner i dag kl. 9")]
     [InlineData(14, 17, 14, "Åpent nå, til 15")]
     [InlineData(14, 17, 15, "Bare kom Kafé nå, til 17.")]
-    public async Task a_row_names_the_end_also_at_night_and_beside_the_opening_hours(
+    public async Task a_centres_row_gives_the_items_end_time_at_night_and_beside_the_opening_hours(
         int starts,
         int ends,
         int hour,
@@ -112,7 +112,7 @@ public class FindingSomewhereToGoNow
     }
 
     [Fact]
-    public void an_activity_of_several_days_is_named_but_lights_no_house_at_night()
+    public void a_multi_day_activity_is_named_but_does_not_show_the_centre_as_open_at_night()
     {
         var exhibition = Activity() with { Ends = At(Tuesday.AddDays(3), 15) };
 

@@ -13,7 +13,7 @@ public class ListingManyDoors
     [InlineData(101, 5, 100)]
     [InlineData(100, 5, 100)]
     [InlineData(101, null, 101)]
-    public async Task from_a_place_ends_with_a_link_to_all(int doors, int? distance, int shown)
+    public async Task a_long_list_of_nearby_centres_is_cut_and_links_to_all_centres(int doors, int? distance, int shown)
     {
         var now = TestClock.OrdinaryDay;
         Door door = new(

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Site;
 public class LoadingTheDesksScript
 {
     [Fact]
-    public void takes_no_more_than_15_kilobytes_compressed()
+    public void the_desk_script_is_at_most_15_kb_gzipped()
     {
         using MemoryStream compressed = new();
         using GZipStream gzip = new(compressed, CompressionLevel.Optimal);

@@ -25,7 +25,7 @@ public class SayingWhatIsOpen
     );
 
     [Fact]
-    public void names_when_it_closes_or_opens()
+    public void the_status_gives_todays_closing_or_opening_time()
     {
         Opening today = new(At("2026-12-21T08:00"), At("2026-12-21T15:30"));
         Assert.Equal("Åpent nå, til 15.30", Say(door with { State = DoorState.Open, Opening = today }));
@@ -37,7 +37,7 @@ public class SayingWhatIsOpen
     [InlineData("2026-12-23T10:00", "Stengt nå. Åpner onsdag kl. 10")]
     [InlineData("2026-12-28T10:00", "Stengt nå. Åpner 28. desember kl. 10")]
     [InlineData("2027-01-04T10:00", "Stengt nå. Åpner 4. januar 2027 kl. 10")]
-    public void names_the_next_day_as_people_do(string opens, string said) =>
+    public void the_next_opening_day_is_named_in_everyday_words(string opens, string said) =>
         Assert.Equal(
             said,
             Say(door with { State = DoorState.ClosedToday, Next = new(At(opens), At(opens).AddHours(4)) })
@@ -48,20 +48,20 @@ public class SayingWhatIsOpen
     [InlineData("2026-12-22T02:00", "Åpent nå, til 2 i natt")]
     [InlineData("2026-12-22T16:00", "Åpent nå, til i morgen kl. 16")]
     [InlineData("2026-12-24T00:00", "Åpent hele døgnet")]
-    public void says_on_which_day_it_closes(string closes, string said) =>
+    public void a_closing_time_on_a_later_day_names_the_day(string closes, string said) =>
         Assert.Equal(said, Say(door with { State = DoorState.Open, Opening = new(noon, At(closes)) }));
 
     [Theory]
     [InlineData("2026-12-21T18:00", "18–24")]
     [InlineData("2026-12-21T00:00", "Åpent hele døgnet")]
-    public void names_midnight(string opens, string said) =>
+    public void hours_until_midnight_end_at_24_and_a_whole_day_is_open_around_the_clock(string opens, string said) =>
         Assert.Equal(
             said,
             SiteWords.Bokmal.DescribeHours(new(new(2026, 12, 21), [new(At(opens), At("2026-12-22T00:00"))], null))
         );
 
     [Fact]
-    public void asks_to_ring_only_where_there_is_a_number()
+    public void ring_first_is_shown_only_for_a_centre_with_a_phone_number()
     {
         Assert.Equal("Ring før du kommer", Say(door));
         Assert.Equal("Spør senteret før du kommer", Say(door with { Telephone = null }));
@@ -73,7 +73,7 @@ public class SayingWhatIsOpen
     [InlineData("2026-12-21T18:00", Visits.RingFirst, ". Åpner i morgen kl. 9", "2026-12-22T00:00")]
     [InlineData("2026-12-24T12:00", Visits.WalkIn, ". Åpner mandag kl. 9", "2026-12-25T00:00")]
     [InlineData("2027-03-01T12:00", Visits.RingFirst, "", "2027-03-02T00:00")]
-    public void ring_first_comes_with_the_opening_that_checked_hours_give(
+    public void ring_first_is_followed_by_the_opening_time_only_if_the_hours_are_checked(
         string now,
         Visits visits,
         string opening,
@@ -89,7 +89,7 @@ public class SayingWhatIsOpen
     }
 
     [Fact]
-    public void joins_neighbouring_days_that_are_alike()
+    public void consecutive_days_with_the_same_exception_are_shown_as_one_range()
     {
         ImmutableArray<DoorDay> days =
         [
@@ -105,14 +105,14 @@ public class SayingWhatIsOpen
     }
 
     [Fact]
-    public void is_right_until_the_first_door_changes() =>
+    public void a_page_expires_at_the_first_change_of_a_centres_opening_status() =>
         Assert.Equal(
             noon.AddHours(1),
             new SitePage("").ValidUntilStatusChanges(door, door with { ChangesAt = noon.AddHours(1) }).ValidUntil
         );
 
     [Fact]
-    public void lights_a_town_on_the_map_if_one_door_there_is_open()
+    public void a_town_is_shown_as_open_on_the_map_if_one_of_its_centres_is_open()
     {
         var towns = TownOnMap.FromCentres([
             door,

@@ -26,7 +26,7 @@ public class TextsOfTheInterface
     ];
 
     [Fact]
-    public void are_filled_in_all_languages()
+    public void every_interface_text_exists_in_all_three_languages()
     {
         Assert.NotEmpty(ofConcepts);
         Assert.Empty(
@@ -46,7 +46,7 @@ public class TextsOfTheInterface
 
     /// <summary>The compiler would take the shared one without a word.</summary>
     [Fact]
-    public void of_a_concept_have_no_name_of_a_shared_one() =>
+    public void no_concepts_text_has_the_name_of_a_shared_text() =>
         Assert.Empty(
             from text in ofConcepts
             where text.GetParameters()[0].ParameterType.GetMember(text.Name["get_".Length..]).Length > 0

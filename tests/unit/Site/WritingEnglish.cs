@@ -18,20 +18,20 @@ public class WritingEnglish
         "2027-07-04T10:00Z",
         "Saturday 3 July 2027 at 09:05 – Sunday 4 July 2027 at 12:00"
     )]
-    public void names_the_month_and_keeps_norwegian_time(string from, string to, string said) =>
+    public void an_english_time_span_names_the_month_and_uses_norwegian_time(string from, string to, string said) =>
         Assert.Equal(said, NorwegianDates.FormatDateTimeRange(At(from), At(to), english, At("2026-03-01T12:00Z")));
 
     [Theory]
     [InlineData("2022-05", "May 2022")]
     [InlineData("2018-10-30/2018-10-31", "30–31 October 2018")]
     [InlineData("2018-10-30/2018-11-02", "30 October – 2 November 2018")]
-    public void has_no_point_after_a_day(string period, string said) =>
+    public void an_english_date_has_no_full_stop_after_the_day(string period, string said) =>
         Assert.Equal(said, NorwegianDates.FormatPeriod(period, english));
 
     [Theory]
     [InlineData("2026-12-23T23:00Z", "Open day and night, Christmas Eve")]
     [InlineData("2026-12-24T17:00Z", "18:00–24:00, Christmas Eve")]
-    public void knows_midnight_and_holidays(string opens, string said)
+    public void english_opening_hours_name_midnight_and_the_holiday(string opens, string said)
     {
         DoorDay day = new(
             new(2026, 12, 24),
@@ -51,7 +51,7 @@ public class WritingEnglish
         InlineData("Day 2"),
         InlineData("5. mai")
     ]
-    public void is_understood_in_a_programme(string day)
+    public void english_days_and_times_are_parsed_in_a_programme(string day)
     {
         var read = ProgrammeParser.Parse(
             $"{day}\n10:00 to 11:30 Welcome",
@@ -66,7 +66,7 @@ public class WritingEnglish
     }
 
     [Fact]
-    public void marks_what_people_wrote_and_keeps_it_text() =>
+    public void norwegian_user_text_in_an_english_sentence_is_escaped_and_marked_with_lang() =>
         Assert.Equal(
             "Closed, <span lang=\"no\">på &lt;tur&gt;</span>",
             LanguageMarks.MarkUserText("Closed, på <tur>", "no", null, "jul", "på <tur>").Value
@@ -82,7 +82,7 @@ public class WritingEnglish
         InlineData("/filer/hefte.pdf", "/filer/hefte.pdf"),
         InlineData("https://help.example/om", "https://help.example/om")
     ]
-    public void leads_from_help_to_english_pages(string typed, string address) =>
+    public void help_links_on_english_pages_lead_to_english_pages(string typed, string address) =>
         Assert.Equal(address, new SiteLinks("/en").WithLanguagePrefix(typed));
 
     private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);

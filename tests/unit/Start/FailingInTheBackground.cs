@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Start;
 public class FailingInTheBackground
 {
     [Fact]
-    public async Task ends_the_run_with_the_exception_of_the_service()
+    public async Task a_failing_background_service_ends_the_run_with_its_exception()
     {
         InvalidOperationException bug = new("A bug");
 
@@ -15,7 +15,7 @@ public class FailingInTheBackground
     }
 
     [Fact]
-    public async Task is_not_reported_for_a_requested_stop() =>
+    public async Task a_requested_stop_ends_the_run_without_an_exception() =>
         Assert.Null(await Run((_, lifetime) => lifetime.StopApplication()));
 
     private static async Task<Exception?> Run(Action<TaskCompletionSource, IHostApplicationLifetime> afterStart)

@@ -18,7 +18,7 @@ public class StartingASandbox
     [InlineData("--empty", "SANDBOX=true", "./sandbox", 8081)]
     [InlineData("--empty", "SANDBOX=true DATA=volume", "volume", 8080)]
     [InlineData("--sandbox=false", "SANDBOX=true", "./data", 8080)]
-    public void opens_only_what_is_named_with_it(string switches, string variables, string data, int port)
+    public void a_sandbox_ignores_the_installations_data_port_database_and_silos(string switches, string variables, string data, int port)
     {
         var environment = variables
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -32,7 +32,7 @@ public class StartingASandbox
     }
 
     [Fact]
-    public void takes_other_settings_of_the_installation_but_not_its_data()
+    public void a_sandbox_takes_other_settings_from_the_file_but_not_data_or_database()
     {
         var file = Path.GetTempFileName();
         File.WriteAllText(file, """{ "Network": { "Data": "real", "Database": "Host=real", "DrainSeconds": 7 } }""");

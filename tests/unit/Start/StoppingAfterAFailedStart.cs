@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Start;
 public class StoppingAfterAFailedStart
 {
     [Fact]
-    public async Task stops_what_already_runs_before_anything_is_disposed()
+    public async Task a_failed_start_stops_the_running_services_and_throws_the_original_error()
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder

@@ -6,7 +6,7 @@ public class TheConfigurationDocument
 {
     /// <summary>With NETWORK_TEST_WRITE=1 it is written anew.</summary>
     [Fact]
-    public async Task says_what_the_options_say_of_themselves()
+    public async Task the_configuration_page_matches_the_options_in_the_code()
     {
         var file = Path.Combine(Repository.Root, "docs", "reference", "configuration.md");
         if (Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1")
@@ -18,7 +18,7 @@ public class TheConfigurationDocument
     }
 
     [Fact]
-    public void has_every_option_with_a_comment_and_a_name_of_its_own()
+    public void every_option_is_documented_with_a_description_and_has_a_unique_variable()
     {
         var page = OptionsDocument.ToMarkdown();
         Assert.All(OptionReader.AllOptions, it => Assert.Contains($"| `{it.Name}` |", page, StringComparison.Ordinal));

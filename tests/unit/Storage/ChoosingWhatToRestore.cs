@@ -15,7 +15,7 @@ public class ChoosingWhatToRestore
     ];
 
     [Fact]
-    public void takes_the_schema_of_the_event_log_without_what_others_have_added()
+    public void a_restore_takes_only_the_event_logs_schema_and_lists_foreign_objects()
     {
         string[] added =
         [
@@ -38,7 +38,7 @@ public class ChoosingWhatToRestore
     }
 
     [Fact]
-    public void takes_everything_if_it_cannot_tell_the_schema()
+    public void a_restore_takes_everything_if_the_schema_cannot_be_identified()
     {
         string[] lines =
         [

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Storage;
 public class FailurePoints
 {
     [Theory, InlineData(null), InlineData("")]
-    public void are_off_unless_asked_for(string? text) => Assert.Null(FailurePoint.PlannedFailure.Parse(text));
+    public void failure_points_are_off_without_a_setting(string? text) => Assert.Null(FailurePoint.PlannedFailure.Parse(text));
 
     [
         Theory,
@@ -15,7 +15,7 @@ public class FailurePoints
         InlineData("before-commit:wait:50"),
         InlineData("before-commit:throw")
     ]
-    public void have_a_name(string text) => Assert.Equal("before-commit", FailurePoint.PlannedFailure.Parse(text)!.Name);
+    public void the_name_of_a_failure_point_is_parsed_from_the_setting(string text) => Assert.Equal("before-commit", FailurePoint.PlannedFailure.Parse(text)!.Name);
 
     [
         Theory,
@@ -24,13 +24,13 @@ public class FailurePoints
         InlineData("before-commit:wait"),
         InlineData("before-commit:kill:soon")
     ]
-    public void are_not_guessed(string text) => Assert.Throws<FormatException>(() => FailurePoint.PlannedFailure.Parse(text));
+    public void a_malformed_failure_point_setting_throws(string text) => Assert.Throws<FormatException>(() => FailurePoint.PlannedFailure.Parse(text));
 
     [Fact]
-    public void throw_what_a_broken_disk_would() =>
+    public void a_throw_failure_point_throws_an_io_exception() =>
         Assert.Throws<IOException>(() => FailurePoint.PlannedFailure.Parse("before-commit:throw")!.TriggerIfDue());
 
     [Fact]
-    public void that_kill_spare_all_visits_but_one() => FailurePoint.PlannedFailure.Parse("before-commit:kill:2")!.TriggerIfDue();
+    public void a_kill_point_set_for_the_second_visit_spares_the_first() => FailurePoint.PlannedFailure.Parse("before-commit:kill:2")!.TriggerIfDue();
 }
 #endif

@@ -11,7 +11,7 @@ public class InsertingRowsTogether
     private readonly PostgresInserts _inserts = new();
 
     [Fact]
-    public void takes_one_statement_for_rows_of_several_requests()
+    public void inserts_from_several_requests_become_one_statement()
     {
         var together = Together(Label(1, "a", "x"), Label(2, "b", "y"));
 
@@ -25,11 +25,11 @@ public class InsertingRowsTogether
     }
 
     [Fact]
-    public void says_whose_rows_they_are_if_they_are_one_requests() =>
+    public void a_batch_from_one_request_is_attributed_to_that_request() =>
         Assert.Equal(1, Assert.Single(Together(Label(1, "a", "x"), Label(1, "a", "y"))).ItemIndex);
 
     [Fact]
-    public void leaves_a_value_out_that_has_been_empty_so_far()
+    public void a_column_that_has_only_been_null_is_written_as_a_null_literal()
     {
         BatchStatement Row(string id, DateTimeOffset? at) =>
             Of(1, Statement.Of($"INSERT INTO thing (id, at, count) VALUES ({id}, {at}, 1)"));
@@ -46,7 +46,7 @@ public class InsertingRowsTogether
     }
 
     [Fact]
-    public void changes_a_row_twice_in_two_statements()
+    public void two_changes_of_the_same_row_use_two_statements()
     {
         var together = Together(Count(1, "a"), Count(1, "b"), Count(2, "a"));
 
@@ -56,7 +56,7 @@ public class InsertingRowsTogether
 
     /// <summary>Each publication adds a row to several feeds.</summary>
     [Fact]
-    public void takes_one_statement_for_the_entries_of_several_feeds()
+    public void entries_of_several_feeds_are_batched_together()
     {
         var noon = new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
         IEnumerable<BatchStatement> Joined(string feed) =>
@@ -68,7 +68,7 @@ public class InsertingRowsTogether
     }
 
     [Fact]
-    public void goes_before_a_change_of_other_rows()
+    public void an_insert_is_batched_ahead_of_a_change_of_other_rows()
     {
         var together = Together(
             Label(1, "a", "x"),
@@ -90,11 +90,11 @@ public class InsertingRowsTogether
         };
 
     [Theory, MemberData(nameof(WhatMayConcernThem))]
-    public void never_goes_before_what_may_concern_it(int work, string statement) =>
+    public void an_insert_is_never_moved_ahead_of_a_statement_that_may_affect_its_rows(int work, string statement) =>
         Assert.Equal(3, Together(Label(1, "a", "x"), Of(work, new(statement, [])), Label(3, "c", "y")).Length);
 
     [Fact]
-    public void never_goes_before_a_change_of_the_same_rows_or_of_the_same_request()
+    public void an_insert_is_never_moved_ahead_of_a_change_of_the_same_rows_or_request()
     {
         BatchStatement Change(int work) => Of(work, Statement.Of($"DELETE FROM label WHERE thing = {"c"}"));
 
@@ -103,7 +103,7 @@ public class InsertingRowsTogether
     }
 
     [Fact]
-    public void keeps_what_concerns_other_tables_in_its_place()
+    public void statements_for_other_tables_keep_their_order()
     {
         var together = Together(
             Count(1, "a"),

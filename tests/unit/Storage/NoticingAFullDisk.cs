@@ -10,7 +10,7 @@ public class NoticingAFullDisk
     [InlineData(13, 13, true)]
     [InlineData(10, 4874, true)]
     [InlineData(10, 266, false)]
-    public void tells_it_from_a_broken_one(int code, int extended, bool isFull) =>
+    public void sqlite_error_codes_distinguish_a_full_disk_from_a_broken_disk(int code, int extended, bool isFull) =>
         Assert.Equal(
             isFull ? DatabaseFault.Full : DatabaseFault.Unavailable,
             SqliteDialect.ToFault(new SqliteException("disk I/O error", code, extended))

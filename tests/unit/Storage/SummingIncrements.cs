@@ -8,14 +8,14 @@ public class SummingIncrements
     private static readonly EntryJoined joined = new(new("upd-aaaaaaaa"), 2, 1, TestClock.OrdinaryDay);
 
     [Fact]
-    public void writes_each_feed_once_with_its_last_version() =>
+    public void increments_of_a_feed_are_summed_into_one_row_with_the_last_version() =>
         Assert.Equal(
             ["all 3 3", "joint 1 1"],
             FeedRows(("all", 1, joined), ("joint", 1, joined), ("all", 2, joined), ("all", 3, joined))
         );
 
     [Fact]
-    public void moves_nothing_past_another_change_of_the_table() =>
+    public void increments_are_not_summed_across_another_change_of_the_table() =>
         Assert.Equal(
             ["all 1 1", "2 all", "all 4 2"],
             FeedRows(

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Telemetry;
 public class FailingInASpan
 {
     [Fact]
-    public void leaves_no_message_in_tags_or_events()
+    public void a_failed_span_keeps_the_exception_type_but_no_message()
     {
         using ActivitySource source = new(nameof(FailingInASpan));
         using ActivityListener listener = new()
@@ -33,7 +33,7 @@ public class FailingInASpan
     }
 
     [Fact]
-    public void keeps_the_other_events_of_a_span()
+    public void span_events_other_than_exceptions_are_kept()
     {
         using Activity span = new("statement");
         span.AddEvent(new("received-first-response"));

@@ -10,7 +10,7 @@ public class ReachingACollector
     [InlineData("http://collector:4317", false, OtlpExportProtocol.Grpc)]
     [InlineData("http://collector:4318", true, OtlpExportProtocol.Grpc)]
     [InlineData("https://collector.example/otlp", false, OtlpExportProtocol.HttpProtobuf)]
-    public void speaks_http_where_the_environment_names_an_endpoint_and_no_protocol(
+    public void the_exporter_uses_http_unless_grpc_or_port_4317_is_configured(
         string endpoint,
         bool grpc,
         OtlpExportProtocol protocol
@@ -25,7 +25,7 @@ public class ReachingACollector
     }
 
     [Fact]
-    public void does_not_wait_long_for_one_that_never_answers()
+    public void the_export_timeout_is_at_most_three_seconds()
     {
         OtlpExporterOptions exporter = new();
 

@@ -16,7 +16,7 @@ public class StoppingWithACollector
     /// On a busy machine the three may miss each other, or one is sent again. One stop that sends them together is proof: one after the other, they never meet.
     /// </summary>
     [Fact]
-    public async Task sends_the_last_traces_metrics_and_logs_at_once()
+    public async Task the_last_traces_metrics_and_logs_are_flushed_concurrently()
     {
         var accepted = await Stop();
         for (var attempt = 1; attempt < 5 && accepted.Distinct().Count() < 3; attempt++)

@@ -97,7 +97,7 @@ internal static class ActivityForm
 
     private static void AddAccessFields(Form<ActivityProfile> form, DeskWords words, ActivityView? activity)
     {
-        var ways = Field.EnumOptions<OfferingAccess>(words.DescribeAspects);
+        var ways = Field.EnumOptions<OfferingAccess>(words.LabelOf);
         var online = activity?.Format == ActivityFormat.Hybrid ? activity.Pools.LastOrDefault() : null;
         var questions = (activity?.Profile.Questions ?? []).Select(it => $"{it}");
         form.Add(Field.Radios(words.HowToJoin, "adgang", ways, activity?.Profile.Access?.ToString()), WithAccessFromForm)
@@ -106,7 +106,7 @@ internal static class ActivityForm
             .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
             .AddText(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
             .Add(
-                Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.EnumOptions<SignUpQuestion>(words.DescribeAspects), questions),
+                Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.EnumOptions<SignUpQuestion>(words.LabelOf), questions),
                 (it, typed) => it with { Questions = typed.ReadChoices<SignUpQuestion>("sporsmal") }
             );
     }

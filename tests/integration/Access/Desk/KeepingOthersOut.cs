@@ -16,7 +16,7 @@ public class KeepingOthersOut(RunningGateway gateway)
     [InlineData(Role.Editor, true)]
     [InlineData(Role.Leader, true)]
     [InlineData(Role.Leader, false)]
-    public async Task answers_everybody_as_the_table_says(Role role, bool isOwn)
+    public async Task every_desk_page_admits_only_the_required_role_in_the_own_centre(Role role, bool isOwn)
     {
         var centre = await gateway.Centre();
         using var visitor =
@@ -53,7 +53,7 @@ public class KeepingOthersOut(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_no_form_from_another_site()
+    public async Task a_cross_site_form_post_gets_403_and_changes_nothing()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre, "leader");
@@ -80,7 +80,7 @@ public class KeepingOthersOut(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_nobody_keep_or_frame_a_page()
+    public async Task desk_pages_forbid_caching_framing_and_cross_origin_reads()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);

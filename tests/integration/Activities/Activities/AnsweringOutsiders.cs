@@ -10,7 +10,7 @@ public class AnsweringOutsiders(RunningGateway gateway)
     private static readonly string[] ofTheMoment = ["Date", "X-Trace-Id", "RateLimit"];
 
     [Fact]
-    public async Task is_the_same_whether_there_is_a_registration_or_not()
+    public async Task an_outsider_gets_the_same_response_for_an_existing_and_a_missing_registration()
     {
         var (there, owner) = await Open();
         var (one, other) = (await gateway.PersonFor(owner, "reader"), await gateway.PersonFor(owner, "reader"));
@@ -37,7 +37,7 @@ public class AnsweringOutsiders(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_the_same_whether_somebody_is_registered_or_not_or_there_is_no_such_person()
+    public async Task registering_another_person_is_refused_alike_for_registered_unregistered_and_unknown_ids()
     {
         var (there, owner) = await Open();
         var asks = await gateway.PersonFor(owner, "reader");

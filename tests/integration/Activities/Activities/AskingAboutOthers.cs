@@ -19,7 +19,7 @@ public class AskingAboutOthers
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");
 
     [Theory, OnDatabases]
-    public async Task reads_as_much_where_there_is_a_registration_as_where_there_is_none(DatabaseKind kind)
+    public async Task a_refused_lookup_makes_the_same_database_reads_whether_or_not_the_registration_exists(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         CountedReads reads = new();
@@ -36,7 +36,7 @@ public class AskingAboutOthers
     }
 
     [Theory, OnDatabases]
-    public async Task reads_as_much_for_who_is_registered_as_for_who_is_not(DatabaseKind kind)
+    public async Task a_refused_registration_makes_the_same_database_reads_whether_or_not_the_person_has_a_seat(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         CountedReads reads = new();

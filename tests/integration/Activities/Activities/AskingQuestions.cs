@@ -13,7 +13,7 @@ public class AskingQuestions(RunningGateway gateway)
         [.. activity.IsStatus(200).Json.GetProperty("questions").EnumerateArray().Select(it => it.GetString()!)];
 
     [Fact]
-    public async Task keeps_them_when_a_program_that_does_not_know_them_changes_the_activity()
+    public async Task a_patch_that_omits_the_sign_up_questions_keeps_the_questions()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         Assert.Empty(Questions(await gateway.Public.Get(there)));
@@ -44,7 +44,7 @@ public class AskingQuestions(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_answers_to_organisers_until_somebody_cancels()
+    public async Task organisers_see_sign_up_answers_until_a_cancellation_erases_the_answers()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var (food, ride) = (gateway.Name("Glutenfritt"), gateway.Name("Toget"));
@@ -90,7 +90,7 @@ public class AskingQuestions(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_only_answers_that_a_list_has_changed()
+    public async Task a_resent_list_overwrites_only_the_answers_that_changed_in_the_list()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         async Task<string> Send(object row) =>
@@ -128,7 +128,7 @@ public class AskingQuestions(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_partner_only_the_answers_that_it_sent()
+    public async Task a_partner_sees_only_the_sign_up_answers_that_the_partner_sent()
     {
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });

@@ -10,7 +10,7 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
     private static readonly string[] everyDay = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
     [Fact]
-    public async Task stands_in_the_week_instead_of_that_date()
+    public async Task an_activity_replaces_its_offerings_occurrence_on_the_week_page()
     {
         var centre = await gateway.Centre();
         var (weekly, once) = (gateway.Name("Kafé"), gateway.Name("Julegrøt"));
@@ -56,7 +56,7 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_for_an_offering_that_does_not_exist() =>
+    public async Task an_activity_for_an_unknown_offering_gets_422() =>
         (
             await gateway.Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé"))
         ).IsProblem(422, "activity.no_such_offering");

@@ -11,7 +11,7 @@ public class ChangingSingleFields(RunningGateway gateway)
         reply.Json.TryGetProperty(field, out var json) && json.ValueKind != JsonValueKind.Null;
 
     [Fact]
-    public async Task leaves_the_others_as_they_are()
+    public async Task patching_single_fields_of_an_activity_keeps_the_other_fields()
     {
         var (centre, partner) = (await gateway.Centre(), await gateway.Member());
         var editor = await gateway.KeyFor(centre, "editor");
@@ -80,7 +80,7 @@ public class ChangingSingleFields(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task replaces_the_whole_description_as_programs_of_earlier_releases_expect()
+    public async Task patching_the_profile_replaces_the_whole_profile_as_in_earlier_releases()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");

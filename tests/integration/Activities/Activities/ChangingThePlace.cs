@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities;
 public class ChangingThePlace(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_staff_whom_it_touches_and_then_tells_each_of_them()
+    public async Task a_change_of_place_lists_the_affected_participants_and_then_notifies_each()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var page = $"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}";
@@ -40,7 +40,7 @@ public class ChangingThePlace(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_together_with_moving_and_dropping_single_days()
+    public async Task one_save_changes_the_place_moves_one_day_and_cancels_another()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -78,7 +78,7 @@ public class ChangingThePlace(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_asked_of_a_centre_until_it_has_answered()
+    public async Task a_task_asks_for_place_and_access_until_staff_have_entered_both()
     {
         const string Question = "Si hvor det er, og hvem som kan komme";
         var centre = await gateway.Centre();
@@ -118,7 +118,7 @@ public class ChangingThePlace(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_an_earlier_program_omits_and_refuses_what_cannot_be()
+    public async Task a_profile_patch_keeps_omitted_location_access_and_price_and_invalid_values_are_refused()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         Task<Reply> Patch(object change) => editor.Patch(there, change, IfMatch.Any);

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Activities;
 public class CoOrganisingAsAPartner(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_what_the_partner_sent_and_no_name_that_changed_since()
+    public async Task a_partner_sees_the_details_that_it_sent_but_no_later_corrections()
     {
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });

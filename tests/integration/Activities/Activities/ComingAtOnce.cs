@@ -22,7 +22,7 @@ public class ComingAtOnce
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");
 
     [Theory, OnDatabases]
-    public async Task seats_nobody_too_many_and_leaves_no_seat_free_while_somebody_waits(DatabaseKind kind)
+    public async Task concurrent_commands_never_overbook_or_leave_a_seat_free_beside_a_waiting_list(DatabaseKind kind)
     {
         var commands = Trials.Size(1_600, 5_000, 50_000);
         await using var database = await DemoDatabase.Fresh(kind);
@@ -50,7 +50,7 @@ public class ComingAtOnce
     }
 
     [Theory, OnDatabases]
-    public async Task registers_a_person_once_whoever_asks_how_often(DatabaseKind kind)
+    public async Task concurrent_registrations_of_one_person_take_one_seat(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -14,7 +14,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task takes_a_name_out_of_its_reason_and_its_announcement()
+    public async Task a_redaction_erases_a_name_from_the_cancellation_reason_and_the_announcement()
     {
         var (path, id) = await Confirmed(inHours: 100);
         (
@@ -42,7 +42,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_the_announcement_return_to_what_was_erased_and_follow_the_tags()
+    public async Task the_announcement_follows_changed_tags_and_a_return_to_an_erased_title()
     {
         var (path, id) = await Confirmed(inHours: 100);
         (
@@ -70,7 +70,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     }
 
     [Theory, InlineData(true, 3, 200), InlineData(true, 2, 404), InlineData(false, 3, 404)]
-    public async Task opens_an_evaluation_only_on_request_and_for_enough_people(
+    public async Task marking_as_held_opens_an_evaluation_only_on_request_and_with_enough_attendees(
         bool askParticipants,
         int physical,
         int status
@@ -89,7 +89,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task changes_only_words_once_it_was_held()
+    public async Task a_held_activity_accepts_only_text_corrections_that_erase_the_earlier_text()
     {
         var (path, _) = await Confirmed(inHours: -5);
         (await gateway.Operator.Post($"{path}/hold", null, IfMatch.Any)).IsStatus(200);
@@ -111,7 +111,7 @@ public class CorrectingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_no_participant_to_an_old_session()
+    public async Task an_old_session_must_sign_in_again_to_see_participants()
     {
         var (path, id) = await Confirmed(inHours: 100);
         (await gateway.Operator.Post($"{path}/open", null, IfMatch.Any)).IsStatus(200);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities;
 public class FindingActivitiesByPlace(RunningGateway gateway)
 {
     [Fact]
-    public async Task understands_towns_postcodes_and_neighbouring_places()
+    public async Task the_place_filter_matches_towns_postcodes_and_neighbouring_places()
     {
         var owner = await gateway.Centre();
         (await gateway.Operator.Patch($"/v1/centres/{owner}", new { place = "Hamar" }, IfMatch.Any)).IsStatus(200);

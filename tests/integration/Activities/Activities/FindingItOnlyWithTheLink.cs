@@ -12,7 +12,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     private static readonly DateTimeOffset starts = new(2099, 10, 6, 8, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task is_in_nothing_that_lists_activities()
+    public async Task an_unlisted_activity_appears_in_no_public_list_or_search()
     {
         var (centre, shown, hidden) = (
             await gateway.Centre(),
@@ -52,7 +52,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_its_own_page_sign_up_and_calendar()
+    public async Task an_unlisted_activity_has_a_noindex_page_a_sign_up_and_a_calendar_file()
     {
         var id = await Publish(await gateway.Centre(), "Gruppeintervju", listed: false);
         (await gateway.Operator.Post($"/v1/activities/{id}/open", null, IfMatch.Any)).IsStatus(200);
@@ -81,7 +81,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_marked_for_organisers()
+    public async Task staff_see_an_unlisted_activity_in_the_list_marked_as_unlisted()
     {
         var centre = await gateway.Centre();
         var id = await Publish(centre, "Gruppeintervju", listed: false);
@@ -91,7 +91,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task can_begin_later_and_takes_back_what_announced_it()
+    public async Task unlisting_an_activity_withdraws_its_announcement_and_logs_a_deletion()
     {
         var centre = await gateway.Centre();
         var id = await Publish(centre, "Gruppeintervju", listed: null);
@@ -112,7 +112,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_announced_again_each_time_it_is_listed_again()
+    public async Task each_relisting_of_an_activity_publishes_a_new_announcement()
     {
         var centre = await gateway.Centre();
         var id = await Publish(centre, "Dialogcafé", listed: null);
@@ -141,7 +141,7 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_listed_again_only_by_a_key_that_may_publish_updates()
+    public async Task relisting_an_activity_without_the_publish_scope_gets_403()
     {
         var centre = await gateway.Centre();
         var id = await Publish(centre, "Dialogcafé", listed: null);

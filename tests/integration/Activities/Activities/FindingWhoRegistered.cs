@@ -15,7 +15,7 @@ public class FindingWhoRegistered
 
     /// <summary>Nobody has counted the rows for the planner: that is how an installation is.</summary>
     [Theory, OnDatabases]
-    public async Task reads_what_is_of_the_person_alone(DatabaseKind kind)
+    public async Task registrant_lookups_read_only_the_rows_of_the_wanted_person(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -53,7 +53,7 @@ public class FindingWhoRegistered
 
     /// <summary>PostgreSQL keeps the plan of a prepared statement, and at about a hundred rows all indexes look alike to it.</summary>
     [PostgresFact]
-    public async Task is_not_planned_by_activity_while_few_have_come()
+    public async Task postgres_does_not_use_the_activity_index_for_a_person_lookup_in_a_small_table()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
@@ -85,7 +85,7 @@ public class FindingWhoRegistered
     }
 
     [Theory, OnDatabases]
-    public async Task finds_names_addresses_and_numbers_however_they_were_typed(DatabaseKind kind)
+    public async Task registrant_lookups_ignore_case_and_formatting_of_names_emails_and_phone_numbers(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);

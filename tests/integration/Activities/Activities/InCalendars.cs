@@ -10,7 +10,7 @@ public class InCalendars(RunningGateway gateway)
     private static readonly DateTimeOffset starts = new(2099, 9, 15, 7, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task stands_what_is_confirmed_at_those_who_accepted_and_only_there()
+    public async Task a_confirmed_activity_is_only_in_the_calendars_of_organisers_that_accepted()
     {
         var (owner, other, third) = (await Centre(), await Centre(), await Centre());
         var there = await Propose(owner, other, third);
@@ -25,7 +25,7 @@ public class InCalendars(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_is_cancelled_and_says_so_under_the_same_id_with_a_higher_sequence()
+    public async Task a_cancelled_activity_keeps_its_calendar_uid_and_gets_a_higher_sequence()
     {
         var owner = await Centre();
         var there = await Propose(owner);
@@ -41,7 +41,7 @@ public class InCalendars(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_not_read_again_while_it_stays_the_same_whoever_registers()
+    public async Task a_registration_does_not_change_the_calendars_etag()
     {
         var there = await Propose(await Centre());
         await Done($"{there}/confirm");
@@ -59,7 +59,7 @@ public class InCalendars(RunningGateway gateway)
     [Theory]
     [InlineData("https://senteret.example/program")]
     [InlineData(null)]
-    public async Task leads_to_the_page_where_people_sign_up(string? url)
+    public async Task a_calendar_entry_links_to_the_activity_page_with_the_sign_up(string? url)
     {
         var there = await Propose(await Centre(), url, []);
         await Done($"{there}/confirm");
@@ -83,7 +83,7 @@ public class InCalendars(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_nothing_of_what_it_is_in_the_file_for_ones_own_calendar()
+    public async Task a_personal_appointment_file_reveals_no_title_description_or_url()
     {
         var there = await Propose(await Centre());
         Assert.Equal(404, (await gateway.Public.Get($"/calendars/appointments/{Id(there)}.ics")).Status);
@@ -101,7 +101,7 @@ public class InCalendars(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_no_page_before_it_is_confirmed() =>
+    public async Task the_page_of_an_unconfirmed_activity_gets_404() =>
         (await gateway.Public.Get($"/activities/{Id(await Propose(await Centre()))}.html")).IsProblem(
             404,
             "activity.not_found"
@@ -113,7 +113,7 @@ public class InCalendars(RunningGateway gateway)
         InlineData("networks/nobody", "network.not_found"),
         InlineData("activities/act-aaaaaaaaaaaa", "activity.not_found")
     ]
-    public async Task is_nothing_for_what_there_is_not(string of, string code) =>
+    public async Task a_calendar_of_an_unknown_id_gets_404(string of, string code) =>
         (await gateway.Public.Get($"/calendars/{of}.ics")).IsProblem(404, code);
 
     private static string Id(string there) => there["/v1/activities/".Length..];

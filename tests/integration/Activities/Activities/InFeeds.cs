@@ -30,7 +30,7 @@ public class InFeeds
     };
 
     [Theory, OnDatabases]
-    public async Task stands_once_with_those_who_arrange_it(DatabaseKind kind)
+    public async Task a_confirmed_activity_is_announced_once_in_the_feed_of_each_organiser(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -51,7 +51,7 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
-    public async Task stands_nowhere_before_it_is_confirmed_and_where_it_is_over(DatabaseKind kind)
+    public async Task an_activity_in_the_past_gets_no_announcement(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -64,7 +64,7 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
-    public async Task says_what_it_became_as_another_revision_of_the_same(DatabaseKind kind)
+    public async Task going_digital_or_cancelling_revises_the_same_announcement(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -97,7 +97,7 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
-    public async Task follows_those_who_come_and_go(DatabaseKind kind)
+    public async Task the_announcement_follows_organisers_that_join_and_leave(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -119,7 +119,7 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
-    public async Task is_told_by_the_courier_of_the_next_start_where_nobody_could_before(DatabaseKind kind)
+    public async Task an_announcement_left_in_the_outbox_by_a_crash_is_published_after_the_restart(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var silo = await SiloHost.Start(database))
@@ -156,7 +156,7 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
-    public async Task keeps_added_labels_when_a_message_of_an_earlier_release_is_delivered(DatabaseKind kind)
+    public async Task an_outbox_message_of_an_earlier_release_keeps_the_announcements_added_tags(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -178,7 +178,7 @@ public class InFeeds
     }
 
     [Theory, OnDatabases]
-    public async Task does_not_come_back_where_staff_withdrew_it(DatabaseKind kind)
+    public async Task a_withdrawn_announcement_stays_withdrawn_when_the_activity_changes(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -192,7 +192,7 @@ public class InFeeds
     }
 
     [Fact]
-    public async Task keeps_what_staff_withdrew_when_it_is_listed_again()
+    public async Task relisting_restores_neither_a_withdrawn_announcement_nor_a_withdrawn_consent()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -227,7 +227,7 @@ public class InFeeds
     }
 
     [Fact]
-    public async Task does_not_put_a_name_back_that_was_taken_off_by_hand()
+    public async Task a_centre_that_withdrew_from_the_announcement_is_not_added_again_by_a_change()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -240,7 +240,7 @@ public class InFeeds
     }
 
     [Fact]
-    public async Task says_what_staff_wrote_until_there_is_something_else_to_say()
+    public async Task an_edited_announcement_keeps_its_text_until_the_announced_facts_change()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
@@ -277,7 +277,7 @@ public class InFeeds
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 0)]
-    public async Task stands_in_its_networks_feed_where_its_owner_may_post_there(bool isMember, int times)
+    public async Task the_announcement_is_in_the_networks_feed_only_if_the_owner_is_a_member(bool isMember, int times)
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);

@@ -40,7 +40,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
             });
 
     [Fact]
-    public async Task shows_a_registration_of_an_earlier_release_to_keys_that_are_older()
+    public async Task a_registration_from_an_earlier_release_is_visible_only_to_the_persons_older_keys()
     {
         var (there, employer) = (await Open(), await gateway.Centre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
@@ -66,7 +66,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
 
     /// <summary>Both are leaders, so the key that one made for the other may rotate keys.</summary>
     [Fact]
-    public async Task shows_nothing_to_who_would_exchange_a_colleagues_key_in_their_name()
+    public async Task an_employer_who_rotates_a_colleagues_key_does_not_see_the_colleagues_registrations()
     {
         var (there, employer) = (await Open(), await gateway.Centre());
         var leader = await gateway.KeyFor(employer, "leader");
@@ -105,7 +105,7 @@ public class KeepingEmployersOut(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_registration_to_the_key_that_made_it_and_its_successor_alone()
+    public async Task a_persons_registration_is_visible_only_to_the_creating_key_and_its_own_rotation()
     {
         var (there, employer) = (await Open(), await gateway.Centre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");

@@ -30,7 +30,7 @@ public class KeepingWhoTakesPartPrivate
     };
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task leaves_the_person_and_their_key_in_one_table_alone(DatabaseKind kind)
+    public async Task a_participants_person_id_and_key_are_stored_only_in_the_registrant_table(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
@@ -44,7 +44,7 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases]
-    public async Task answers_others_as_if_there_were_no_such_registration(DatabaseKind kind)
+    public async Task another_persons_registration_is_refused_like_a_missing_one(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
@@ -77,7 +77,7 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task ends_by_itself_after_the_days_that_were_said_and_leaves_the_counts(DatabaseKind kind)
+    public async Task participants_are_erased_after_the_retention_period_and_the_counts_remain(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -98,7 +98,7 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task ends_a_week_after_signing_off_also_if_the_server_was_stopped(DatabaseKind kind)
+    public async Task details_are_erased_a_week_after_a_cancellation_also_across_downtime(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -137,7 +137,7 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task shows_a_centre_that_joined_later_the_names_on_the_day_and_never_the_notes(DatabaseKind kind)
+    public async Task an_organiser_that_joined_later_sees_earlier_names_only_on_the_day_and_never_notes(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -175,7 +175,7 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task gives_the_seat_of_an_erased_person_to_whoever_waits(DatabaseKind kind)
+    public async Task an_erased_persons_seat_goes_to_the_first_on_the_waiting_list(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
@@ -199,7 +199,7 @@ public class KeepingWhoTakesPartPrivate
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task ends_when_the_person_is_erased_who_can_export_it_before(DatabaseKind kind)
+    public async Task a_persons_export_lists_the_registration_and_erasure_unlinks_the_person(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);

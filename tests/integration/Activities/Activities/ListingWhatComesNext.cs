@@ -27,7 +27,7 @@ public class ListingWhatComesNext(RunningGateway gateway)
         [.. (await gateway.Public.Get(address)).IsStatus(200).Items.Select(it => it.GetProperty("id").GetString()!)];
 
     [Fact]
-    public async Task has_the_soonest_first_page_by_page()
+    public async Task order_soonest_lists_upcoming_activities_by_start_across_pages()
     {
         var centre = await gateway.Centre();
         string[] ids =
@@ -44,7 +44,7 @@ public class ListingWhatComesNext(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_several_states()
+    public async Task the_states_filter_accepts_several_states_and_refuses_an_unknown_one()
     {
         var centre = await gateway.Centre();
         string[] ids = [await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, 3)];
@@ -65,7 +65,7 @@ public class ListingWhatComesNext(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_news_only_where_that_is_wanted_and_the_key_may_publish()
+    public async Task an_activity_is_announced_only_if_wanted_and_the_key_has_the_publish_scope()
     {
         var centre = await gateway.Centre();
         await Confirmed(centre, 1, announce: false);

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Activities;
 public class NamingACoOrganisersNetwork(RunningGateway gateway)
 {
     [Fact]
-    public async Task only_the_coordinator_names_the_network_and_the_owner_can_still_edit()
+    public async Task only_the_coordinating_co_organiser_can_set_the_network_and_the_owner_can_still_edit()
     {
         var owner = await gateway.Centre();
         var coordinator = await gateway.Centre();

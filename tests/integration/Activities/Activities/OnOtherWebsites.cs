@@ -13,7 +13,7 @@ public class OnOtherWebsites(RunningGateway gateway)
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
     [Fact]
-    public async Task has_the_soonest_first_with_its_time_and_the_page_to_sign_up()
+    public async Task the_activity_feed_lists_the_soonest_first_with_time_and_page_link()
     {
         var (one, two, three) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var network = await gateway.Network();
@@ -54,7 +54,7 @@ public class OnOtherWebsites(RunningGateway gateway)
     [InlineData(6, "nb", "Tirsdag 15. september 2099 kl. 18–24")]
     [InlineData(3, "en", "Tuesday 15 September 2099 at 18:00–21:00")]
     [InlineData(44, "nn", "Tysdag 15. september 2099 kl. 18 – torsdag 17. september 2099 kl. 14")]
-    public async Task every_format_has_the_end_time(int hours, string language, string expected)
+    public async Task every_format_of_the_activity_feed_shows_the_end_time(int hours, string language, string expected)
     {
         var centre = await gateway.Centre();
         await Open(centre, "Tur", new(2099, 9, 15, 16, 0, 0, TimeSpan.Zero), hours);
@@ -69,7 +69,7 @@ public class OnOtherWebsites(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_is_unknown()
+    public async Task the_activity_feed_gives_404_for_an_unknown_centre_and_400_for_an_unknown_parameter()
     {
         (await gateway.Public.Get("/feeds/activities.rss?centre=nobody")).IsProblem(404, "feed.not_found");
         (await gateway.Public.Get("/feeds/activities.rss?network=nothing")).IsProblem(404, "feed.not_found");

@@ -58,7 +58,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    public async Task a_proposal_checks_offering_limits_house_and_invitations_in_order()
+    public async Task a_proposal_checks_offering_lengths_venue_and_invitations_in_that_order()
     {
         var plan = Plan() with { Profile = inUnknownHouse, InviteMembers = [unknown] };
         var withOffering = plan with { Profile = inUnknownHouse with { Offering = _offeringId } };
@@ -73,7 +73,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     }
 
     [Fact]
-    public async Task an_edit_checks_limits_reason_house_and_invitations_in_order()
+    public async Task an_edit_checks_lengths_reason_venue_and_invitations_in_that_order()
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(), default));
         await Accepted(Activity.Enter(ByEditor(), Come() with { Details = kari }, default));
@@ -93,7 +93,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     }
 
     [Fact]
-    public async Task a_move_checks_the_reason_before_the_house()
+    public async Task a_move_checks_the_reason_before_the_venue()
     {
         await Accepted(Activity.Propose(ByEditor(), Plan(), default));
         var move = To(ActivityShape.Physical) with { Location = Location.At(unknown) };
@@ -158,7 +158,7 @@ public class OrderingRefusalsOfActivities(RunningGateway gateway) : IAsyncLifeti
     }
 
     [Fact]
-    public async Task a_new_offering_checks_texts_networks_house_caller_and_lengths_in_order()
+    public async Task a_new_offering_checks_texts_networks_venue_caller_and_lengths_in_that_order()
     {
         var wordy = group with { FirstTime = tooLong };
         var misplaced = wordy with { Place = group.Place with { Location = Location.At(unknown) } };

@@ -43,7 +43,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_tell_who_somebody_elses_colleague_is()
+    public async Task registering_a_person_id_from_another_centre_reveals_no_name()
     {
         var (_, leader, there) = await Open();
         var person = await Colleague(await gateway.Centre());
@@ -74,7 +74,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_the_centres_own_colleagues()
+    public async Task registering_an_own_colleagues_person_id_shows_name_and_email()
     {
         var (centre, leader, there) = await Open();
         var person = await Colleague(centre);
@@ -89,7 +89,7 @@ public class RegisteringAPersonsId(RunningGateway gateway)
 
     /// <summary>Earlier releases did not store with which key somebody registered.</summary>
     [Fact]
-    public async Task differs_from_what_people_of_earlier_releases_did_themselves()
+    public async Task a_registration_from_an_earlier_release_shows_the_name_only_if_self_registered()
     {
         var (_, leader, there) = await Open();
         var elsewhere = await gateway.Centre();

@@ -52,7 +52,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_one_seat_however_often_the_same_person_is_sent()
+    public async Task sending_the_same_person_repeatedly_takes_one_seat()
     {
         var (editor, _, there) = await Open(5);
         var kari = new
@@ -88,7 +88,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_a_list_and_says_of_each_row_what_became_of_it()
+    public async Task a_list_of_registrations_returns_a_result_for_each_row()
     {
         var (editor, _, there) = await Open(2);
         object[] rows =
@@ -118,7 +118,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_organisers()
+    public async Task a_non_organiser_cannot_register_people_or_export_the_list()
     {
         var (_, _, there) = await Open(2);
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
@@ -129,7 +129,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_organisers_who_comes_also_in_a_file_for_the_door()
+    public async Task organisers_see_the_participants_in_the_list_and_in_the_csv_export()
     {
         var (editor, centre, there) = await Open(5);
         (
@@ -175,7 +175,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task can_be_corrected_and_erased_and_leaves_nothing_of_who_it_was()
+    public async Task erasing_a_corrected_registration_leaves_no_name_and_frees_the_seat()
     {
         var (editor, _, there) = await Open(1);
         var (wrong, right) = (gateway.Name("Feilskrevet"), gateway.Name("Riktigskrevet"));
@@ -209,7 +209,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_touch_a_person_who_registered_themself()
+    public async Task an_organiser_gets_409_for_editing_or_erasing_a_self_registered_person()
     {
         var (editor, centre, there) = await Open(1);
         var seat = (
@@ -225,7 +225,7 @@ public class RegisteringByName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_the_organisers_webhooks_who_is_offered_a_seat_and_nobody_elses()
+    public async Task a_seat_offer_is_sent_only_to_the_organisers_webhooks()
     {
         await using var receiver = await Receiver.Start();
         var (editor, _, there) = await Open(1);

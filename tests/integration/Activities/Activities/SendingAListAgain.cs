@@ -35,7 +35,7 @@ public class SendingAListAgain(RunningGateway gateway)
             .GetInt32();
 
     [Fact]
-    public async Task changes_nothing_if_it_is_the_same()
+    public async Task resending_an_unchanged_list_is_idempotent()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object[] rows = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl")];
@@ -50,7 +50,7 @@ public class SendingAListAgain(RunningGateway gateway)
 
     /// <summary>Somebody numbered the rows, and then put a new one on top.</summary>
     [Fact]
-    public async Task gives_nobody_the_place_of_somebody_else_when_numbers_moved()
+    public async Task rows_with_shifted_external_ids_get_409_and_take_over_no_registration()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
         await Send(editor, there, Row("1", "Anne"), Row("2", "Bjørn"), Row("3", "Cecilie"));
@@ -111,7 +111,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_what_was_changed_in_it_and_nothing_else()
+    public async Task a_resent_list_corrects_only_the_cells_that_changed()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 3);
         var (old, id) = ("gammel@example.org", "m-1");
@@ -174,7 +174,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task brings_back_nobody_who_cancelled_or_was_erased_unless_asked()
+    public async Task a_resent_list_restores_cancelled_or_erased_people_only_with_the_again_flag()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object[] rows = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"), Row("m-3", "Cecilie Eng")];
@@ -211,7 +211,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_a_used_idempotency_key_as_the_reason()
+    public async Task a_changed_list_with_a_used_idempotency_key_gets_422()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         (string, string) key = ("Idempotency-Key", gateway.Name("deltakere.csv"));
@@ -233,7 +233,7 @@ public class SendingAListAgain(RunningGateway gateway)
 
     /// <summary>A spreadsheet program has formatted a column, and the sheet has new columns.</summary>
     [Fact]
-    public async Task keeps_what_a_person_corrected_if_the_sheet_only_looks_different()
+    public async Task a_reformatted_cell_does_not_overwrite_a_later_correction()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object Anne(string? phone, string email, string? note) =>
@@ -279,7 +279,7 @@ public class SendingAListAgain(RunningGateway gateway)
 
     /// <summary>Couples share an address, and then only the id tells them apart.</summary>
     [Fact]
-    public async Task corrects_the_spelling_of_a_name_and_gives_the_registration_to_nobody_else()
+    public async Task a_respelled_name_is_corrected_but_another_persons_name_is_refused()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object Named(string name, string id = "m-1", string email = "hansen@example.org") =>
@@ -307,7 +307,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task changes_nothing_either_for_somebody_who_came_after_a_refused_row()
+    public async Task resending_is_idempotent_for_a_row_below_a_refused_row()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         await Send(editor, there, Row("m-1", "Anne Berg"));
@@ -329,7 +329,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task refuses_only_the_row_with_a_wrong_cell()
+    public async Task an_invalid_cell_refuses_only_its_own_row()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object[] registrations =
@@ -407,7 +407,7 @@ public class SendingAListAgain(RunningGateway gateway)
 
     /// <summary>A municipality that co-organises registers its own people. It sees nobody else, and its numbers are its own.</summary>
     [Fact]
-    public async Task is_for_partners_that_co_organise_too()
+    public async Task a_co_organising_partner_can_send_a_list_and_manages_only_its_own_people()
     {
         var (partner, other) = (await gateway.Member(), await gateway.Member());
         var (editor, _, there) = await RegisteringByName.Open(
@@ -453,7 +453,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task knows_a_person_by_name_and_contact_without_an_id_and_under_another()
+    public async Task a_person_is_matched_by_name_and_contact_without_an_external_id_or_under_a_new_one()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object Anne(string? externalId) =>
@@ -496,7 +496,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task brings_nobody_back_whose_id_is_written_differently()
+    public async Task a_reformatted_external_id_does_not_restore_a_cancelled_registration()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object Finn(string externalId, bool again) =>
@@ -533,7 +533,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_nobody_after_ids_have_moved()
+    public async Task shifted_external_ids_do_not_overwrite_the_details_of_a_namesake()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         object Ola(string externalId, string email) =>
@@ -566,7 +566,7 @@ public class SendingAListAgain(RunningGateway gateway)
     [InlineData("Kari Lund", null, null, 409)]
     [InlineData("Kari Lund", "kari@example.org", "lund@example.org", 409)]
     [InlineData("Per Berg", "berg@example.org", "berg@example.org", 409)]
-    public async Task corrects_the_rows_below_somebody_who_only_has_a_new_surname(
+    public async Task a_row_with_only_a_new_surname_does_not_block_corrections_in_later_rows(
         string name,
         string? emailBefore,
         string? email,
@@ -596,7 +596,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_partner_what_it_sent_as_long_as_nobody_changes_it()
+    public async Task a_partner_sees_each_field_that_it_sent_until_somebody_else_changes_the_field()
     {
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
@@ -639,7 +639,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_a_key_that_only_writes_nothing_that_is_stored()
+    public async Task responses_to_a_write_only_key_reveal_no_stored_details()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
@@ -658,7 +658,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_number_when_the_spreadsheet_has_damaged_its_cell()
+    public async Task a_spreadsheet_error_in_a_cell_is_refused_and_the_stored_phone_number_stays()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         static object Anne(string phone) =>
@@ -690,7 +690,7 @@ public class SendingAListAgain(RunningGateway gateway)
     [Theory]
     [InlineData("""{ "mode": "physical", "name": "Anne \ud83d" }""")]
     [InlineData("""{ "\ud83d": ["physical"] }""")]
-    public async Task names_the_row_with_half_an_emoji(string row)
+    public async Task an_unpaired_surrogate_gets_400_with_the_path_of_its_row(string row)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         using StringContent body = new($$"""{ "registrations": [{{row}}] }""", null, "application/json");
@@ -701,7 +701,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task refuses_a_partner_somebody_whom_it_could_not_find_again()
+    public async Task a_partners_row_without_an_external_id_is_refused()
     {
         var partner = await gateway.Member();
         var (_, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
@@ -722,7 +722,7 @@ public class SendingAListAgain(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_a_key_that_only_reads_lacks()
+    public async Task a_reader_key_gets_403_for_sending_or_reading_the_participant_list()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var reader = await gateway.KeyFor(centre, "reader");

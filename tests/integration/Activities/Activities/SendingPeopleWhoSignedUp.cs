@@ -55,7 +55,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
             .GetInt32();
 
     [Fact]
-    public async Task shows_the_organisers_what_somebody_says_who_signs_up_again()
+    public async Task organisers_see_the_party_size_and_note_of_a_listed_persons_own_sign_up()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
         var listed = (await Send(editor, there, bea))
@@ -91,7 +91,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_them_no_second_seat_and_the_external_id()
+    public async Task a_list_row_for_a_person_who_signed_up_adds_the_external_id_but_no_second_seat()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
         var (first, link) = await SignUp(gateway, there, "Bea Berg", "bea@example.org", note: "Allergisk");
@@ -122,7 +122,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_those_away_who_cancelled_also_in_a_list_without_ids()
+    public async Task a_list_without_external_ids_does_not_restore_a_cancelled_registration()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
         var row = new
@@ -142,7 +142,7 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
 
     /// <summary>Each organisation has its own ids, and a partner must not learn who is registered.</summary>
     [Fact]
-    public async Task gives_a_seat_to_everybody_whom_a_partner_sends()
+    public async Task a_partners_row_gets_its_own_seat_even_if_the_person_is_already_registered()
     {
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });

@@ -10,7 +10,7 @@ public class ShowingAPicture(RunningGateway gateway)
     private static readonly DateTimeOffset soon = TestClock.Now.AddDays(10);
 
     [Fact]
-    public async Task leads_the_activity_on_the_site_and_stands_in_calendars()
+    public async Task an_activitys_picture_shows_on_the_site_and_in_calendars_until_removed()
     {
         var centre = await gateway.Centre();
         var picture = await Upload(centre);
@@ -66,7 +66,7 @@ public class ShowingAPicture(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_for_a_picture_of_another_centre()
+    public async Task an_activity_with_another_centres_picture_gets_422()
     {
         var (centre, picture) = (await gateway.Centre(), await Upload(await gateway.Centre()));
         var editor = await gateway.KeyFor(centre, "editor");

@@ -17,7 +17,7 @@ public class AgreeingOnWhatIsOn
     private static readonly DateOnly[] mondays = [new(2026, 12, 21), new(2027, 3, 15), new(2027, 10, 18)];
 
     [Theory, OnDatabases]
-    public async Task holds_day_by_day_also_after_centres_close_on_other_days(DatabaseKind kind)
+    public async Task every_output_matches_the_agenda_of_a_random_network_also_after_new_closings(DatabaseKind kind)
     {
         Random random = new(Trials.Seed);
         foreach (var monday in mondays[..Trials.Size(1, 3, 3)])

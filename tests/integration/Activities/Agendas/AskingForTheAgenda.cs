@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Agendas;
 public class AskingForTheAgenda(RunningGateway gateway)
 {
     [Fact]
-    public async Task gives_all_that_a_partner_needs_to_show_a_date()
+    public async Task an_occurrence_has_title_state_reason_place_and_a_working_page_link()
     {
         var centre = await gateway.Centre();
         var offering = (
@@ -82,17 +82,17 @@ public class AskingForTheAgenda(RunningGateway gateway)
     [InlineData("/v1/agenda?centre=ingen-slik", 404, "agenda.no_such_centre")]
     [InlineData("/v1/offerings/dates?from=9999-12-31", 422, "offerings.days")]
     [InlineData("/v1/offerings/dates?from=9997-12-31&to=9999-12-31", 422, "offerings.days")]
-    public async Task says_what_is_wrong(string address, int status, string code) =>
+    public async Task an_invalid_date_range_gets_422_and_an_unknown_place_or_centre_404(string address, int status, string code) =>
         (await gateway.Public.Get(address)).IsProblem(status, code);
 
     [Theory]
     [InlineData("0002-01-01")]
     [InlineData("9997-12-31")]
-    public async Task works_on_the_first_and_the_last_day(string day) =>
+    public async Task the_earliest_and_latest_supported_dates_get_200(string day) =>
         (await gateway.Public.Get($"/v1/agenda?from={day}&limit=1")).IsStatus(200);
 
     [Fact]
-    public async Task loses_an_offering_at_once_that_takes_a_break()
+    public async Task a_paused_offering_leaves_the_agenda_immediately()
     {
         var centre = await gateway.Centre();
         var offering = (

@@ -14,7 +14,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         Tell = "Lagre og gi beskjed";
 
     [Fact]
-    public async Task asks_before_a_move_and_tells_nobody_of_a_correction()
+    public async Task a_new_centre_address_notifies_participants_of_a_move_but_not_of_a_correction()
     {
         var centre = await House();
         var link = await SignUp(centre, centre);
@@ -35,7 +35,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task asks_before_closing_on_that_day_and_names_no_guest_of_others(bool isListed)
+    public async Task closing_on_a_hosted_activitys_day_needs_confirmation_and_names_no_participant(bool isListed)
     {
         var centre = await House();
         var link = await SignUp(await gateway.Centre(), centre, isListed);
@@ -55,7 +55,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_before_an_offering_goes_on_in_a_closed_house_pauses_or_resumes()
+    public async Task overriding_a_closing_pausing_or_resuming_an_offering_with_participants_needs_confirmation()
     {
         var centre = await House();
         var offering = await Offering(centre);
@@ -87,7 +87,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_before_choosing_another_of_two_addresses()
+    public async Task choosing_the_other_of_two_stored_addresses_needs_confirmation()
     {
         var centre = await House();
         var link = await SignUp(centre, centre);
@@ -109,7 +109,7 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_the_owner_a_task_until_it_says_that_the_day_takes_place()
+    public async Task a_closing_gives_the_activitys_owner_a_task_until_the_day_is_confirmed()
     {
         var centre = await House();
         var link = await SignUp(centre, centre);

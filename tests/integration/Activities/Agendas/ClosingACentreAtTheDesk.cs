@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Agendas;
 public class ClosingACentreAtTheDesk(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_saved_at_once_and_names_what_it_affects()
+    public async Task a_closing_is_saved_immediately_and_lists_the_affected_offerings_and_activities()
     {
         var (centre, person) = await Closed();
         using (person)
@@ -33,7 +33,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_one_offering_go_on_and_takes_that_back()
+    public async Task staff_can_exempt_one_offering_from_a_closing_and_undo_the_exemption()
     {
         var (centre, person) = await Closed();
         using (person)
@@ -50,7 +50,7 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task warns_those_who_sign_up()
+    public async Task the_sign_up_page_warns_that_the_centre_is_closed()
     {
         var (centre, person) = await Closed();
         using (person)

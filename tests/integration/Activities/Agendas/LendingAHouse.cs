@@ -17,7 +17,7 @@ public class LendingAHouse(RunningGateway gateway)
     private const string Day = "2099-03-03";
 
     [Theory, OnDatabases]
-    public Task is_answered_at_the_desk(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    public Task the_hosts_decline_or_acceptance_shows_on_the_page_agenda_calendar_and_owners_desk(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             foreach (var isOffering in new[] { false, true })
             {
@@ -55,7 +55,7 @@ public class LendingAHouse(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task reveals_neither_title_nor_link_of_an_unlisted_activity()
+    public async Task the_host_sees_neither_title_nor_link_of_an_unlisted_activity()
     {
         var centre = await gateway.Centre();
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
@@ -86,7 +86,7 @@ public class LendingAHouse(RunningGateway gateway)
     [Theory]
     [InlineData("postponed", "Utsatt"), InlineData("cancelled", "Avlyst")]
     [InlineData("digital", "ikke lenger være hos dere")]
-    public async Task the_host_reads_once_that_its_house_is_not_needed(string to, string notice)
+    public async Task the_host_gets_one_notice_when_its_premises_are_no_longer_needed(string to, string notice)
     {
         var centre = await gateway.Centre();
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: true);
@@ -101,7 +101,7 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_yes_to_outdated_days_is_refused_and_the_new_days_have_no_title()
+    public async Task a_hosts_acceptance_of_outdated_days_is_refused_and_the_unlisted_title_stays_hidden()
     {
         var centre = await gateway.Centre();
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
@@ -130,7 +130,7 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Theory, InlineData("aktiviteter"), InlineData("tilbud")]
-    public async Task going_on_in_a_closed_house_asks_the_borrower_and_then_the_host(string section)
+    public async Task meeting_at_a_closed_host_needs_the_owners_confirmation_and_the_host_can_decline(string section)
     {
         var owner = await gateway.Centre();
         var centre = await gateway.Centre();
@@ -171,7 +171,7 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_host_of_an_offering_hears_of_its_times_and_not_of_its_texts()
+    public async Task the_host_of_an_offering_is_notified_of_changed_times_but_not_of_changed_texts()
     {
         var centre = await gateway.Centre();
         var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
@@ -206,7 +206,7 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_host_hears_that_a_paused_offering_has_ended()
+    public async Task the_host_is_notified_when_a_paused_offering_ends()
     {
         var centre = await gateway.Centre();
         var path = $"/v1/offerings/{await Offering(gateway, await gateway.Centre(), centre)}";
@@ -221,7 +221,7 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_no_task_after_the_activity()
+    public async Task a_past_activity_gives_the_host_no_task()
     {
         var centre = await gateway.Centre();
         await Activity(gateway, await gateway.Centre(), centre, listed: true, day: "2020-03-03");
@@ -232,7 +232,7 @@ public class LendingAHouse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_not_for_the_owner_to_answer()
+    public async Task the_owner_gets_403_for_answering_in_place_of_the_host()
     {
         var owner = await gateway.Centre();
         var centre = await gateway.Centre();

@@ -22,7 +22,7 @@ public class WarningAboutACourse(RunningGateway gateway)
     [Theory]
     [InlineData("2099-03-05", "Ring først")]
     [InlineData("2099-03-12", "Ring først: 12. mars 2099")]
-    public async Task shows_a_closed_day_in_hits_previews_and_the_api(string day, string warning)
+    public async Task a_course_day_at_a_closed_centre_is_flagged_in_search_previews_and_the_api(string day, string warning)
     {
         await Publish();
         var before = await gateway.Public.Get(Course);
@@ -45,7 +45,7 @@ public class WarningAboutACourse(RunningGateway gateway)
     [Theory]
     [InlineData("cancelled", "Avlyst", "called-off")]
     [InlineData("postponed", "Utsatt", "postponed")]
-    public async Task shows_that_it_does_not_take_place(string to, string warning, string cause)
+    public async Task a_cancelled_or_postponed_course_is_flagged_on_the_site_and_in_search(string to, string warning, string cause)
     {
         await Publish();
 
@@ -56,7 +56,7 @@ public class WarningAboutACourse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task announces_each_move_of_the_middle_day()
+    public async Task each_move_of_the_middle_course_day_updates_the_announcement()
     {
         await Publish();
         foreach (var day in new[] { 13, 14 })
@@ -76,7 +76,7 @@ public class WarningAboutACourse(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task announces_a_middle_day_that_a_new_programme_moves()
+    public async Task a_programme_that_moves_the_middle_course_day_updates_the_announcement()
     {
         await Publish();
         var programme = ProgrammeOn([thursdays[0], "2099-03-11", thursdays[2]]);

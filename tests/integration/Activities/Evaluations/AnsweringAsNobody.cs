@@ -24,7 +24,7 @@ public class AnsweringAsNobody
     );
 
     [Theory, OnDatabases]
-    public async Task is_done_once_by_each_who_has_a_seat(DatabaseKind kind)
+    public async Task only_participants_with_a_seat_can_answer_an_evaluation_and_only_once(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -47,7 +47,7 @@ public class AnsweringAsNobody
     }
 
     [Theory, OnDatabases]
-    public async Task is_done_once_with_each_code_however_many_try_at_once(DatabaseKind kind)
+    public async Task an_evaluation_code_is_accepted_once_under_concurrent_use(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -82,7 +82,7 @@ public class AnsweringAsNobody
     }
 
     [Theory, OnDatabases]
-    public async Task leaves_nothing_that_leads_to_who_answered(DatabaseKind kind)
+    public async Task an_evaluation_answer_stores_no_link_to_the_participant(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -106,7 +106,7 @@ public class AnsweringAsNobody
 
     /// <summary>What is asked has a code in it and few possible answers: whoever knows the code could try them all on a digest that anybody can make.</summary>
     [Theory, OnDatabases]
-    public async Task leaves_no_digest_of_what_was_asked_that_others_can_make(DatabaseKind kind)
+    public async Task an_evaluation_answer_is_idempotent_without_storing_the_plain_request_fingerprint(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -125,7 +125,7 @@ public class AnsweringAsNobody
     }
 
     [Theory, OnDatabases]
-    public async Task is_shown_when_the_time_is_up_also_where_nobody_was_there_to_see_it(DatabaseKind kind)
+    public async Task evaluation_results_appear_after_the_deadline_also_across_downtime(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));

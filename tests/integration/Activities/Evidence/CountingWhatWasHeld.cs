@@ -16,7 +16,7 @@ public class CountingWhatWasHeld
     private static readonly AttendanceFilter all = new(new() { From = new(2025, 12, 31, 0, 0, 0, TimeSpan.Zero) });
 
     [Theory, OnDatabases]
-    public async Task counts_for_each_that_arranged_it_once_it_was_held(DatabaseKind kind)
+    public async Task a_held_activity_counts_in_the_attendance_statistics_of_each_organiser(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
@@ -69,7 +69,7 @@ public class CountingWhatWasHeld
 
     /// <summary>The last hour of a year in Norway is in that year, and the year ends an hour before it does in UTC.</summary>
     [Theory, OnDatabases]
-    public async Task goes_by_years_in_Norway_and_by_what_was_asked_for(DatabaseKind kind)
+    public async Task attendance_statistics_use_norwegian_calendar_years_and_apply_the_filters(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);

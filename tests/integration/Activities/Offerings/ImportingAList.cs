@@ -17,7 +17,7 @@ public class ImportingAList(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task adds_each_row_once_when_colleagues_send_it_together()
+    public async Task concurrent_imports_of_the_same_list_add_each_offering_once()
     {
         OrganisationId centre = new(await gateway.Centre());
 
@@ -31,7 +31,7 @@ public class ImportingAList(RunningGateway gateway)
     /// <summary>A crash leaves the first rows. The same form has the same command and ids; a new upload has others.</summary>
     [Theory]
     [InlineData(true, "created"), InlineData(false, Duplicate)]
-    public async Task adds_what_a_crash_left_out(bool isSameForm, string first)
+    public async Task repeating_an_import_after_a_crash_adds_only_the_missing_rows(bool isSameForm, string first)
     {
         OrganisationId centre = new(await gateway.Centre());
         var (command, saved) = (NewCommand(), Row("Kafé"));
@@ -51,7 +51,7 @@ public class ImportingAList(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_on_when_the_caller_leaves()
+    public async Task an_import_finishes_after_the_caller_disconnects()
     {
         OrganisationId centre = new(await gateway.Centre());
         using CancellationTokenSource browser = new();
@@ -72,7 +72,7 @@ public class ImportingAList(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task refuses_a_duplicate_only_to_programs_that_ask_for_it()
+    public async Task a_duplicate_offering_gets_409_only_with_the_refuse_duplicate_parameter()
     {
         const string Checked = "/v1/offerings?refuseDuplicate=true";
         var centre = await gateway.Centre();

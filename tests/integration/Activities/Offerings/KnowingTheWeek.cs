@@ -34,7 +34,7 @@ public class KnowingTheWeek
     private int commands;
 
     [Theory, OnDatabases]
-    public async Task leaves_out_holidays_and_cancels_one_date_alone(DatabaseKind kind)
+    public async Task offering_dates_skip_public_holidays_and_a_cancellation_affects_one_date(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
@@ -65,7 +65,7 @@ public class KnowingTheWeek
     }
 
     [Theory, OnDatabases]
-    public async Task shows_drafts_to_their_centre_alone_and_keeps_no_earlier_text(DatabaseKind kind)
+    public async Task a_draft_offering_is_hidden_from_the_public_and_a_replaced_text_is_not_kept(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using (var silo = await SiloHost.Start(database, with: clock.Set))
@@ -102,7 +102,7 @@ public class KnowingTheWeek
     }
 
     [Theory, OnDatabases]
-    public async Task leaves_lists_and_calendars_when_nobody_has_checked_it_for_half_a_year(DatabaseKind kind)
+    public async Task an_offering_unchecked_for_half_a_year_leaves_lists_and_calendars(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
@@ -135,7 +135,7 @@ public class KnowingTheWeek
     }
 
     [Theory, OnDatabases]
-    public async Task for_members_is_for_the_members_of_its_networks(DatabaseKind kind)
+    public async Task a_members_only_offering_is_visible_only_to_members_of_its_networks(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using var silo = await SiloHost.Start(database, with: clock.Set);

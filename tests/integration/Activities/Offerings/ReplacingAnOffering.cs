@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Offerings;
 public class ReplacingAnOffering(RunningGateway gateway)
 {
     [Fact]
-    public async Task takes_back_what_it_returned_but_no_other_state()
+    public async Task a_put_accepts_the_unchanged_get_response_but_a_changed_state_gets_400()
     {
         var (_, path) = await Created();
         var read = await gateway.Operator.Get(path);
@@ -34,7 +34,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_exceptions_unless_it_has_the_field()
+    public async Task a_put_keeps_the_date_exceptions_unless_the_body_has_the_field()
     {
         var (_, path) = await Created();
         var body = JsonNode.Parse((await gateway.Operator.Get(path)).Body)!.AsObject();
@@ -59,7 +59,7 @@ public class ReplacingAnOffering(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_at_the_desk_that_a_changed_date_is_off_with_its_series()
+    public async Task changing_the_weekday_warns_that_dates_with_their_own_time_were_removed()
     {
         var (centre, path) = await Created();
         using var kari = await Visitor.For(gateway, centre);

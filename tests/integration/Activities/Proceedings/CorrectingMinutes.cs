@@ -28,7 +28,7 @@ public class CorrectingMinutes
     );
 
     [Theory, OnDatabases]
-    public async Task hides_the_uncorrected_texts_from_all_but_organisers(DatabaseKind kind)
+    public async Task earlier_versions_of_corrected_minutes_are_visible_only_to_organisers(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -57,7 +57,7 @@ public class CorrectingMinutes
     }
 
     [Theory, OnDatabases]
-    public async Task erases_an_uncorrected_text_from_the_whole_database(DatabaseKind kind)
+    public async Task redacting_an_earlier_version_of_the_minutes_erases_the_text_from_every_table(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));

@@ -31,7 +31,7 @@ public class ReadingWhatCameOfIt
     };
 
     [Theory, OnDatabases]
-    public async Task is_for_organisers_and_those_who_were_there_and_then_for_everybody(DatabaseKind kind)
+    public async Task minutes_are_visible_to_organisers_and_attendees_and_become_public_with_the_report(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -72,7 +72,7 @@ public class ReadingWhatCameOfIt
     }
 
     [Theory, OnDatabases]
-    public async Task keeps_every_version_with_who_wrote_it(DatabaseKind kind)
+    public async Task every_version_of_the_minutes_is_kept_with_its_authors_organisation(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
@@ -104,7 +104,7 @@ public class ReadingWhatCameOfIt
     }
 
     [Theory, OnDatabases]
-    public async Task leaves_no_name_of_those_who_agree(DatabaseKind kind)
+    public async Task agreeing_to_the_minutes_stores_the_participants_id_only_in_the_registrant_table(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));

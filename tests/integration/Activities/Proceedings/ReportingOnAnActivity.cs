@@ -23,7 +23,7 @@ public class ReportingOnAnActivity
     private static readonly ActivityId id = new("act-rrrrrrrrrrrr");
 
     [Theory, OnDatabases]
-    public async Task says_what_it_was_how_it_changed_who_came_and_what_came_of_it(DatabaseKind kind)
+    public async Task the_markdown_report_has_the_description_changes_attendance_minutes_and_evaluation(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -94,7 +94,7 @@ public class ReportingOnAnActivity
     }
 
     [Theory, OnDatabases]
-    public async Task is_for_organisers_until_it_is_reported_and_the_same_bytes_for_all(DatabaseKind kind)
+    public async Task the_report_is_for_organisers_until_published_and_then_identical_for_all_readers(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -131,7 +131,7 @@ public class ReportingOnAnActivity
         InlineData("en", "Attendance"),
         InlineData("se", "Deltakelse")
     ]
-    public void is_in_the_language_of_the_activity(string language, string word)
+    public void the_report_is_written_in_the_language_of_the_activity(string language, string word)
     {
         var view = ActivityViews.Of(
             id,
@@ -157,7 +157,7 @@ public class ReportingOnAnActivity
 
     /// <summary>Whatever people wrote, stays what they wrote, and in its place.</summary>
     [Fact]
-    public void cannot_be_broken_by_what_stands_in_it()
+    public void markup_in_titles_and_minutes_is_escaped_in_the_report()
     {
         const string Hostile = "# x\n\n<script>alert(1)</script>\n\n```\n| a | b |\n";
         var view = ActivityViews.Of(id, Held(Opened), null, Caller.Public) with

@@ -21,7 +21,7 @@ public class TakingATextOver
     private static readonly ConsultationId hearing = new("con-tttttttttttt");
 
     [Theory, OnDatabases]
-    public async Task into_a_section_keeps_where_it_is_from(DatabaseKind kind)
+    public async Task a_section_copied_from_minutes_records_the_source_version(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
@@ -47,7 +47,7 @@ public class TakingATextOver
     }
 
     [Theory, OnDatabases]
-    public async Task into_an_update_says_the_same_unless_told_otherwise(DatabaseKind kind)
+    public async Task an_update_drafted_from_minutes_copies_the_text_unless_one_is_given(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
@@ -68,7 +68,7 @@ public class TakingATextOver
     }
 
     [Theory, OnDatabases]
-    public async Task is_for_organisers_until_everybody_may_read_it(DatabaseKind kind)
+    public async Task other_centres_can_copy_from_minutes_only_after_the_report_is_published(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon.AddSeconds(30));
@@ -117,7 +117,7 @@ public class TakingATextOver
     }
 
     [Theory, OnDatabases]
-    public async Task needs_a_text_or_a_source(DatabaseKind kind)
+    public async Task a_section_or_update_without_a_text_or_a_source_is_refused(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);

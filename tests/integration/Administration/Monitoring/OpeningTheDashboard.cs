@@ -30,14 +30,14 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
 
     /// <summary>A new route is not served. Read what it returns, and add it to one of the lists.</summary>
     [Fact]
-    public void knows_every_route_of_the_package() =>
+    public void every_dashboard_route_is_listed_as_allowed_withheld_or_replaced() =>
         Assert.Equal(
             DashboardRoutes.AllowedRoutes.Concat(withheld).Concat(replaced).Order(StringComparer.Ordinal),
             DashboardRoutes.HandlersByPattern(gateway.Services).Keys.Order(StringComparer.Ordinal)
         );
 
     [Fact]
-    public async Task shows_no_state_no_reminder_and_no_log_even_to_operators()
+    public async Task dashboard_routes_for_grain_state_reminders_and_logs_give_operators_404()
     {
         using var visitor = await SignedInOperator.At(gateway);
         foreach (var path in withheld.Select(Filled).SelectMany(it => new[] { it, it.ToLowerInvariant() }))
@@ -51,7 +51,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     }
 
     [Fact]
-    public async Task shows_operators_calls_by_method_and_no_grains_key()
+    public async Task the_dashboard_shows_operators_calls_by_method_but_no_grain_keys()
     {
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");
@@ -80,7 +80,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     }
 
     [Fact]
-    public async Task is_refused_to_everybody_else()
+    public async Task the_dashboard_refuses_every_caller_except_a_signed_in_operator()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -115,7 +115,7 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
     [InlineData("/SiloProperties/127.0.0.1@1")]
     [InlineData("/SiloCounters/127.0.0.1:11111@x")]
     [InlineData("/SiloStats")]
-    public async Task finds_no_silo_at_what_is_no_address(string path)
+    public async Task a_dashboard_route_with_an_invalid_silo_address_gets_404(string path)
     {
         using var visitor = await SignedInOperator.At(gateway);
         Assert.Equal(404, (await Get(path, visitor.Cookies)).Status);

@@ -20,7 +20,7 @@ namespace NetworkBackend.Tests.Monitoring;
 public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixture<ReadingTheStatus.WithOutages>
 {
     [Fact]
-    public async Task shows_a_single_process_as_one_silo_and_no_ids()
+    public async Task the_status_of_a_single_process_shows_one_silo_and_no_ids_or_paths()
     {
         var centre = await gateway.Centre();
 
@@ -54,7 +54,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     }
 
     [Fact]
-    public async Task is_for_operators_only()
+    public async Task the_status_needs_an_operator_key_and_a_status_scope_is_enough()
     {
         Assert.Equal(401, (await gateway.Public.Get("/v1/status")).Status);
         (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status")).IsProblem(
@@ -77,7 +77,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     }
 
     [Theory, OnDatabases]
-    public async Task shows_the_outbox_and_the_last_backup(DatabaseKind kind)
+    public async Task the_database_probe_reports_the_outbox_backlog_and_the_last_backup(DatabaseKind kind)
     {
         // Without a silo, nobody delivers the messages meanwhile.
         await using var database = await Databases.Fresh(kind);
@@ -109,7 +109,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     }
 
     [PostgresFact]
-    public Task shows_the_last_trial_restore_and_an_overdue_erasure() =>
+    public Task the_status_shows_the_last_trial_restore_and_an_overdue_erasure() =>
         GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async own =>
         {
             using var visitor = await SignedInOperator.At(own);
@@ -133,7 +133,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         });
 
     [Fact]
-    public async Task says_since_when_no_mail_is_sent()
+    public async Task the_status_shows_since_when_the_mail_server_has_been_failing()
     {
         Assert.Equal("working", (await Part("mail")).GetProperty("state").GetString());
         var centre = await gateway.Centre();
@@ -156,7 +156,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     }
 
     [Fact]
-    public async Task shows_the_silos_while_the_database_is_away()
+    public async Task the_status_still_shows_the_silos_during_a_database_outage()
     {
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");
@@ -186,7 +186,7 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     }
 
     [Fact]
-    public async Task has_nothing_of_the_dashboard_without_the_option()
+    public async Task without_the_dashboard_option_no_dashboard_link_route_or_grain_exists()
     {
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");

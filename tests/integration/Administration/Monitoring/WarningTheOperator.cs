@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Monitoring;
 public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningGateway>
 {
     [Fact]
-    public async Task of_backups_ends_with_a_recent_one_or_a_declaration()
+    public async Task the_backup_warning_ends_with_a_recent_backup_or_a_declared_external_backup()
     {
         using var visitor = await SignedInOperator.At(gateway);
         visitor.Shows("Ta den første sikkerhetskopien");
@@ -43,7 +43,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     }
 
     [Fact]
-    public async Task an_operator_without_a_passkey_is_offered_one_and_told_how_to_get_a_link()
+    public async Task an_operator_without_a_passkey_is_offered_one_and_shown_the_sign_in_link_command()
     {
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");
@@ -53,7 +53,7 @@ public class WarningTheOperator(RunningGateway gateway) : IClassFixture<RunningG
     }
 
     [Fact]
-    public async Task a_shortfall_for_backups_shows_at_the_desk_and_in_the_status()
+    public async Task missing_disk_space_for_backups_shows_at_the_desk_and_in_the_status()
     {
         await BackupShortfall.WriteAfterRegularBackup(gateway.Services.GetRequiredService<IDatabase>(), 2_500_000);
 

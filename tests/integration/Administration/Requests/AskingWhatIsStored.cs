@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Requests;
 public class AskingWhatIsStored(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_a_leader_everything_and_erases_it()
+    public async Task a_leader_can_see_and_erase_all_stored_data_about_a_participant()
     {
         var centre = await gateway.Centre();
         var (first, last) = (gateway.Name("Gunnhild"), gateway.Name("Quokkasen"));
@@ -40,7 +40,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_in_the_audit_log_without_the_words()
+    public async Task a_personal_data_search_is_audited_without_the_search_words()
     {
         var centre = await gateway.Centre();
         var name = gateway.Name("Sigrid");
@@ -66,7 +66,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_and_erases_nothing_of_another_centre()
+    public async Task a_leader_can_neither_see_nor_erase_another_centres_participants()
     {
         var centre = await gateway.Centre();
         var name = gateway.Name("Torbjorn");
@@ -93,7 +93,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_an_operator_find_anybody_by_whole_name_address_or_number()
+    public async Task an_operator_finds_any_person_by_full_name_email_or_phone_number()
     {
         var centre = await gateway.Centre();
         var name = gateway.Name("Ragnhild");
@@ -135,7 +135,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_a_leader_erase_a_former_colleague_whose_address_is_gone_already()
+    public async Task removing_a_colleague_erases_the_email_address_and_a_leader_can_then_erase_the_name()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -173,7 +173,7 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_a_centre_with_a_leader()
+    public async Task erasing_a_centres_only_leader_is_refused()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");

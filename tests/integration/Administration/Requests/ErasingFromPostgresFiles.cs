@@ -19,7 +19,7 @@ public class ErasingFromPostgresFiles
     private static readonly DateTimeOffset day = night.AddHours(12);
 
     [PostgresFact]
-    public async Task leaves_no_word_in_them_after_the_night()
+    public async Task erased_names_leave_the_postgres_data_files_after_the_nightly_rewrite()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
@@ -54,7 +54,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task stays_due_until_an_older_transaction_of_another_role_has_ended()
+    public async Task the_table_rewrite_stays_due_until_another_roles_older_transaction_ends()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(
@@ -98,7 +98,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task leaves_no_key_of_a_picture_and_does_not_rewrite_the_pictures()
+    public async Task an_erased_pictures_key_leaves_the_data_files_without_rewriting_the_picture_bytes()
     {
         const string Parts = "SELECT pg_relation_filenode('file_part')::bigint AS number";
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
@@ -131,7 +131,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task counts_a_manual_rewrite_of_all_tables_for_the_erasures_before_it()
+    public async Task a_manual_rewrite_of_all_tables_completes_only_the_earlier_erasures()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using (var stopped = await OpenStorage.Open(database))
@@ -151,7 +151,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task does_not_count_a_manual_rewrite_beside_an_older_transaction()
+    public async Task a_manual_rewrite_during_an_older_transaction_completes_no_erasure()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
@@ -168,7 +168,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task yields_to_a_backup_and_rewrites_only_the_remaining_tables_in_the_same_night()
+    public async Task a_rewrite_blocked_by_a_backup_resumes_with_the_remaining_tables_the_same_night()
     {
         const string Content = "SELECT pg_relation_filenode('content')::bigint AS number";
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
@@ -190,7 +190,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task rewrites_the_other_tables_while_a_session_holds_one()
+    public async Task a_locked_table_does_not_stop_the_rewrite_of_the_other_tables()
     {
         const string Person = "SELECT pg_relation_filenode('person')::bigint AS number";
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
@@ -206,7 +206,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task is_not_done_while_a_table_belongs_to_another_role()
+    public async Task the_rewrite_reports_failure_for_a_table_owned_by_another_role()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
@@ -222,7 +222,7 @@ public class ErasingFromPostgresFiles
     }
 
     [PostgresFact]
-    public async Task stays_due_and_stops_nothing_where_the_role_may_not_see_transactions()
+    public async Task the_rewrite_stays_due_without_throwing_if_pg_stat_activity_is_unreadable()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await Databases.Administer(
@@ -235,7 +235,7 @@ public class ErasingFromPostgresFiles
     }
 
     [Fact]
-    public async Task has_nothing_to_do_on_SQLite()
+    public async Task sqlite_needs_no_table_rewrite_and_has_no_erasure_backlog()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);

@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Requests;
 public class ForgettingFormerColleagues
 {
     [Theory, OnDatabases]
-    public async Task happens_a_month_after_their_last_role_ended(DatabaseKind kind)
+    public async Task a_former_colleague_is_erased_a_month_after_the_last_role_ended(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);

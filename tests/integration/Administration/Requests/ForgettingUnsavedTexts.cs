@@ -13,7 +13,7 @@ public class ForgettingUnsavedTexts
     private static readonly Caller kari = TestCaller.Editor(Sagatun, new("per-typist0000"));
 
     [Theory, OnDatabases]
-    public async Task happens_within_a_month(DatabaseKind kind)
+    public async Task an_unsaved_text_is_deleted_within_a_month(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
@@ -46,7 +46,7 @@ public class ForgettingUnsavedTexts
 
     /// <summary>Requests of one page can overtake each other, and another window can have gone on with the text.</summary>
     [Theory, OnDatabases]
-    public async Task keeps_the_newest_whatever_arrives_last(DatabaseKind kind)
+    public async Task the_newest_unsaved_text_is_kept_when_requests_arrive_out_of_order(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

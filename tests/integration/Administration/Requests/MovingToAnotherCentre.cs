@@ -16,7 +16,7 @@ public class MovingToAnotherCentre
     private static readonly PersonId eva = new("per-moving0000");
 
     [Theory, OnDatabases]
-    public async Task erases_what_she_typed_at_the_first_and_nothing_else(DatabaseKind kind)
+    public async Task leaving_a_centre_erases_the_persons_unsaved_texts_at_that_centre_only(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -32,7 +32,7 @@ public class MovingToAnotherCentre
     }
 
     [Theory, OnDatabases]
-    public async Task leaves_texts_and_keys_of_the_first_out_of_her_export(DatabaseKind kind)
+    public async Task a_persons_own_export_omits_unsaved_texts_and_keys_of_a_former_centre(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

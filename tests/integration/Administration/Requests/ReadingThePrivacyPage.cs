@@ -9,7 +9,7 @@ public class ReadingThePrivacyPage(RunningGateway gateway)
     [Theory]
     [InlineData("/personvern", "Hvem har ansvaret?", "samtykke", "klage til", "Sikkerhetskopier")]
     [InlineData("/nn/personvern", "Kven har ansvaret?", "samtykke", "klage til", "Tryggingskopiar")]
-    public async Task says_who_is_responsible_on_which_basis_where_to_complain_and_what_backups_keep(
+    public async Task the_privacy_page_names_controller_legal_basis_complaint_authority_and_backup_retention(
         string path,
         params string[] said
     )

@@ -36,7 +36,7 @@ public class RestoringErasedTexts
 
     /// <summary>The corrections are lost, so that the names are in the current texts of the backup.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task brings_back_none_that_was_corrected_since(DatabaseKind kind)
+    public async Task a_restore_does_not_bring_back_texts_erased_after_the_backup(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using (var silo = await SiloHost.Start(database))
@@ -75,7 +75,7 @@ public class RestoringErasedTexts
     }
 
     [Theory, OnDatabases]
-    public async Task goes_on_where_it_was_interrupted(DatabaseKind kind)
+    public async Task an_interrupted_replay_of_erasures_resumes_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using (var silo = await SiloHost.Start(database))

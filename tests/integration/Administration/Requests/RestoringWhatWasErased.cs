@@ -16,7 +16,7 @@ namespace NetworkBackend.Tests.Requests;
 public class RestoringWhatWasErased
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task brings_nobody_back(DatabaseKind kind)
+    public async Task a_restore_does_not_bring_back_people_erased_after_the_backup(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         RegistrationId registration;
@@ -58,7 +58,7 @@ public class RestoringWhatWasErased
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task keeps_ids_alone(DatabaseKind kind)
+    public async Task the_erasure_log_contains_ids_but_no_names(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -74,7 +74,7 @@ public class RestoringWhatWasErased
 
     /// <summary>Somebody wrote a new note after the first one was erased, and a colleague waited for a seat.</summary>
     [Theory, OnDatabases]
-    public async Task repeats_what_was_erased_twice_and_what_went_with_a_person(DatabaseKind kind)
+    public async Task a_restore_repeats_a_second_erasure_of_a_note_and_cancels_an_erased_persons_registration(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         RegistrationId registration;

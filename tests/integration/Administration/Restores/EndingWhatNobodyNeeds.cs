@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Restores;
 public class EndingWhatNobodyNeeds
 {
     [Theory, OnDatabases]
-    public async Task takes_unused_pictures_and_roles_at_closed_centres_after_a_year(DatabaseKind kind)
+    public async Task unused_pictures_and_roles_at_closed_centres_are_deleted_after_a_year(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var owner = await server.Gateway.Centre();

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Restores;
 public class HearingOfARestore
 {
     [Theory, OnDatabases]
-    public async Task reaches_staff_participants_operators_and_programs(DatabaseKind kind)
+    public async Task a_restore_is_made_known_to_staff_participants_operators_and_api_clients(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         await using var server = await RestartedServer.Start(kind);

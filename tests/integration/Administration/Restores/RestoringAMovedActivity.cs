@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Restores;
 public class RestoringAMovedActivity
 {
     [Fact, Trait("Size", "long")]
-    public async Task a_course_says_ring_first_until_staff_have_entered_its_next_start()
+    public async Task after_a_restore_a_moved_course_says_ring_first_until_staff_enter_its_next_start()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
         var owner = await server.Gateway.Centre();
@@ -46,7 +46,7 @@ public class RestoringAMovedActivity
     }
 
     [Theory, OnDatabases]
-    public async Task says_ring_first_until_staff_have_entered_time_and_place(DatabaseKind kind)
+    public async Task after_a_restore_a_moved_activity_says_ring_first_until_staff_enter_time_and_place(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var owner = await server.Gateway.Centre();

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Restores;
 public class RestoringAnswersAboutAHouse
 {
     [Theory, OnDatabases]
-    public async Task repeats_a_no_and_a_closing_unless_they_were_taken_back(DatabaseKind kind)
+    public async Task a_restore_repeats_a_hosts_decline_and_a_reinstated_closing_unless_later_reversed(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var host = await server.Gateway.Centre();

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Restores;
 public class RestoringWhatWasTakenAway
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task keeps_closed_what_was_closed_and_brings_back_the_rest(DatabaseKind kind)
+    public async Task a_restore_repeats_removals_made_after_the_backup_and_brings_back_everything_else(DatabaseKind kind)
     {
         Random random = new(Trials.Seed + (int)kind);
         await using var receiver = await Receiver.Start();

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Restores;
 public class ReturningFromDowntime
 {
     [Theory, OnDatabases]
-    public async Task offers_a_seat_again_but_only_once(DatabaseKind kind)
+    public async Task a_seat_offer_that_expired_during_downtime_is_renewed_once(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var activity = await server.Activity(await server.Gateway.Centre(), days: 25, seats: 1);

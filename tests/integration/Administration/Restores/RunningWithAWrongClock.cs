@@ -14,7 +14,7 @@ public class RunningWithAWrongClock
     private static readonly TimeSpan year = TimeSpan.FromDays(365);
 
     [Theory, OnDatabases]
-    public async Task erases_by_age_only_when_confirmed_and_a_restore_undoes_that(DatabaseKind kind)
+    public async Task after_a_clock_jump_retention_erasure_waits_for_confirmation_and_a_restore_undoes_it(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var activity = await server.Activity(await server.Gateway.Centre(), days: 20);
@@ -43,7 +43,7 @@ public class RunningWithAWrongClock
     }
 
     [Theory, OnDatabases]
-    public async Task stops_no_reminder_once_it_is_corrected(DatabaseKind kind)
+    public async Task reminders_are_still_sent_after_a_clock_jump_is_corrected(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         await server.Enter(await server.Activity(await server.Gateway.Centre(), days: 1), "kari");
@@ -60,7 +60,7 @@ public class RunningWithAWrongClock
     }
 
     [Fact]
-    public async Task is_doubted_beyond_thirty_days_until_it_has_run_for_a_day_without_a_restart()
+    public async Task a_clock_jump_over_thirty_days_is_distrusted_until_a_day_passes_without_a_restart()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var storage = await OpenStorage.Open(database);

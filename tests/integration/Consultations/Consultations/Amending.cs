@@ -16,7 +16,7 @@ public class Amending
     private static readonly OrganisationId[] centres = [new("kbt"), new("varres"), new("bikuben")];
 
     [Theory, OnDatabases]
-    public async Task is_carried_over_what_was_written_since_and_overwrites_nothing(DatabaseKind kind)
+    public async Task an_accepted_amendment_is_merged_with_later_edits_and_a_colliding_one_is_refused(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -75,7 +75,7 @@ public class Amending
 
     /// <summary>Others would be asked to solve what they may not.</summary>
     [Theory, OnDatabases]
-    public async Task collides_for_those_alone_who_decide(DatabaseKind kind)
+    public async Task a_collision_is_reported_only_to_callers_allowed_to_accept_the_amendment(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -102,7 +102,7 @@ public class Amending
     }
 
     [Theory, OnDatabases]
-    public async Task comes_to_the_same_in_either_order(DatabaseKind kind)
+    public async Task two_amendments_give_the_same_text_in_either_order(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -125,7 +125,7 @@ public class Amending
     }
 
     [Theory, OnDatabases]
-    public async Task is_accepted_once_however_many_accept_it_while_others_write(DatabaseKind kind)
+    public async Task concurrent_acceptances_apply_an_amendment_once_and_lose_no_edit(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -148,7 +148,7 @@ public class Amending
     }
 
     [Theory, OnDatabases]
-    public async Task is_talked_about_in_threads_that_are_settled(DatabaseKind kind)
+    public async Task comments_form_threads_and_a_resolved_thread_refuses_replies(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Consultations;
 public class AnsweringTogether(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_nobody_else_that_there_is_anything()
+    public async Task an_unsubmitted_response_is_invisible_to_the_public_and_other_centres()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var (lead, stranger) = (
@@ -88,7 +88,7 @@ public class AnsweringTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task hides_verdicts_until_all_have_answered()
+    public async Task hidden_verdicts_are_revealed_only_after_all_parties_have_answered()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var (lead, mine) = (await gateway.KeyFor(owner, "leader"), await gateway.KeyFor(other, "leader"));

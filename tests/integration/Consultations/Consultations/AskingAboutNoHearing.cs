@@ -7,7 +7,7 @@ public class AskingAboutNoHearing(RunningGateway gateway)
 {
     /// <summary>It has no deadline, from which nothing can be counted back.</summary>
     [Fact]
-    public async Task says_that_there_is_none()
+    public async Task signing_or_commenting_on_an_unknown_consultation_gets_404()
     {
         const string response = "/v1/consultations/con-k3v9x2m7q4w9/response";
         (await gateway.Operator.Post($"{response}/signing", null)).IsProblem(404, "response.not_found");

@@ -15,7 +15,7 @@ public class AskingForWhatIsNotThere
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task is_told_in_one_word_and_leaves_nothing_behind(DatabaseKind kind)
+    public async Task a_missing_consultation_section_or_amendment_is_refused_with_its_code_and_stores_nothing(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -76,7 +76,7 @@ public class AskingForWhatIsNotThere
 
     /// <summary>A verdict that is hidden is as one that was not given.</summary>
     [Theory, OnDatabases]
-    public async Task is_what_others_hide(DatabaseKind kind)
+    public async Task a_hidden_verdict_is_refused_like_a_missing_verdict(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

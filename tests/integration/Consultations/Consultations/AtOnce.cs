@@ -19,7 +19,7 @@ public class AtOnce
     private static readonly OrganisationId[] centres = [new("kbt"), new("varres"), new("bikuben")];
 
     [Theory, OnDatabases]
-    public async Task many_edit_one_section_and_no_edit_is_lost(DatabaseKind kind)
+    public async Task concurrent_edits_of_one_section_lose_no_edit(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         string text;
@@ -47,7 +47,7 @@ public class AtOnce
     }
 
     [Theory, OnDatabases]
-    public async Task a_refused_edit_is_answered_with_what_is_different(DatabaseKind kind)
+    public async Task an_outdated_section_edit_is_refused_with_the_difference(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -70,7 +70,7 @@ public class AtOnce
     }
 
     [Theory, OnDatabases]
-    public async Task a_centre_hears_of_just_the_signature_that_lapsed(DatabaseKind kind)
+    public async Task only_the_centre_whose_signature_lapsed_is_notified(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -30,11 +30,11 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    public void every_action_has_an_operation() =>
+    public void every_response_action_has_an_api_operation() =>
         Assert.All(Enum.GetValues<ResponseAction>(), it => Assert.NotEmpty(AllowedResponseOperations.OperationsFor(it)));
 
     [Fact]
-    public async Task one_request_opens_and_asks_and_each_caller_reads_its_own_operations()
+    public async Task one_request_starts_signing_and_each_caller_sees_its_own_allowed_operations()
     {
         var begun = (await Begin(Draft)).IsStatus(201);
 
@@ -54,7 +54,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task hidden_verdicts_are_refused_and_nothing_is_opened()
+    public async Task starting_with_hidden_verdicts_gets_422_and_leaves_the_consultation_unopened()
     {
         (await Begin(Draft, hidesVerdicts: true)).IsProblem(422, "response.verdicts_cannot_be_hidden");
 
@@ -63,7 +63,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 
     [Theory]
     [InlineData("Ring oss på 22 33 44 55."), InlineData("Skriv til kari@example.org.")]
-    public async Task a_draft_with_findings_asks_nobody_until_a_person_confirms_and_the_lead_asks(string text)
+    public async Task a_draft_with_personal_data_reaches_no_party_until_a_person_confirms_and_signing_begins(string text)
     {
         var begun = (await Begin(text)).IsStatus(201);
         Assert.Equal("drafting", begun.Text("state"));
@@ -81,7 +81,7 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_correction_with_a_new_finding_is_refused_and_the_error_names_the_desk()
+    public async Task a_correction_with_new_personal_data_gets_409_and_the_error_points_to_the_desk()
     {
         await Begin(Draft);
         var section = $"{Response}/sections/1";

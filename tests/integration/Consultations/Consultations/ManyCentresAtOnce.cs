@@ -29,7 +29,7 @@ public class ManyCentresAtOnce
     private static readonly OrganisationId[] centres = [new("kbt"), new("varres"), new("bikuben")];
 
     [Theory, OnDatabases]
-    public async Task leave_no_signature_on_what_was_not_read_and_lose_no_edit(DatabaseKind kind)
+    public async Task concurrent_commands_lose_no_edit_and_leave_no_signature_on_an_unread_text(DatabaseKind kind)
     {
         var (done, commands, tried) = (new ConcurrentDictionary<string, int>(), 0, 0);
         bool EnoughHappened() => new[] { "write", "accept", "sign", "freeze", "reopen", "move" }.All(done.ContainsKey);

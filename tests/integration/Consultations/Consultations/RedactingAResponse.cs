@@ -25,7 +25,7 @@ public class RedactingAResponse
     private static readonly OrganisationId sagatun = new("sagatun");
 
     [Theory, OnDatabases]
-    public async Task erases_earlier_versions_comments_amendments_and_reasons(DatabaseKind kind)
+    public async Task redaction_erases_earlier_versions_comments_amendments_and_reasons(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -83,7 +83,7 @@ public class RedactingAResponse
     }
 
     [Theory, OnDatabases]
-    public async Task erases_what_was_submitted_from_the_file_too(DatabaseKind kind)
+    public async Task redacting_a_submitted_response_also_erases_the_text_from_its_file(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using (var silo = await SiloHost.Start(database))

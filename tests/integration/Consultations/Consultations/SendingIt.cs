@@ -33,7 +33,7 @@ public class SendingIt
     );
 
     [Theory, OnDatabases]
-    public async Task keeps_the_exact_bytes_and_tells_each_signatory_and_nobody_else(DatabaseKind kind)
+    public async Task a_submission_keeps_its_exact_bytes_and_is_announced_only_for_the_signatories(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         SubmissionView submission;
@@ -78,7 +78,7 @@ public class SendingIt
     }
 
     [Theory, OnDatabases]
-    public async Task says_what_was_signed_and_dissent_in_its_own_words(DatabaseKind kind)
+    public async Task the_submitted_file_has_the_signed_sections_and_each_dissent_verbatim(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -101,7 +101,7 @@ public class SendingIt
     }
 
     [Theory, OnDatabases]
-    public async Task happens_once_however_many_try(DatabaseKind kind)
+    public async Task concurrent_submissions_store_exactly_one_submission(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -131,7 +131,7 @@ public class SendingIt
 
     /// <summary>The lead has not signed, so that it is named nowhere, though it led the work.</summary>
     [Fact]
-    public async Task names_those_who_signed_alone_where_it_is_submitted_for_them()
+    public async Task a_response_submitted_without_a_quorum_names_only_the_signers()
     {
         SetClock clock = new(TestClock.OrdinaryDay);
         var due = clock.Now.AddSeconds(1);
@@ -197,7 +197,7 @@ public class SendingIt
     }
 
     [Theory, OnDatabases]
-    public async Task is_dated_back_by_operators_alone(DatabaseKind kind)
+    public async Task only_operators_can_backdate_a_verdict_or_a_submission(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -239,7 +239,7 @@ public class SendingIt
     }
 
     [Theory, OnDatabases]
-    public async Task tells_the_centres_what_they_are_to_know(DatabaseKind kind)
+    public async Task each_party_gets_a_notice_for_every_stage_from_start_to_submission(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

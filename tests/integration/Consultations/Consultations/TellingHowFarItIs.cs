@@ -17,7 +17,7 @@ public class TellingHowFarItIs
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task is_for_those_who_take_part_and_hides_what_is_hidden(DatabaseKind kind)
+    public async Task the_signing_forecast_is_shown_only_to_parties_and_reveals_no_hidden_verdict(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         SetClock clock = new(new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero));
@@ -63,7 +63,7 @@ public class TellingHowFarItIs
     [InlineData("2025-05-26T22:00:00Z", 2)]
     [InlineData("2025-05-28T22:00:00Z", 0)]
     [InlineData("2025-05-30T12:00:00Z", 0)]
-    public void counts_days_as_they_change_in_norway(string now, int days)
+    public void the_days_until_the_deadline_are_counted_in_norwegian_time(string now, int days)
     {
         ResponseViews views = new(null!, new SetClock(DateTimeOffset.Parse(now, null)));
         var asked = Example.Signing with { Deadline = deadline };

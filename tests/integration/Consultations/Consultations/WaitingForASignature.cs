@@ -12,7 +12,7 @@ public class WaitingForASignature
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task ends_with_it_and_begins_again_when_the_text_changes(DatabaseKind kind)
+    public async Task the_signature_task_ends_with_the_signature_and_returns_when_the_text_changes(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         SetClock clock = new(new(2025, 5, 1, 12, 0, 0, TimeSpan.Zero));

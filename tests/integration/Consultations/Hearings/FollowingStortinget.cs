@@ -25,7 +25,7 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
     }
 
     [Theory, InlineData(3, "Rus B"), InlineData(4, "Egenandeler")]
-    public async Task a_centres_own_entry_gets_each_moved_deadline(int id, string title)
+    public async Task a_manually_registered_consultation_follows_each_moved_deadline(int id, string title)
     {
         var owner = await Coordinator();
         var documents = new[] { new { title, url = $"{HearingReader.Stortinget}{id}" } };
@@ -59,7 +59,7 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
     }
 
     [Fact]
-    public async Task an_oral_hearing_that_is_found_late_follows_the_day_of_its_notes()
+    public async Task an_oral_hearing_found_after_the_request_deadline_uses_the_notes_deadline()
     {
         await Coordinator();
         await Read(Oral(6, "Rus D", ask: -1, notes: 3));

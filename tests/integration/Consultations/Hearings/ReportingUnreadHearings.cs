@@ -30,7 +30,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     [InlineData("/rss", "200 OK", "<html><title>Et øyeblikk</title></html>", "feed.not_a_feed")]
     [InlineData("/eksport/horinger", "429 Too Many Requests", "", "source.rate_limited")]
     [InlineData("/eksport/horinger", "200 OK", """{ "feil": "Stengt" }""", "feed.not_a_feed")]
-    public async Task a_refused_list_is_named_with_the_reason(string path, string head, string body, string code)
+    public async Task a_failed_fetch_of_a_consultation_list_is_reported_with_its_url_and_code(string path, string head, string body, string code)
     {
         gateway.Government.Answers(path, head, Encoding.UTF8.GetBytes(body));
 
@@ -38,7 +38,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     }
 
     [Fact]
-    public async Task the_page_of_a_known_hearing_is_named_until_it_is_read_also_after_a_restart()
+    public async Task an_unreadable_consultation_page_is_reported_until_read_also_after_a_restart()
     {
         await RestartAndExpect();
         await Waiting.Until(async () =>
@@ -57,7 +57,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     }
 
     [Fact]
-    public async Task a_failure_ends_when_the_page_is_read_or_no_longer_needed()
+    public async Task a_fetch_failure_is_cleared_when_the_page_is_read_or_no_longer_needed()
     {
         var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
         var site = gateway.Government.Answers("/en", "403 Forbidden").Answers("/to", "403 Forbidden");
@@ -95,7 +95,7 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
     }
 
     [Theory, InlineData("""{ "horinger_liste": [] }"""), InlineData("<rss><channel></channel></rss>")]
-    public async Task an_empty_list_is_no_failure(string list)
+    public async Task an_empty_consultation_list_is_not_reported_as_a_failure(string list)
     {
         gateway.Government.Answers("/rss", "200 OK", Encoding.UTF8.GetBytes(list));
 

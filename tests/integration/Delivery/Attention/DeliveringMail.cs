@@ -26,7 +26,7 @@ public class DeliveringMail
     private readonly SetClock clock = new(Noon.AddSeconds(30));
 
     [Theory, OnDatabases]
-    public async Task holds_up_no_other_and_is_given_up_after_five_days(DatabaseKind kind)
+    public async Task a_refused_email_blocks_no_other_email_and_is_given_up_after_five_days(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
@@ -69,7 +69,7 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
-    public async Task sends_everybody_one_message_after_the_mail_server_and_this_one_were_down(DatabaseKind kind)
+    public async Task each_participant_gets_one_email_after_a_mail_outage_and_a_restart(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         string[] all = [.. Enumerable.Range(0, 9).Select(i => $"guest{i}@example.org")];
@@ -124,7 +124,7 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
-    public async Task shows_trouble_when_three_people_get_nothing_and_sends_theirs_later(DatabaseKind kind)
+    public async Task failures_for_three_recipients_are_reported_as_mail_trouble_and_retried(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
@@ -147,7 +147,7 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
-    public async Task says_the_latest_once_and_nothing_that_no_longer_holds(DatabaseKind kind)
+    public async Task a_delayed_email_is_sent_once_with_only_the_latest_state(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
@@ -184,7 +184,7 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
-    public async Task has_people_called_who_did_not_hear_of_a_cancellation_and_tells_them_once(DatabaseKind kind)
+    public async Task an_undelivered_cancellation_is_a_task_to_call_until_the_email_is_sent(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database);
@@ -213,7 +213,7 @@ public class DeliveringMail
     }
 
     [Theory, OnDatabases]
-    public async Task an_offer_outlasts_a_mail_outage_and_the_organiser_is_asked_to_ring(DatabaseKind kind)
+    public async Task a_seat_offer_outlasts_a_mail_outage_and_the_organiser_is_asked_to_call(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         await using var silo = await Begin(database, seats: 1);
@@ -238,7 +238,7 @@ public class DeliveringMail
     [Theory, Trait("Size", "long")]
     [InlineData(true, (48 * 60) - 2), InlineData(true, 20)]
     [InlineData(false, 6), InlineData(false, 47 * 60)]
-    public async Task the_time_to_answer_begins_when_the_delayed_mail_leaves(bool isServerDown, int minutes)
+    public async Task the_time_to_answer_a_seat_offer_begins_when_the_delayed_email_is_sent(bool isServerDown, int minutes)
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database, seats: 1);
@@ -254,7 +254,7 @@ public class DeliveringMail
     }
 
     [Fact, Trait("Size", "long")]
-    public async Task a_delayed_mail_on_the_last_day_states_the_start_as_the_deadline()
+    public async Task a_seat_offer_emailed_on_the_last_day_states_the_start_as_its_deadline()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);
         await using var silo = await Begin(database, seats: 1);
@@ -289,7 +289,7 @@ public class DeliveringMail
     }
 
     [Fact]
-    public async Task an_unreachable_mail_server_is_a_trouble_from_the_start_until_a_message_or_probe_succeeds()
+    public async Task an_unreachable_mail_server_is_reported_from_startup_until_a_message_or_probe_succeeds()
     {
         post.IsDown = true;
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite, Noon);

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Attention;
 public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]
-    public async Task lists_an_update_to_stand_behind_until_it_is_answered()
+    public async Task an_invitation_to_co_publish_is_a_task_until_answered()
     {
         var owner = await Gateway.Centre();
         var draft = (
@@ -26,7 +26,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     }
 
     [Fact]
-    public async Task lists_drafts_held_items_and_broken_sources_page_by_page()
+    public async Task drafts_held_items_and_failing_sources_are_listed_as_tasks_across_pages()
     {
         var draft = (
             await Editor.Post("/v1/updates", ExampleItems.Update(Centre, "Nytt tilbud", body: "Kommer snart."))
@@ -55,7 +55,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     }
 
     [Fact]
-    public async Task puts_the_soonest_deadline_first()
+    public async Task tasks_are_ordered_by_soonest_deadline()
     {
         var owner = await Gateway.Centre();
         foreach (var (title, days) in new[] { ("Senere", 20), ("Snart", 10) })
@@ -81,7 +81,7 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     }
 
     [Fact]
-    public async Task shows_it_to_nobody_else() =>
+    public async Task another_centre_gets_403_for_the_task_list() =>
         (await (await Gateway.KeyFor(await Gateway.Centre(), "leader")).Get($"/v1/centres/{Centre}/waiting")).IsProblem(
             403,
             "notice.not_your_centre"

@@ -18,7 +18,7 @@ public class CallingSubscribers
         InlineData(410, false, true),
         InlineData(500, false, false)
     ]
-    public async Task knows_what_an_answer_means(int status, bool taken, bool gone)
+    public async Task a_websub_delivery_succeeds_with_2xx_and_the_subscriber_is_gone_with_410(int status, bool taken, bool gone)
     {
         await using var subscriber = await Subscriber.Start();
         subscriber.Takes = () => Task.FromResult(status);
@@ -35,7 +35,7 @@ public class CallingSubscribers
     }
 
     [Fact]
-    public async Task leaves_alone_for_as_long_as_is_asked()
+    public async Task a_websub_delivery_reports_the_subscribers_retry_after()
     {
         await using var subscriber = await Subscriber.Start();
         (subscriber.Takes, subscriber.RetryAfter) = (() => Task.FromResult(503), "120");
@@ -56,7 +56,7 @@ public class CallingSubscribers
     }
 
     [Theory, InlineData(429), InlineData(500), InlineData(503)]
-    public async Task asks_later_who_is_busy(int status)
+    public async Task a_429_or_5xx_leaves_a_websub_verification_undecided(int status)
     {
         await using var subscriber = await Subscriber.Start();
         subscriber.Answers = it => (status, it);
@@ -74,7 +74,7 @@ public class CallingSubscribers
     }
 
     [Fact]
-    public async Task asks_later_who_is_not_there_and_nobody_inside()
+    public async Task an_unreachable_callback_is_undecided_and_a_private_address_is_never_called()
     {
         using (var calls = Calls())
         {

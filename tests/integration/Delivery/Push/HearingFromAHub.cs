@@ -20,7 +20,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     private string Topic => Elsewhere.At("/topic").AbsoluteUri;
 
     [Fact]
-    public async Task takes_in_what_another_installation_of_this_tells_with_its_revision_and_once()
+    public async Task a_subscription_to_this_servers_own_hub_imports_an_update_once_and_follows_revisions()
     {
         var other = await Gateway.Centre();
         var topic = $"{Gateway.Public.Http.BaseAddress}feeds/centres/{other}.atom";
@@ -38,7 +38,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     [Fact]
-    public async Task asks_the_hub_once_and_says_that_it_did()
+    public async Task a_source_subscribes_to_its_websub_hub_once_and_echoes_the_challenge()
     {
         var (source, form) = await Offered();
         Assert.Equal(("subscribe", Topic, 64), (form["hub.mode"], form["hub.topic"], form["hub.secret"].Length));
@@ -63,14 +63,14 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         InlineData("publish", null),
         InlineData("", null)
     ]
-    public async Task says_that_it_did_not_ask_what_it_did_not(string mode, string? topic)
+    public async Task a_verification_with_another_mode_or_topic_gets_404(string mode, string? topic)
     {
         var (_, form) = await Offered();
         (await Hub.Get(Question(form, mode, topic ?? Topic))).IsProblem(404, "hub.not_asked");
     }
 
     [Fact]
-    public async Task says_so_of_addresses_that_are_not_its_own()
+    public async Task an_unknown_callback_url_gets_404_for_verification_and_410_for_delivery()
     {
         var (source, form) = await Offered();
         (
@@ -105,7 +105,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         InlineData("wrong", false),
         InlineData(null, false)
     ]
-    public async Task takes_in_what_is_signed_and_nothing_else(string? method, bool isTaken)
+    public async Task only_pushed_content_with_a_valid_sha_signature_is_imported(string? method, bool isTaken)
     {
         var (_, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
@@ -136,7 +136,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
 
     [Theory]
     [InlineData("gzip", true), InlineData("gzip", false), InlineData("br", true)]
-    public async Task opens_what_is_compressed_whichever_form_of_it_is_signed(string coding, bool isSignedAsSent)
+    public async Task compressed_pushed_content_is_imported_whether_signed_before_or_after_compression(string coding, bool isSignedAsSent)
     {
         var (_, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
@@ -166,7 +166,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     [Fact]
-    public async Task is_answered_while_the_source_is_still_being_read()
+    public async Task a_push_is_acknowledged_during_a_running_poll_and_imported_afterwards()
     {
         var (source, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
@@ -188,7 +188,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     [Fact]
-    public async Task takes_in_single_new_items_that_all_link_to_one_page()
+    public async Task pushed_items_with_one_shared_link_are_imported_as_separate_updates()
     {
         var (source, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
@@ -214,7 +214,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     [Fact]
-    public async Task wants_to_hear_no_more_once_the_source_is_stopped()
+    public async Task a_stopped_source_answers_pushes_with_410_and_verifications_with_404()
     {
         var (source, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
@@ -228,7 +228,7 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     [Fact]
-    public async Task reads_the_source_seldom_where_its_hub_tells_and_as_before_where_it_misses_something()
+    public async Task polling_slows_down_while_the_hub_pushes_and_speeds_up_after_a_missed_item()
     {
         var (source, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));

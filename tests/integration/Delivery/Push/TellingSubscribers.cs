@@ -32,7 +32,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task is_found_by_what_every_public_document_says()
+    public async Task atom_rss_and_json_feeds_advertise_the_websub_hub()
     {
         foreach (var format in new[] { "atom", "rss", "json" })
         {
@@ -47,7 +47,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_what_there_is_and_then_each_change()
+    public async Task a_subscriber_gets_the_current_feed_and_then_a_signed_push_for_each_change()
     {
         await Asks("subscribe", secret: "hemmelig æøå");
         await Has(1);
@@ -91,7 +91,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task asks_whether_it_was_the_subscriber_who_asked()
+    public async Task the_hub_verifies_a_subscription_with_topic_lease_and_challenge()
     {
         await Asks("subscribe", lease: "86400");
         await Has(1);
@@ -111,7 +111,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
 
     [Theory]
     [InlineData(404, "it"), InlineData(200, "other"), InlineData(200, "longer"), InlineData(302, "it")]
-    public async Task tells_nobody_who_did_not_ask(int status, string body)
+    public async Task a_callback_that_fails_the_verification_gets_no_pushes(int status, string body)
     {
         _subscriber.Answers = request =>
             (
@@ -134,7 +134,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_no_longer_who_wants_it_and_only_if_it_is_they_who_do()
+    public async Task an_unsubscribe_stops_pushes_only_after_the_subscriber_verifies_it()
     {
         var callback = await Asks("subscribe");
         await Has(1);
@@ -155,7 +155,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task goes_on_with_who_asks_again_without_telling_anew()
+    public async Task renewing_a_subscription_replaces_the_secret_without_resending_the_feed()
     {
         var callback = await Asks("subscribe", secret: "før");
         await Has(1);
@@ -168,7 +168,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_again_who_could_not_take_it_and_then_what_there_is_by_then()
+    public async Task a_failed_push_is_retried_with_the_current_feed()
     {
         _subscriber.Takes = () => Task.FromResult(500);
         await Asks("subscribe");
@@ -180,7 +180,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task forgets_who_says_that_it_is_gone()
+    public async Task a_subscriber_that_answers_410_gets_no_more_pushes()
     {
         await using var other = await Subscriber.Start();
         _subscriber.Takes = () => Task.FromResult(410);
@@ -194,7 +194,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task keeps_nobody_waiting_for_a_slow_one()
+    public async Task a_slow_subscriber_does_not_delay_other_subscribers()
     {
         await using var slow = await Subscriber.Start();
         TaskCompletionSource<int> release = new();
@@ -212,7 +212,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task does_what_was_asked_last_whichever_answer_comes_first()
+    public async Task a_later_unsubscribe_wins_over_a_subscribe_that_is_verified_late()
     {
         TaskCompletionSource<bool> release = new();
         var callback = _subscriber.NewCallback();
@@ -243,7 +243,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ends_with_its_lease()
+    public async Task an_expired_lease_ends_the_pushes_and_deletes_the_subscription()
     {
         await using var other = await Subscriber.Start();
         await Asks("subscribe", other.NewCallback());
@@ -268,7 +268,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task says_so_where_there_is_no_such_feed_any_more()
+    public async Task the_subscriber_of_a_vanished_feed_gets_a_denial()
     {
         await Asks("subscribe");
         await Waiting.Until(async () =>
@@ -299,7 +299,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task follows_a_selection_too()
+    public async Task a_subscription_to_a_filtered_feed_pushes_only_matching_changes()
     {
         var topic = $"{gateway.Public.Http.BaseAddress}feeds/all.json?centre={_centre}";
         await Asks("subscribe", topic: topic);
@@ -329,7 +329,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         InlineData("{site}feeds/all.atom?topic=hope&centre=x"),
         InlineData("{site}feeds/joint.atom#x")
     ]
-    public async Task knows_no_document_that_there_is_not(string? topic) =>
+    public async Task subscribing_to_an_unknown_topic_url_gets_404(string? topic) =>
         (await Sends("hub.topic", topic)).IsProblem(404, "hub.topic_unknown");
 
     [Theory]
@@ -350,12 +350,12 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         InlineData("hub.lease_seconds", "a week", "hub.lease_invalid")
     ]
     [InlineData("hub.secret", "200", "hub.secret_too_long")]
-    public async Task refuses_what_it_cannot_do_and_says_why(string field, string? value, string code) =>
+    public async Task an_invalid_mode_callback_lease_or_secret_gets_422_with_its_code(string field, string? value, string code) =>
         (await Sends(field, field == "hub.secret" ? new('x', 200) : value)).IsProblem(422, code);
 
     /// <summary>One that is there already may renew, one may leave, and who has another server is not concerned.</summary>
     [Fact]
-    public async Task gives_one_server_no_more_subscriptions_than_one_may_have()
+    public async Task a_callback_host_over_its_subscription_limit_gets_429()
     {
         await Fill("crowd.example.org");
         (await Sends("hub.callback", "https://crowd.example.org/another")).IsProblem(429, "hub.too_many");
@@ -367,7 +367,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task says_so_to_whom_others_came_before()
+    public async Task a_subscriber_gets_a_denial_if_its_host_reaches_the_limit_during_verification()
     {
         TaskCompletionSource<bool> release = new();
         _subscriber.AnswersLate = query =>
@@ -382,7 +382,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory, InlineData("http://nettverk.example.org"), InlineData("http://nettverk.example.org:8080")]
-    public async Task knows_its_documents_by_the_name_that_it_is_asked_by(string site)
+    public async Task a_topic_url_is_accepted_under_the_host_name_of_the_request(string site)
     {
         using HttpRequestMessage request = new(HttpMethod.Post, "/websub")
         {
@@ -404,7 +404,7 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task takes_forms_alone() =>
+    public async Task a_json_request_to_the_hub_gets_415() =>
         (await Asker.Post("/websub", new { mode = "subscribe" })).IsProblem(415, "hub.media_type");
 
     private async Task<string> Asks(

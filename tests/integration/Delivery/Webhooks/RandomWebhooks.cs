@@ -20,7 +20,7 @@ public class RandomWebhooks
     private static readonly Caller system = Caller.System;
 
     [Theory, OnDatabases]
-    public async Task are_told_everything_in_the_order_of_each_thing(DatabaseKind kind)
+    public async Task webhooks_get_every_change_in_order_per_resource_despite_random_failures_and_restarts(DatabaseKind kind)
     {
         Random chance = new(Trials.Seed);
         await using var receiver = await Receiver.Start();

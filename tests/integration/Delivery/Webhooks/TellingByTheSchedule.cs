@@ -36,7 +36,7 @@ public class TellingByTheSchedule
     ];
 
     [Theory, OnDatabases]
-    public async Task tries_ten_times_and_no_sooner_than_promised_and_then_gives_up(DatabaseKind kind)
+    public async Task a_failing_delivery_is_tried_ten_times_on_schedule_and_then_the_webhook_is_disabled(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
@@ -74,7 +74,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task does_not_disable_a_webhook_for_days_without_attempts(DatabaseKind kind)
+    public async Task days_without_delivery_attempts_do_not_disable_a_webhook(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
@@ -97,7 +97,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task tells_what_changed_before_anybody_first_looked(DatabaseKind kind)
+    public async Task a_change_made_before_the_dispatcher_starts_is_delivered(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         await using var database = await Databases.Fresh(kind);
@@ -110,7 +110,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task leaves_a_server_alone_that_asks_for_it_and_tells_it_everything_then(DatabaseKind kind)
+    public async Task a_429_pauses_deliveries_until_retry_after_and_then_all_are_sent_in_order(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         (receiver.Answers, receiver.RetryAfter) = (_ => Task.FromResult(429), "7200");
@@ -138,7 +138,7 @@ public class TellingByTheSchedule
     }
 
     [Fact]
-    public async Task forgets_what_was_done_a_month_ago_and_nothing_that_is_to_be_done()
+    public async Task completed_deliveries_are_deleted_after_a_month_and_pending_ones_are_kept()
     {
         await using var receiver = await Receiver.Start();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
@@ -158,7 +158,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task puts_off_what_waits_for_something_before_it_until_that_is_told(DatabaseKind kind)
+    public async Task a_delivery_waits_for_the_failed_earlier_delivery_of_the_same_resource(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
@@ -183,7 +183,7 @@ public class TellingByTheSchedule
     }
 
     [Fact]
-    public async Task forgets_after_a_month_what_a_disabled_one_was_still_to_be_told()
+    public async Task a_disabled_webhooks_pending_deliveries_are_deleted_after_a_month()
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(500);
@@ -203,7 +203,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task sends_all_that_waits_after_a_test_that_succeeds(DatabaseKind kind)
+    public async Task a_successful_test_delivery_ends_the_pause_and_sends_all_pending_deliveries(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
@@ -231,7 +231,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task sends_what_failed_as_soon_as_another_one_succeeds(DatabaseKind kind)
+    public async Task a_failed_delivery_is_retried_as_soon_as_another_delivery_succeeds(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);
@@ -251,7 +251,7 @@ public class TellingByTheSchedule
     }
 
     [Theory, OnDatabases]
-    public async Task puts_one_aside_that_the_server_never_answers(DatabaseKind kind)
+    public async Task one_always_failing_delivery_does_not_hold_up_deliveries_of_other_resources(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = it =>

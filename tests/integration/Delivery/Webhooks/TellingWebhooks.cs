@@ -23,7 +23,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task DisposeAsync() => await _receiver.DisposeAsync();
 
     [Fact]
-    public async Task tells_each_change_as_the_sequence_of_changes_has_it_and_signed()
+    public async Task each_delivery_is_signed_and_matches_its_change_log_entry()
     {
         var (_, secret) = await Registered();
         var here = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
@@ -80,7 +80,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_what_the_description_says_that_it_does()
+    public async Task test_and_change_deliveries_match_the_openapi_schema_and_examples()
     {
         var (there, _) = await Registered();
         (await _editor.Post($"{there}/test", null)).IsStatus(200);
@@ -112,7 +112,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
     /// <summary>Whoever writes a receiver tries it with what the description and the guide for integrators have.</summary>
     [Fact]
-    public void has_an_example_that_is_signed()
+    public void the_openapi_webhook_example_has_a_valid_signature_and_matches_the_guide()
     {
         var example = gateway.Description.Document.GetProperty("webhooks").GetProperty("change").GetProperty("post");
         string Field(string name) =>
@@ -154,7 +154,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_of_what_it_was_asked_to_only_and_of_nothing_from_before()
+    public async Task a_webhook_gets_only_its_subscribed_types_and_no_changes_from_before_registration()
     {
         await RunningGateway.Published(_editor, _centre, "Før");
         await Registered(types: ["update.withdrawn"]);
@@ -171,7 +171,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_what_comes_later_of_a_thing_when_it_has_what_came_before_and_of_other_things_meanwhile()
+    public async Task a_failed_delivery_blocks_later_changes_of_the_same_resource_but_not_of_others()
     {
         await Registered();
         var taking = false;
@@ -206,7 +206,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_that_something_is_gone_before_what_was_not_taken_and_not_that_afterwards()
+    public async Task a_withdrawal_overtakes_and_cancels_the_failed_delivery_of_the_publication()
     {
         var (there, _) = await Registered();
         _receiver.Answers = it => Task.FromResult(it.Data.GetProperty("deleted").GetBoolean() ? 204 : 400);
@@ -232,7 +232,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
     /// <summary>A pause begins without a new version of the webhook, so its tag says more than the version.</summary>
     [Fact]
-    public async Task says_until_when_it_is_paused()
+    public async Task a_paused_webhook_shows_paused_until_and_resumes_after_a_successful_test()
     {
         var (there, _) = await Registered();
         var before = await _editor.Get(there);
@@ -250,7 +250,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task says_which_webhook_is_called_and_which_others_have_the_same_url()
+    public async Task two_webhooks_with_one_url_are_cross_referenced_and_each_delivery_names_its_webhook()
     {
         var url = _receiver.Address();
         var one = (await _editor.Post("/v1/webhooks", new { url, types = new[] { "update.published" } })).IsStatus(201);
@@ -269,7 +269,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         [.. (await _editor.Get($"{webhook}/deliveries?limit=100")).Items];
 
     [Fact]
-    public async Task signs_with_both_secrets_for_a_while_and_keeps_them_to_whom_they_were_given()
+    public async Task a_rotation_signs_with_both_secrets_during_the_overlap_and_reads_show_no_secret()
     {
         var (there, before) = await Registered();
         var rotated = (
@@ -301,7 +301,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task is_disabled_where_its_server_wants_no_more_and_says_so_to_the_staff()
+    public async Task a_410_disables_the_webhook_and_notifies_the_staff()
     {
         var (there, _) = await Registered();
         _receiver.Answers = _ => Task.FromResult(410);
@@ -327,7 +327,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory, InlineData(301), InlineData(302), InlineData(307), InlineData(308)]
-    public async Task goes_nowhere_else(int status)
+    public async Task a_redirect_fails_the_delivery_and_is_not_followed(int status)
     {
         var (there, _) = await Registered();
         await using var elsewhere = await Receiver.Start();
@@ -348,7 +348,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         InlineData("http://169.254.169.254/latest/meta-data"),
         InlineData("http://[fd00::1]/")
     ]
-    public async Task calls_nobody_inside(string address)
+    public async Task a_delivery_to_a_private_address_is_refused(string address)
     {
         var (there, _) = await Registered(address);
         var trial = (await _editor.Post($"{there}/test", null)).IsStatus(200);
@@ -365,7 +365,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         InlineData("https://user:pw@example.org/", "webhook.with_password"),
         InlineData("http://example.org:22/", "webhook.port")
     ]
-    public async Task is_not_registered_at_what_is_no_address(string address, string code)
+    public async Task an_invalid_webhook_url_gets_422_and_an_unknown_event_type_400(string address, string code)
     {
         (await _editor.Post("/v1/webhooks", new { url = address })).IsProblem(422, code);
         (
@@ -375,7 +375,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
     /// <summary>The request that made the last one is answered as before.</summary>
     [Fact]
-    public async Task has_no_more_of_one_organisation_than_it_may_have()
+    public async Task an_organisations_101st_webhook_gets_409()
     {
         Task<Reply> Register(int i) =>
             _editor.Post(
@@ -395,7 +395,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task is_nobody_elses_business()
+    public async Task other_organisations_cannot_see_a_webhook_and_readers_cannot_change_it()
     {
         var (there, _) = await Registered();
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
@@ -423,7 +423,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task tells_again_what_it_is_asked_to_with_the_ids_that_it_had()
+    public async Task a_replay_resends_deliveries_with_their_original_ids()
     {
         var (there, _) = await Registered(types: ["update.published"]);
         var ids = new List<string>();
@@ -452,7 +452,7 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task keeps_a_log_that_is_read_page_by_page()
+    public async Task the_delivery_log_is_paginated_and_filtered_by_state()
     {
         var (there, _) = await Registered(types: ["update.published"]);
         _receiver.Answers = it => Task.FromResult(it.Seq % 2 == 0 ? 204 : 400);

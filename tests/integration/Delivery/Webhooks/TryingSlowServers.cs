@@ -10,7 +10,7 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
     private const int Many = 40;
 
     [Fact]
-    public async Task leaves_room_for_everybody_else()
+    public async Task hanging_webhook_tests_do_not_block_another_organisations_test()
     {
         await using Receiver slow = await Receiver.Start(),
             sound = await Receiver.Start();
@@ -34,7 +34,7 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
     }
 
     [Fact]
-    public async Task is_done_once_at_a_time()
+    public async Task a_second_concurrent_test_of_a_webhook_gets_409()
     {
         await using var slow = await Receiver.Start();
         TaskCompletionSource<int> never = new();

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Faults.Kills;
 public class KillingTheProcess
 {
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task loses_nothing_that_was_acknowledged_and_does_nothing_twice(DatabaseKind kind)
+    public async Task killing_the_server_loses_no_acknowledged_write_and_duplicates_none(DatabaseKind kind)
     {
         var random = new Random(Trials.Seed + (int)kind);
         var kills = Trials.Size(1, 15, 100);
@@ -34,7 +34,7 @@ public class KillingTheProcess
 
     /// <summary>The check itself: a lost, a doubled and a strange update, and an answer that is not the first one, must not pass.</summary>
     [Fact, Trait("Size", "long")]
-    public async Task would_be_found_out_if_it_lost_an_update()
+    public async Task the_kill_tests_check_detects_a_deliberately_lost_update()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using (var server = await Server.On(database, Rounds.Switches))

@@ -18,7 +18,7 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
     private static readonly string[] last = ["kind", "audience", "period", "files"];
 
     [Theory, InlineData("PUT"), InlineData("PATCH")]
-    public async Task takes_effect_or_is_refused_as_it_was(string method)
+    public async Task every_released_field_is_still_stored_or_refused_as_before(string method)
     {
         await using var receiver = await Receiver.Start();
         var client = gateway.Operator;

@@ -27,23 +27,23 @@ public class EveryOperation(RunningGateway gateway)
     private IEnumerable<DescribedOperation> Reads => All.Where(it => it.Method == "GET");
 
     [Fact]
-    public void that_lists_has_limit_cursor_and_next() =>
+    public void every_list_operation_has_limit_cursor_and_next() =>
         AssertAll(Reads.Where(it => Returns(it, "items") && !unpaged.Contains(it.Name)), it =>
             Takes(it, "limit") && Takes(it, "cursor") && Returns(it, "next")
         );
 
     [Fact]
-    public void that_selects_a_language_takes_lang() =>
+    public void every_operation_with_a_language_parameter_also_accepts_lang() =>
         AssertAll(Reads.Where(it => Takes(it, "language")), it => Takes(it, "lang"));
 
     [Fact]
-    public void that_lists_what_has_topics_takes_topic() =>
+    public void every_list_of_resources_with_topics_has_a_topic_filter() =>
         AssertAll(Reads.Where(list => Reads.Any(it => it.Path == $"{list.Path}/{{id}}" && Returns(it, "topics"))), it =>
             Takes(it, "topic")
         );
 
     [Fact]
-    public void that_replaces_what_a_post_created_has_a_patch_beside_it() =>
+    public void every_posted_resource_with_a_put_also_has_a_patch() =>
         AssertAll(
             All.Where(put =>
                 put.Method == "PUT" && put.Path.EndsWith('}') && Exists("POST", put.Path[..put.Path.LastIndexOf('/')])
@@ -52,7 +52,7 @@ public class EveryOperation(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task that_selects_by_centre_takes_several() =>
+    public async Task every_centre_filter_accepts_several_centres() =>
         await AssertAccepted(
             Reads.Where(it => Takes(it, "centre")),
             $"centre={await gateway.Centre()},{await gateway.Centre()}"
@@ -61,12 +61,12 @@ public class EveryOperation(RunningGateway gateway)
     [Theory]
     [InlineData("from=2027-01-11&to=2027-01-17")]
     [InlineData("from=2027-01-11T08:00:00Z&to=2027-01-17T20:00:00%2B01:00")]
-    public Task that_selects_a_period_takes_dates_and_times(string period) =>
+    public Task every_period_filter_accepts_both_dates_and_times(string period) =>
         AssertAccepted(Reads.Where(it => Takes(it, "from") && it.Name != "getSectionDifference"), period); // that one compares two versions
 
     /// <summary>Kiota accepts the media types that an operation describes, and here that is only the one of errors.</summary>
     [Fact]
-    public async Task without_a_response_body_serves_a_generated_client()
+    public async Task an_operation_without_a_response_body_accepts_a_client_that_asks_only_for_problem_json()
     {
         var accept = ("Accept", "application/problem+json");
         var bodiless = All.Where(it => gateway.Description.Responses(it).Any(response => response.Status == "204"))
@@ -87,7 +87,7 @@ public class EveryOperation(RunningGateway gateway)
     }
 
     [Fact]
-    public void that_a_change_names_exists() =>
+    public void every_url_template_in_the_change_log_has_a_get_operation() =>
         Assert.All(ChangedThing.All.SelectMany(it => RelatedUrls.Templates(it.Name)), it =>
             Assert.True(Exists("GET", it))
         );

@@ -14,7 +14,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
 {
     /// <summary>The story carries out every operation, so a new resource is tested too.</summary>
     [Fact]
-    public async Task succeeds_and_changes_nothing_wherever_a_path_is_read_and_written()
+    public async Task writing_back_any_get_response_succeeds_and_changes_nothing()
     {
         var operations = gateway.Description.Operations;
         var writes = operations
@@ -46,7 +46,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task writes_what_was_edited_once_and_refuses_an_old_version()
+    public async Task an_edited_get_response_is_patched_once_and_an_outdated_etag_gets_412()
     {
         var (path, read) = await ConfirmedActivity();
         var edited = Edit(read, "summary", "Ta med matpakke.");
@@ -69,7 +69,7 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task refuses_an_edit_that_would_be_lost()
+    public async Task a_patch_with_an_edit_that_would_be_ignored_is_refused()
     {
         var (path, read) = await ConfirmedActivity();
         Task<Reply> Patch(string body) => Send(gateway.Operator, "PATCH", path, body, ("If-Match", read.Tag!));

@@ -57,7 +57,7 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
     private readonly List<string> failures = [];
 
     [Fact]
-    public async Task never_fails_the_request_or_a_list()
+    public async Task extreme_dates_cause_no_server_error_in_the_request_or_in_later_lists()
     {
         await using var receiver = await Receiver.Start();
         var samples = await SampleResources.Create(gateway.Operator, $"{receiver.Address()}");

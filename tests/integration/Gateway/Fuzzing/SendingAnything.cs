@@ -27,7 +27,7 @@ public class SendingAnything
     private static int Number => Trials.Size(600, 10_000, 100_000);
 
     [Theory, OnDatabases]
-    public async Task is_answered_with_sense(DatabaseKind kind)
+    public async Task fuzzed_requests_get_timely_responses_without_server_errors_or_leaked_internals(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         FuzzedGateway gateway = new(database);

@@ -28,7 +28,7 @@ public class DemandingALevelOfSignIn
     [Theory]
     [InlineData("substantial")]
     [InlineData("high")]
-    public async Task accepts_each_that_is_configured(string acr) =>
+    public async Task a_token_with_any_configured_acr_level_is_accepted(string acr) =>
         Assert.NotNull(
             (
                 await Read(
@@ -48,7 +48,7 @@ public class DemandingALevelOfSignIn
     [InlineData("low")]
     [InlineData("HIGH")]
     [InlineData(null)]
-    public async Task asks_for_another_sign_in_with_any_other(string? acr)
+    public async Task a_token_with_another_acr_level_gets_a_step_up_challenge(string? acr)
     {
         var (presented, challenge) = await Read(
             new
@@ -68,7 +68,7 @@ public class DemandingALevelOfSignIn
     }
 
     [Fact]
-    public async Task is_left_to_who_configures_it() =>
+    public async Task any_acr_level_is_accepted_if_none_is_configured() =>
         Assert.NotNull(
             (
                 await Read(

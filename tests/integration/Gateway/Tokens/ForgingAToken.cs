@@ -26,7 +26,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task would_not_be_needed_with_a_real_one()
+    public async Task a_genuine_token_is_accepted_in_every_valid_variant()
     {
         await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience }));
         await Holds(gateway.Staff.Token(new { sub = Subject, aud = new[] { "https://other.example", Audience } }));
@@ -50,7 +50,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task helps_nobody_out_of_time()
+    public async Task an_expired_not_yet_valid_or_non_expiring_token_is_refused()
     {
         await Holds(
             gateway.Staff.Token(
@@ -115,7 +115,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task helps_nobody_with_what_is_for_others()
+    public async Task a_token_with_a_wrong_audience_or_type_or_without_a_subject_is_refused()
     {
         await Refused(gateway.Staff.Token(new { sub = Subject, aud = "https://other.example" }), "audience");
         await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience.ToUpperInvariant() }), "audience");
@@ -137,7 +137,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task helps_nobody_without_the_issuers_key()
+    public async Task a_token_from_an_untrusted_issuer_or_with_a_wrong_signing_key_is_refused()
     {
         await Refused(
             gateway.Staff.Token(
@@ -186,7 +186,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task helps_nobody_by_another_algorithm()
+    public async Task a_token_with_an_hmac_or_none_algorithm_is_refused()
     {
         var payload = new JsonObject
         {
@@ -220,7 +220,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task helps_nobody_by_a_key_that_the_token_brings_along()
+    public async Task a_token_signed_with_a_key_from_its_own_header_is_refused()
     {
         using var own = RSA.Create(2048);
         var at = own.ExportParameters(false);
@@ -255,7 +255,7 @@ public class ForgingAToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task helps_nobody_by_changing_any_of_it()
+    public async Task a_token_with_any_changed_character_gets_401()
     {
         var token = gateway.Staff.Token(new { sub = Subject, aud = Audience });
         Random random = new(7);
@@ -288,5 +288,5 @@ public class ForgingAToken(RunningGateway gateway)
     [InlineData("eyJhbGciOiJSUzI1NiJ9.W10.e30")]
     [InlineData("eyJhbGciOiJSUzI1NiJ9.bnVsbA.e30")]
     [InlineData("eyJhbGciOjF9.eyJpc3MiOjF9.e30")]
-    public async Task is_no_matter_of_nonsense(string token) => await Refused(token, "is invalid");
+    public async Task a_malformed_token_is_refused(string token) => await Refused(token, "is invalid");
 }

@@ -37,7 +37,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
         await keys.GetByKeyId(kid, CancellationToken.None) is { } found ? found.Length : null;
 
     [Fact]
-    public async Task asks_once_for_many_tokens()
+    public async Task the_issuers_signing_keys_are_fetched_once_for_many_tokens()
     {
         Assert.All(await Task.WhenAll(Enumerable.Range(0, 50).Select(_ => Named("one"))), it => Assert.Equal(1, it));
         Assert.Equal((1, 1), (await Named(null), issuer.Asked));
@@ -46,7 +46,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task asks_again_for_a_key_that_is_not_known_but_not_all_the_time()
+    public async Task an_unknown_key_id_triggers_a_rate_limited_refetch()
     {
         Assert.Equal(1, await Named("one"));
         issuer.Shows("one", "two");
@@ -62,7 +62,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task lets_a_key_that_was_taken_back_hold_for_ten_minutes_at_most()
+    public async Task a_key_removed_by_the_issuer_is_trusted_for_at_most_ten_minutes()
     {
         Assert.Equal(1, await Named("one"));
         issuer.Shows("two");
@@ -71,7 +71,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task goes_on_with_what_it_has_for_a_day_while_nobody_answers()
+    public async Task cached_signing_keys_are_used_for_a_day_during_an_issuer_outage()
     {
         Assert.Equal(1, await Named("one"));
         issuer.Server.Answers(issuer.WellKnown, "500 Internal Server Error");
@@ -85,7 +85,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task says_that_it_cannot_know_before_it_was_answered()
+    public async Task signing_keys_are_unavailable_if_the_first_fetch_fails()
     {
         issuer.Server.Answers("/keys", "503 Service Unavailable");
         Assert.Null(await Named("one"));
@@ -99,7 +99,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     [InlineData("""{ "issuer": 1, "jwks_uri": 2 }""")]
     [InlineData("[]")]
     [InlineData("<html>")]
-    public async Task believes_no_other_description_than_the_issuers_own(string description)
+    public async Task an_invalid_or_foreign_discovery_document_yields_no_signing_keys(string description)
     {
         var text = description
             .Replace("SELF", issuer.Address, StringComparison.Ordinal)
@@ -109,7 +109,7 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task goes_nowhere_else()
+    public async Task a_redirect_of_the_discovery_document_is_not_followed()
     {
         issuer.Server.Answers("/moved", "200 OK", "{}"u8.ToArray());
         issuer.Server.Answers(issuer.WellKnown, $"302 Found\nLocation: {issuer.Server.At("/moved")}");
@@ -118,14 +118,14 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task takes_no_end_of_bytes()
+    public async Task an_oversized_key_set_is_refused()
     {
         issuer.Server.Answers("/keys", "200 OK", new byte[200_000]);
         Assert.Null(await Named("one"));
     }
 
     [Fact]
-    public async Task takes_only_public_keys_for_signing()
+    public async Task only_complete_public_signing_keys_are_taken_from_the_key_set()
     {
         var encrypting = issuer.Public("two");
         encrypting["use"] = "enc";

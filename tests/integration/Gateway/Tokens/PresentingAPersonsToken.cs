@@ -37,7 +37,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task acts_for_nobody_before_it_is_linked_and_for_the_person_afterwards()
+    public async Task a_token_gets_403_until_linked_and_then_acts_as_the_person()
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
@@ -72,7 +72,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_at_once_with_the_persons_authority_and_with_the_link()
+    public async Task a_token_stops_working_as_soon_as_the_role_or_the_identity_link_is_removed()
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
@@ -91,7 +91,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_linked_once_whatever_is_tried()
+    public async Task an_identity_is_linked_once_and_conflicting_or_invalid_links_are_refused()
     {
         var centre = await gateway.Centre();
         var (mine, others) = (gateway.Name("subject"), gateway.Name("subject"));
@@ -140,7 +140,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task stands_for_the_person_at_each_site_that_they_were_invited_from()
+    public async Task each_invitation_links_another_subject_to_the_person_and_unlinking_removes_all()
     {
         var centre = await gateway.Centre();
         var (here, there) = (gateway.Name("subject"), gateway.Name("subject"));
@@ -171,7 +171,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_linked_to_one_person_when_many_try_at_once()
+    public async Task concurrent_links_of_one_identity_succeed_for_exactly_one_person()
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
@@ -187,7 +187,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_forgotten_with_the_person()
+    public async Task erasing_a_person_unlinks_the_identity_and_frees_it_for_another_person()
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
@@ -208,7 +208,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_for_whom_it_acts_where_that_are_several()
+    public async Task a_person_with_several_organisations_must_send_the_acting_for_header()
     {
         var (here, there, elsewhere) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var subject = gateway.Name("subject");
@@ -232,7 +232,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_no_trace_of_whom_it_is_about()
+    public async Task neither_a_tokens_subject_nor_its_plain_hash_is_stored()
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("somebody-very-special");
@@ -245,7 +245,7 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task holds_where_an_earlier_release_linked_it()
+    public async Task an_identity_linked_by_an_earlier_release_works_before_and_after_rehashing()
     {
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");

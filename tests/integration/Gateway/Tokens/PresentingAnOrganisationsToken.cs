@@ -59,7 +59,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task acts_for_whoever_has_the_number()
+    public async Task a_token_acts_for_the_organisation_with_its_organisation_number()
     {
         var (member, number) = await Numbered();
         var network = await gateway.Network();
@@ -104,14 +104,14 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
 
     [Theory]
     [MemberData(nameof(WrongConsumers))]
-    public async Task is_refused_where_nobody_can_say_whose_it_is(string consumer) =>
+    public async Task a_token_with_an_invalid_consumer_claim_gets_401(string consumer) =>
         (await With(System.Text.Json.JsonDocument.Parse(consumer).RootElement).Get("/v1/centres")).IsProblem(
             401,
             "auth.invalid_token"
         );
 
     [Fact]
-    public async Task is_refused_without_a_scope_of_ours_or_an_organisation_here()
+    public async Task a_token_without_a_known_scope_or_a_known_organisation_gets_403()
     {
         var (_, number) = await Numbered();
         foreach (
@@ -138,7 +138,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task may_do_what_its_scopes_let_it()
+    public async Task an_organisations_token_is_limited_to_its_scopes()
     {
         var (member, number) = await Numbered();
         (await With(Consumer(number), "network:read").Post("/v1/updates", RunningGateway.Drafted(member))).IsProblem(
@@ -162,7 +162,7 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     }
 
     [Fact]
-    public void is_another_credential_for_each_issuer_subject_and_organisation()
+    public void each_issuer_subject_and_organisation_gives_a_distinct_credential_id()
     {
         TokenClaims[] presented =
         [

@@ -9,14 +9,14 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 public class ComparingWithTheTable(RunningGateway gateway)
 {
     [Fact]
-    public void has_a_row_for_each_operation_and_for_no_other() =>
+    public void the_access_table_has_a_row_for_exactly_the_mapped_operations() =>
         Assert.Equal(
             gateway.Requests.Select(it => it.Operation.Name).Distinct().Order(),
             ApiConcepts.Operations.All.Select(it => it.Name).Order()
         );
 
     [Fact]
-    public void asks_nobody_without_a_credential_for_a_permission_who_may_ask_anyway() =>
+    public void no_public_operation_requires_a_key_with_a_permission() =>
         Assert.Empty(
             from operation in ApiConcepts.Operations.All
             where operation.Access.IsPublic && operation is { Permission: not null, NeedsNoKey: false }
@@ -25,7 +25,7 @@ public class ComparingWithTheTable(RunningGateway gateway)
 
     /// <summary>Each answer is held against the API's description too, so none may be left out.</summary>
     [Fact]
-    public async Task answers_every_kind_of_caller_as_the_table_says()
+    public async Task every_operation_answers_every_kind_of_caller_as_the_access_table_says()
     {
         var shared = await Common.In(gateway);
         var outside = await gateway.Centre();

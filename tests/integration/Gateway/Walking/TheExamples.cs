@@ -13,7 +13,7 @@ public class TheExamples
 {
     /// <summary>With NETWORK_TEST_WRITE=1 they are written anew.</summary>
     [Fact, Trait("Size", "rest")]
-    public async Task are_written_from_the_story()
+    public async Task the_api_walkthrough_regenerates_the_examples_file()
     {
         Skipping.Unless(
             Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1",

@@ -33,7 +33,7 @@ public class ThePermissionsDocument(RunningGateway gateway)
 
     /// <summary>With NETWORK_TEST_WRITE=1 it is written anew.</summary>
     [Fact]
-    public async Task says_what_the_table_says()
+    public async Task the_permissions_document_matches_the_access_table()
     {
         var file = Path.Combine(Repository.Root, "tests", "integration", "Gateway", "Walking", "permissions.md");
         if (Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1")

@@ -14,11 +14,11 @@ public class AttachingFiles(RunningGateway gateway)
     private const string Inside = "Kvitveisbedet er for 01019012480";
 
     [Theory, OnDatabases]
-    public Task keeps_what_was_typed_asks_first_and_prints_an_address_that_lasts(DatabaseKind kind) =>
+    public Task attaching_a_file_keeps_the_typed_text_checks_personal_data_and_gives_a_permanent_url(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, Share);
 
     [Theory, OnDatabases]
-    public Task shows_the_author_before_publishing_and_hides_comments_from_the_search(DatabaseKind kind) =>
+    public Task a_pdfs_author_is_shown_before_publishing_and_its_comments_are_not_searchable(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             using var writer = await Visitor.For(on, await on.Centre());
@@ -47,7 +47,7 @@ public class AttachingFiles(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task asks_about_a_number_in_a_cell()
+    public async Task a_national_id_number_in_a_spreadsheet_cell_triggers_the_personal_data_warning()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -62,7 +62,7 @@ public class AttachingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task replaces_a_file_and_keeps_its_address()
+    public async Task a_replaced_file_keeps_its_url()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Files;
 public class AttachingFilesToPages(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_everybody_a_file_exactly_while_the_page_has_it()
+    public async Task a_file_is_public_only_while_attached_to_the_page()
     {
         var (centre, page) = (await Coordinator(), gateway.Name("vedtekter"));
         using var editor = await Visitor.For(gateway, centre);
@@ -59,7 +59,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_a_colleague_added_meanwhile()
+    public async Task files_attached_concurrently_by_two_colleagues_are_both_kept()
     {
         var (centre, page) = (await Coordinator(), gateway.Name("skjema"));
         using var one = await Visitor.For(gateway, centre);
@@ -79,7 +79,7 @@ public class AttachingFilesToPages(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_files_that_the_caller_may_publish_and_erases_those_that_it_leaves_out()
+    public async Task a_page_accepts_only_the_callers_files_and_erases_the_files_that_it_drops()
     {
         var (centre, page) = (await Coordinator(), $"/v1/pages/{gateway.Name("side")}");
         var (editor, stranger) = (

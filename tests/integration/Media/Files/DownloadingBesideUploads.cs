@@ -14,7 +14,7 @@ public class DownloadingBesideUploads
     private static readonly CancellationToken none = CancellationToken.None;
 
     [PostgresFact]
-    public async Task does_not_wait_for_their_commits()
+    public async Task a_download_does_not_wait_for_blocked_uploads()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);

@@ -21,7 +21,7 @@ public class KeepingFiles
     private static readonly UpdateId update = new("upd-oooooooooooo");
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task survives_a_backup_and_leaves_nothing_when_it_is_erased(DatabaseKind kind)
+    public async Task a_file_survives_backup_and_restore_and_an_erased_version_leaves_no_trace(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         var (content, backup) = (Content(), $"{database.Folder}-backup");
@@ -75,7 +75,7 @@ public class KeepingFiles
     }
 
     [PostgresFact]
-    public async Task moves_to_another_database()
+    public async Task a_files_parts_are_moved_from_sqlite_to_postgres()
     {
         await using var home = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var there = await Databases.Empty(DatabaseKind.Postgres);

@@ -12,7 +12,7 @@ public class SharingFiles(RunningGateway gateway)
     private const string Pdf = "application/pdf";
 
     [Fact]
-    public async Task gives_a_printed_address_the_newest_version_after_three_replacements()
+    public async Task a_files_permanent_url_serves_the_newest_version_after_three_replacements()
     {
         var centre = await gateway.Centre();
         var first = Papers.Pdf("Utgave 1");
@@ -56,7 +56,7 @@ public class SharingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_replaced_versions_in_the_same_step()
+    public async Task one_patch_replaces_a_file_and_erases_its_earlier_versions()
     {
         var centre = await gateway.Centre();
         var old = await Upload(centre, Papers.Pdf("Kari Nordmann"), "Kari Nordmann.pdf");
@@ -83,7 +83,7 @@ public class SharingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_an_update_by_a_word_that_stands_only_in_its_file()
+    public async Task the_search_finds_an_update_by_a_word_in_its_pdf_or_word_file()
     {
         var centre = await gateway.Centre();
         var pdf = await Upload(
@@ -108,7 +108,7 @@ public class SharingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_is_wrong_with_a_file()
+    public async Task an_empty_oversized_or_mistyped_file_is_refused_with_its_problem_code()
     {
         var centre = await gateway.Centre();
         (await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf")).IsProblem(
@@ -135,7 +135,7 @@ public class SharingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task sends_a_part_of_a_long_file_and_nothing_to_those_who_have_it()
+    public async Task a_file_download_supports_range_requests_and_304()
     {
         var centre = await gateway.Centre();
         var long_ = Papers.Pdf("Lang").Concat(new byte[700_000].Select((_, i) => (byte)(i % 251))).ToArray();
@@ -171,7 +171,7 @@ public class SharingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_materials_by_kind_people_and_language()
+    public async Task materials_are_filtered_by_kind_audience_and_language()
     {
         var centre = await gateway.Centre();
         var topic = "meaning";
@@ -235,7 +235,7 @@ public class SharingFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_feeds_the_sound_of_a_podcast()
+    public async Task a_podcasts_audio_is_an_enclosure_in_rss_atom_and_json_feeds()
     {
         var centre = await gateway.Centre();
         (

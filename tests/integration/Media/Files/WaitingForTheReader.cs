@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Files;
 public class WaitingForTheReader
 {
     [Fact]
-    public async Task ends_with_an_unread_file_when_the_time_is_over()
+    public async Task a_file_stays_unread_if_its_time_runs_out_while_queued_for_the_text_reader()
     {
         using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
         TaskCompletionSource began = new();
@@ -42,7 +42,7 @@ public class WaitingForTheReader
     }
 
     [Fact]
-    public async Task ends_a_reader_that_hangs()
+    public async Task a_hanging_text_extraction_times_out_and_leaves_the_file_unread()
     {
         using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
         var text = await reader.Read(

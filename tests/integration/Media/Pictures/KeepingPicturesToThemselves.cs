@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Pictures;
 public class KeepingPicturesToThemselves(RunningGateway gateway)
 {
     [Fact]
-    public async Task hides_the_picture_of_a_draft_also_after_a_new_description()
+    public async Task a_drafts_picture_stays_hidden_also_after_a_new_alt_text()
     {
         var (centre, picture) = await Uploaded();
         await Draft(centre, picture);
@@ -30,7 +30,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_picture_of_a_draft_to_centres_that_are_asked_to_publish_it()
+    public async Task a_drafts_picture_is_visible_to_invited_centres_but_not_to_the_public()
     {
         var (centre, picture) = await Uploaded();
         var asked = await gateway.Centre();
@@ -41,7 +41,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_it_with_the_first_public_thing_and_hides_it_after_the_last()
+    public async Task a_picture_is_public_only_while_a_public_item_uses_it()
     {
         var (centre, picture) = await Uploaded();
         var draft = await Draft(centre, picture);
@@ -66,7 +66,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_picture_of_an_activity_from_its_confirmation_on()
+    public async Task an_activitys_picture_becomes_public_when_the_activity_is_confirmed()
     {
         var (centre, picture) = await Uploaded();
         var activity = (
@@ -98,7 +98,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_gone_at_once_when_it_is_deleted_and_everybody_who_saw_it_hears_that()
+    public async Task a_deleted_picture_gets_404_in_every_size_and_appears_in_the_change_log()
     {
         var (centre, picture) = await Uploaded();
         await Publish(await Draft(centre, picture));
@@ -121,7 +121,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_no_old_description_in_feeds_and_pages()
+    public async Task a_replaced_alt_text_disappears_from_feeds_and_pages()
     {
         var (centre, picture) = await Uploaded();
         var update = await Publish(await Draft(centre, picture));
@@ -152,7 +152,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task stays_with_other_items_when_one_is_redacted()
+    public async Task a_picture_shared_by_two_updates_survives_the_redaction_of_one()
     {
         var (centre, picture) = await Uploaded();
         var (one, _) = (await Publish(await Draft(centre, picture)), await Publish(await Draft(centre, picture)));
@@ -168,7 +168,7 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_only_members_of_a_picture_in_their_news()
+    public async Task changes_of_a_members_only_picture_appear_only_in_the_members_change_log()
     {
         var (centre, picture) = await Uploaded();
         var (network, other) = (await gateway.Network(), await gateway.Centre());

@@ -17,7 +17,7 @@ public class MigratingPlainPictures
     private static readonly PictureFile large = new(Width: 1600, Height: 1067, [.. "Forglemmegei i stort"u8]);
 
     [Theory, OnDatabases]
-    public async Task keeps_each_size_after_a_failed_attempt_and_leaves_no_plain_bytes(DatabaseKind kind)
+    public async Task the_encryption_migration_keeps_every_size_after_a_failure_and_leaves_no_plain_bytes(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using (var database = OpenStorage.Reach(fresh.Options))

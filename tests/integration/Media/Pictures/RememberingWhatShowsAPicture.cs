@@ -15,7 +15,7 @@ public class RememberingWhatShowsAPicture
     private static readonly PictureId picture = new("pic-aaaaaaaaaaaa");
 
     [Theory, OnDatabases]
-    public async Task follows_each_item_and_survives_a_rebuild(DatabaseKind kind)
+    public async Task a_pictures_audience_follows_the_items_using_it_and_survives_a_rebuild(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

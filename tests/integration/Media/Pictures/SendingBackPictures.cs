@@ -22,7 +22,7 @@ public sealed class SendingBackPictures(RunningGateway gateway)
     [InlineData("AB", "A", "BA", "BA")]
     [InlineData("AB", "A", "B", "B")]
     [InlineData("AB", "C", "B", null)]
-    public async Task obeys_the_changed_field_and_only_once(string stored, string lead, string list, string? expected)
+    public async Task the_changed_one_of_picture_and_pictures_wins_and_resending_changes_nothing(string stored, string lead, string list, string? expected)
     {
         foreach (var method in new[] { "PUT", "PATCH" })
         {
@@ -41,7 +41,7 @@ public sealed class SendingBackPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task returns_to_an_earlier_picture_after_reading_again()
+    public async Task a_client_can_switch_back_to_an_earlier_lead_picture_after_reading_again()
     {
         var path = await Published("A", isMirrored: false);
         foreach (var letter in "BAB")

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Pictures;
 public class ShowingAGallery(RunningGateway gateway)
 {
     [Theory, OnDatabases]
-    public Task shows_pictures_everywhere_and_erases_one_with_all_its_captions(DatabaseKind kind) =>
+    public Task a_gallery_appears_in_every_output_and_a_deleted_picture_loses_all_its_captions(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var (centre, update, ids) = await Published(on, "Navngitt");
@@ -57,7 +57,7 @@ public class ShowingAGallery(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task changes_only_the_first_picture_for_a_program_that_knows_no_others()
+    public async Task patching_the_single_picture_field_changes_only_the_first_gallery_picture()
     {
         var (centre, update, ids) = await Published(gateway, "B");
         var path = $"/v1/updates/{update}";
@@ -102,7 +102,7 @@ public class ShowingAGallery(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task counts_a_caption_and_a_byline_as_content_that_others_accept()
+    public async Task a_changed_caption_or_byline_marked_as_new_content_needs_a_new_consent()
     {
         var (_, update, ids) = await Published(gateway, "B");
         var other = await gateway.Centre();
@@ -123,7 +123,7 @@ public class ShowingAGallery(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task links_an_English_feed_to_the_English_site()
+    public async Task an_english_feed_links_to_the_english_site()
     {
         var (centre, update, _) = await Published(gateway, "B");
 
@@ -135,7 +135,7 @@ public class ShowingAGallery(RunningGateway gateway)
     }
 
     [Theory, InlineData("centres"), InlineData("members"), InlineData("networks")]
-    public async Task serves_a_logo_for_as_long_as_a_profile_has_it(string kind)
+    public async Task a_logo_is_public_only_while_a_profile_uses_it(string kind)
     {
         var id = await (
             kind switch

@@ -9,7 +9,7 @@ public class ShowingPictures(RunningGateway gateway)
     private static readonly (string, string) browser = ("Accept", "text/html");
 
     [Fact]
-    public async Task leads_an_update_on_the_site_and_in_feeds()
+    public async Task an_updates_picture_appears_on_the_site_and_in_every_feed_format()
     {
         var (centre, picture) = await Uploaded("Et bål & en fjord");
         var draft = await gateway.Operator.Post(
@@ -54,7 +54,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task can_be_replaced_and_taken_away()
+    public async Task an_updates_picture_can_be_replaced_and_removed()
     {
         var (centre, picture) = await Uploaded("Ett");
         var other = (await Upload(centre, "To")).Text("id");
@@ -87,7 +87,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_erased_when_the_update_is_redacted()
+    public async Task redacting_an_update_erases_its_picture()
     {
         var (centre, picture) = await Uploaded("Kari ved bålet");
         var update = await Publish(
@@ -117,7 +117,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_erased_with_the_last_language_that_is_redacted()
+    public async Task a_picture_is_erased_only_when_the_updates_last_language_is_redacted()
     {
         var (centre, picture) = await Uploaded("Kari ved bålet");
         object[] texts =
@@ -170,7 +170,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_erased_with_a_draft_unless_something_else_shows_it()
+    public async Task deleting_a_draft_erases_its_picture_unless_another_item_uses_the_picture()
     {
         var (centre, picture) = await Uploaded("Kari ved bålet");
         var alone = (await Upload(centre, "To")).Text("id");
@@ -205,7 +205,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_shown_for_the_centre_it_belongs_to_alone()
+    public async Task using_another_centres_picture_gets_422()
     {
         var (_, picture) = await Uploaded("Ett");
         var other = await gateway.Centre();
@@ -235,7 +235,7 @@ public class ShowingPictures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_is_wrong_with_an_upload()
+    public async Task an_unreadable_oversized_or_mistyped_picture_is_refused_with_its_problem_code()
     {
         var centre = await gateway.Centre();
         (await Send($"/v1/pictures?owner={centre}", Drawings.Png(8, 6), "image/png")).IsProblem(400, "query.invalid");

@@ -15,7 +15,7 @@ public class BringingInWhatIsOld
     private static readonly DateTimeOffset start = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Theory, OnDatabases]
-    public async Task leaves_a_feed_in_the_order_of_time(DatabaseKind kind)
+    public async Task backdated_entries_keep_a_feed_in_chronological_order_at_every_page_size(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -34,7 +34,7 @@ public class BringingInWhatIsOld
     }
 
     [Theory, OnDatabases]
-    public async Task repeats_nothing_to_who_stopped_at_one_that_went_and_came_in_anew(DatabaseKind kind)
+    public async Task a_cursor_at_a_removed_and_readded_entry_repeats_no_entries(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);

@@ -9,7 +9,7 @@ public class PinningInAFeed(RunningGateway gateway)
     private static readonly object later = new { until = "2099-07-01T09:00" };
 
     [Fact]
-    public async Task shows_it_first_from_the_answer_on_and_at_its_place_as_well()
+    public async Task a_pinned_update_is_shown_first_immediately_and_also_at_its_own_position()
     {
         var (centre, editor, updates) = await Published(3);
         var feed = $"/v1/feeds/centres/{centre}";
@@ -34,7 +34,7 @@ public class PinningInAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_what_is_older_than_what_is_at_hand_as_it_is_now()
+    public async Task a_pinned_update_older_than_the_first_page_shows_its_current_revision()
     {
         var (centre, editor, updates) = await Published(1);
         var (feed, there) = ($"/v1/feeds/centres/{centre}", $"/v1/updates/{updates[0]}");
@@ -75,7 +75,7 @@ public class PinningInAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_when_the_centre_takes_its_name_away()
+    public async Task a_pin_ends_when_the_centre_withdraws_its_consent()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var (editor, invited) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(other, "editor"));
@@ -95,7 +95,7 @@ public class PinningInAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_each_organisations_own_business()
+    public async Task only_editors_of_the_feeds_organisation_can_pin()
     {
         var (centre, editor, updates) = await Published(1);
         var (reader, stranger) = (
@@ -125,7 +125,7 @@ public class PinningInAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_coordinators_in_what_is_for_members_and_unknown_to_others()
+    public async Task only_coordinators_can_pin_in_a_members_only_feed_and_outsiders_get_404()
     {
         var (network, coordinator, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         foreach (var (id, role) in new[] { (coordinator, "coordinator"), (member, "member") })
@@ -166,14 +166,14 @@ public class PinningInAFeed(RunningGateway gateway)
     [InlineData("2099-03-29T02:30", 422, "time.skipped_hour")]
     [InlineData("2020-01-01T09:00", 422, "feed.pin_past")]
     [InlineData("i morgen", 400, "body.invalid")]
-    public async Task needs_a_time_to_come(string until, int status, string code)
+    public async Task a_pin_with_a_past_or_invalid_end_time_is_refused(string until, int status, string code)
     {
         var (centre, editor, updates) = await Published(1);
         (await editor.Put($"/v1/feeds/centres/{centre}/pins/{updates[0]}", new { until })).IsProblem(status, code);
     }
 
     [Fact]
-    public async Task stops_at_ten_and_keeps_to_what_was_asked_first()
+    public async Task an_eleventh_pin_gets_409_and_a_retried_pin_is_idempotent()
     {
         var (centre, editor, updates) = await Published(11);
         var feed = $"/v1/feeds/centres/{centre}";
@@ -205,7 +205,7 @@ public class PinningInAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_in_the_history_of_the_centre()
+    public async Task a_pin_appears_in_the_centres_audit_log()
     {
         var (centre, editor, updates) = await Published(1);
         Assert.Equal(200, (await editor.Put($"/v1/feeds/centres/{centre}/pins/{updates[0]}", later)).Status);

@@ -21,7 +21,7 @@ public sealed class RandomPins
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Theory, OnDatabases]
-    public async Task are_read_as_they_were_recorded(DatabaseKind kind)
+    public async Task random_concurrent_pins_and_feed_changes_match_the_reference_model(DatabaseKind kind)
     {
         foreach (var seed in new[] { 1, 2 })
         {

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Feeds;
 public class ReadingAFeed(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_empty_for_a_centre_without_news()
+    public async Task the_feed_of_a_centre_without_news_is_empty()
     {
         var reply = await gateway.Public.Get($"/v1/feeds/centres/{await gateway.Centre()}");
         Assert.Equal(200, reply.Status);
@@ -14,7 +14,7 @@ public class ReadingAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_at_once_what_was_published()
+    public async Task a_published_update_appears_in_the_feed_immediately()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -32,7 +32,7 @@ public class ReadingAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leads_to_a_page_for_people()
+    public async Task a_feed_entry_links_to_the_updates_public_page()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Les mer");
@@ -46,7 +46,7 @@ public class ReadingAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_revisions_and_takes_away_what_was_withdrawn()
+    public async Task a_feed_shows_revisions_and_drops_a_withdrawn_update()
     {
         var centre = await gateway.Centre();
         var (feed, topic) = ($"/v1/feeds/centres/{centre}", "/v1/feeds/topics/meaning");
@@ -76,7 +76,7 @@ public class ReadingAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task speaks_the_language_asked_for()
+    public async Task the_lang_parameter_selects_the_language_of_feed_entries()
     {
         var centre = await gateway.Centre();
         var texts = new[]
@@ -119,7 +119,7 @@ public class ReadingAFeed(RunningGateway gateway)
     [Theory]
     [InlineData(3)]
     [InlineData(7)]
-    public async Task neither_skips_nor_repeats_while_others_post(int limit)
+    public async Task paging_a_feed_during_concurrent_publishing_skips_and_repeats_no_entry(int limit)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -180,7 +180,7 @@ public class ReadingAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_the_feeds_there_are()
+    public async Task the_list_of_feeds_includes_the_all_feed_with_its_entry_count()
     {
         var centre = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, centre);
@@ -191,7 +191,7 @@ public class ReadingAFeed(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task serves_a_hot_page_like_any_other()
+    public async Task a_cached_feed_page_has_the_same_body_and_headers_as_an_uncached_one()
     {
         var centre = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, centre);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Feeds;
 public class ReadingTheWall(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_every_centre_and_what_it_said_last()
+    public async Task the_wall_shows_each_centre_with_its_newest_update()
     {
         var centre = await gateway.Centre();
         Assert.Equal("null null null", Said(Of(await gateway.Public.Get("/v1/wall"), centre)));
@@ -30,7 +30,7 @@ public class ReadingTheWall(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task speaks_the_language_asked_for()
+    public async Task the_lang_parameter_selects_the_language_of_the_walls_titles()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var texts = new[]
@@ -73,7 +73,7 @@ public class ReadingTheWall(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_the_same_for_who_has_it_until_something_is_said()
+    public async Task the_wall_answers_304_until_an_update_is_published()
     {
         var centre = await gateway.Centre();
         var wall = await gateway.Public.Get("/v1/wall");

@@ -11,7 +11,7 @@ public class SelectingNews(RunningGateway gateway)
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
     [Theory, InlineData(","), InlineData("&centre=")]
-    public async Task has_several_centres_at_one_address(string and)
+    public async Task the_centre_filter_combines_several_centres_across_pages(string and)
     {
         var (one, two, three) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         await Published("Ett", one);
@@ -34,7 +34,7 @@ public class SelectingNews(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_what_was_selected()
+    public async Task a_filtered_feeds_title_and_self_link_name_the_filters()
     {
         var (one, two) = (await gateway.Centre(), await gateway.Centre());
         (one, two) = string.CompareOrdinal(one, two) < 0 ? (one, two) : (two, one); // "centre-10" comes before "centre-9"
@@ -65,7 +65,7 @@ public class SelectingNews(RunningGateway gateway)
     }
 
     [Theory, InlineData("/feeds/all.rss"), InlineData("/v1/feeds/all")]
-    public async Task says_which_centre_is_unknown(string feed)
+    public async Task an_unknown_or_malformed_centre_in_the_filter_is_named_in_the_error(string feed)
     {
         var centre = await gateway.Centre();
         var unknown = (await gateway.Public.Get($"{feed}?centre={centre},nobody"))
@@ -86,7 +86,7 @@ public class SelectingNews(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task calls_joint_what_two_centres_stand_behind()
+    public async Task an_update_is_in_the_joint_feed_only_while_two_centres_co_publish()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var draft = await gateway.Operator.Post(

@@ -10,7 +10,7 @@ public class EditingTheSite(RunningGateway gateway)
     private static readonly (string, string) browser = ("Accept", "text/html");
 
     [Fact]
-    public async Task shows_what_an_editor_wrote_and_the_usual_text_without()
+    public async Task an_edited_site_page_replaces_the_default_text_until_deleted()
     {
         await Write("tilgjengelighet", "Alle skal med", "Ring **oss**.");
         await UntilItSays("/tilgjengelighet", "Alle skal med");
@@ -21,7 +21,7 @@ public class EditingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_what_a_page_said_before_and_takes_it_again()
+    public async Task editing_a_page_erases_its_earlier_text_and_the_same_text_can_be_saved_again()
     {
         var id = gateway.Name("side");
         await Write(id, "Kontakt", "Spør etter Kari.");
@@ -37,7 +37,7 @@ public class EditingTheSite(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_to_a_centre_that_does_not_coordinate_the_national_network()
+    public async Task a_centre_that_does_not_coordinate_the_national_network_gets_403_for_site_pages()
     {
         var editor = await gateway.KeyFor(await gateway.Centre(), "leader");
         (await editor.Put($"/v1/pages/{gateway.Name("side")}", Said("Om", ""), ("If-None-Match", "*"))).IsProblem(

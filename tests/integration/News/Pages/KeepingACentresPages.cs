@@ -12,7 +12,7 @@ public class KeepingACentresPages
     private static readonly OrganisationId sagatun = new("sagatun");
 
     [Theory, OnDatabases]
-    public async Task finds_them_by_centre_by_words_and_by_old_address(DatabaseKind kind)
+    public async Task an_imported_page_is_found_by_centre_by_search_and_by_its_old_url(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

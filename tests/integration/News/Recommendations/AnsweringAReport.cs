@@ -17,7 +17,7 @@ public class AnsweringAReport(RunningGateway gateway)
         .ToString("O", CultureInfo.InvariantCulture);
 
     [Fact]
-    public async Task takes_the_service_from_its_tasks_to_the_page_that_everybody_reads()
+    public async Task a_service_answers_a_recommendation_from_its_task_and_the_answer_becomes_public()
     {
         var (centre, service) = (await gateway.Centre(), await gateway.Member());
         var (report, there) = await Report(centre);
@@ -63,7 +63,7 @@ public class AnsweringAReport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_with_the_report()
+    public async Task the_recommendations_of_a_withdrawn_report_get_410()
     {
         var centre = await gateway.Centre();
         var (report, there) = await Report(centre);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Recommendations;
 public class EvaluatingAService(RunningGateway gateway)
 {
     [Fact]
-    public async Task takes_three_taps_and_never_shows_the_service_who_takes_part()
+    public async Task a_service_evaluation_is_created_unlisted_and_hides_its_participants_from_the_service()
     {
         var (centre, service) = (await gateway.Centre(), await gateway.Member());
         using var kari = await Visitor.For(gateway, centre);

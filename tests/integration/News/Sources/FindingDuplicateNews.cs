@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Sources;
 public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]
-    public async Task is_no_news_where_the_centre_has_said_the_same()
+    public async Task an_item_that_duplicates_the_centres_own_update_is_not_imported()
     {
         var own = await Own("Kafé på torsdag", Story);
         var health = await Polled(await Registered(Feed(Item("1", "Kafé", $"{Story} 🎶"))));
@@ -17,7 +17,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     }
 
     [Fact]
-    public async Task only_points_to_what_the_centre_says_itself_afterwards()
+    public async Task an_imported_update_is_merged_into_the_centres_later_duplicate()
     {
         var source = await Registered(Feed(Item("1", "Kafé", Story)));
         await Polled(source);
@@ -43,7 +43,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     }
 
     [Fact]
-    public async Task hides_where_it_was_published_once_its_text_is_redacted()
+    public async Task redacting_an_imported_update_hides_its_original_link()
     {
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var imported = Assert.Single(await Listed());
@@ -64,7 +64,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     }
 
     [Fact]
-    public async Task asks_a_person_about_what_may_be_the_same_event()
+    public async Task a_possible_duplicate_becomes_a_merge_proposal_for_staff()
     {
         var own = await Own(
             "Verdensdagen for psykisk helse",
@@ -92,7 +92,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     }
 
     [Fact]
-    public async Task asks_no_person_twice()
+    public async Task a_dismissed_merge_proposal_is_not_proposed_again()
     {
         var own = await Own(
             "Verdensdagen for psykisk helse",
@@ -115,7 +115,7 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     }
 
     [Fact]
-    public async Task merges_only_what_came_from_elsewhere_and_only_with_what_is_out()
+    public async Task merging_is_refused_for_a_native_update_or_into_another_centres_update()
     {
         var (one, other) = (await Own("En", "Den ene."), await Own("To", "Den andre."));
         var update = await Editor.Get($"/v1/updates/{one}");

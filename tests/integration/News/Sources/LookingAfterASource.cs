@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Sources;
 public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]
-    public async Task says_what_is_wrong_and_tells_the_staff_when_it_stays_so()
+    public async Task a_source_that_fails_three_times_shows_its_error_and_notifies_the_staff()
     {
         var source = await Registered(
             "<html><head><link rel=alternate type=application/atom+xml href=/rett.atom></head></html>"
@@ -41,7 +41,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task stops_at_what_is_gone_until_it_is_read_again()
+    public async Task a_410_stops_a_source_until_staff_resume_it()
     {
         var source = await Registered(Feed(""));
         Elsewhere.Answers("/feed", "410 Gone");
@@ -62,7 +62,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task goes_where_it_has_moved_for_good()
+    public async Task a_permanent_redirect_updates_the_sources_url()
     {
         var source = await Registered(Feed(""));
         Elsewhere
@@ -73,7 +73,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task stays_where_it_was_when_another_source_is_there_already()
+    public async Task a_redirect_to_another_sources_url_leaves_the_url_unchanged()
     {
         var source = await Registered(Feed(""));
         await Registered(Feed(""), "/new");
@@ -83,7 +83,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task asks_conditionally_and_reads_nothing_twice()
+    public async Task a_second_poll_sends_the_etag_and_imports_nothing_twice()
     {
         Elsewhere.Answers(
             "/feed",
@@ -99,7 +99,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task is_the_centres_own_business()
+    public async Task only_the_centres_staff_can_read_a_source_and_only_its_editors_can_poll_or_add_one()
     {
         var source = await Registered(Feed(""));
         var stranger = await Gateway.KeyFor(await Gateway.Centre(), "leader");
@@ -118,7 +118,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task is_refused_where_it_makes_no_sense()
+    public async Task a_source_with_a_taken_or_invalid_url_or_an_unknown_centre_is_refused()
     {
         await Registered(Feed(""));
         (await Editor.Post($"/v1/centres/{Centre}/sources", Body("/feed"))).IsProblem(409, "source.address_taken");
@@ -141,7 +141,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task leaves_what_it_brought_when_it_is_removed()
+    public async Task removing_a_source_keeps_its_updates_and_adding_it_again_duplicates_none()
     {
         var source = await Registered(Feed(Item("1", "Kafé", Story)));
         await Polled(source);
@@ -154,7 +154,7 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     }
 
     [Fact]
-    public async Task is_read_by_itself()
+    public async Task a_new_source_is_polled_automatically()
     {
         // Each is read for the first time within a minute, and of many one is read soon.
         List<string> sources = [];

@@ -17,7 +17,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [InlineData("new", true, Personal, $"<p><b>{Personal}</b></p>")]
     [InlineData("new", false, $"{Personal} Fra Gamlehuset.", $"{Personal} Fra Nyhuset.")]
     [InlineData(null, true, Personal, "Les intervjuet med Gunnvor på nettsiden.")]
-    public async Task an_erased_post_stays_away_and_none_is_doubled(
+    public async Task moving_a_source_neither_reimports_an_erased_post_nor_duplicates_others(
         string? newIds,
         bool isEmptyAtFirst,
         string before,
@@ -51,7 +51,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [Theory]
     [InlineData("withdrawn", 0, false), InlineData("erased", 0, false), InlineData("deleted draft", 0, false)]
     [InlineData("withdrawn", 1, true), InlineData("corrected", 0, true)]
-    public async Task an_unknown_post_stays_away_only_with_the_time_of_a_removed_one(
+    public async Task after_a_move_a_new_post_is_skipped_only_if_its_time_matches_a_removed_post(
         string fate,
         int daysEarlier,
         bool isImported
@@ -101,7 +101,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [InlineData("ftp://example.org/feed", "Skriv hele adressen")]
     [InlineData("", "Skriv hele adressen")]
     [InlineData("https://kari:hemmelig@example.org/feed", "passord")]
-    public async Task a_refused_address_stays_in_its_own_open_form(string address, string message)
+    public async Task a_refused_source_url_stays_in_that_sources_open_form(string address, string message)
     {
         await Registered(Feed(""));
         await Registered(Feed(""), "/other");
@@ -117,7 +117,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task a_move_to_the_home_page_is_not_shown_as_working()
+    public async Task a_source_moved_to_an_html_home_page_is_not_shown_as_working()
     {
         await Polled(await Registered(Feed(Post("old", "old", "Musikk", Story))));
         Elsewhere.Answers(
@@ -136,7 +136,7 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task removing_a_source_leads_to_all_its_posts_and_says_that_they_stay()
+    public async Task removing_a_source_lists_all_its_posts_and_says_that_the_posts_remain()
     {
         var adverts = Enumerable.Range(0, 21).Select(it => Named($"{it}", $"{it}", $"Casino {it}", $"Bonus {it}"));
         await Polled(await Registered(Feed(string.Concat(adverts))));

@@ -9,7 +9,7 @@ public sealed class ReadingSlowServers(CrowdedGateway gateway) : IClassFixture<C
 {
     /// <summary>More than the gateway works on at once wait for a server that takes the connection and says nothing.</summary>
     [Fact]
-    public async Task leaves_room_for_everybody_else()
+    public async Task hanging_polls_of_a_slow_source_do_not_block_other_requests()
     {
         using TcpListener silent = new(IPAddress.Loopback, 0);
         silent.Start();

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Sources;
 public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]
-    public async Task makes_updates_of_items_and_says_where_they_are_from()
+    public async Task a_feed_item_becomes_an_update_with_its_source_link_and_publication_time()
     {
         var source = await Registered(Feed(Item("1", "Kafé på torsdag", Story)));
         var health = await Polled(source);
@@ -44,7 +44,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task makes_an_item_an_update_once_however_often_and_by_whichever_address_it_comes()
+    public async Task an_item_is_imported_once_across_polls_tracking_parameters_and_sources()
     {
         var source = await Registered(Feed(Item("1", "Kafé på torsdag", Story)));
         await Polled(source);
@@ -56,7 +56,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task makes_each_item_with_an_id_of_its_own_an_update_and_revises_none_that_did_not_change()
+    public async Task items_with_the_same_body_but_distinct_ids_are_each_imported_once()
     {
         string[] titles = ["Yoga for alle", "Korøvelse", "Malekurs med Ada"];
         string Items(string path) =>
@@ -83,7 +83,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task makes_each_weeks_invitation_an_update_where_all_link_to_one_page_and_only_the_newest_is_shown()
+    public async Task weekly_items_with_the_same_title_and_link_each_become_an_update()
     {
         var source = await Registered(Feed(""));
         foreach (var week in new[] { 41, 42, 43 })
@@ -102,7 +102,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task hides_nothing_behind_the_centres_own_words_for_another_day()
+    public async Task an_item_is_no_duplicate_of_the_centres_own_update_for_another_date()
     {
         await Own("Kafékveld tirsdag 22. desember", Story);
         var health = await Polled(
@@ -121,7 +121,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task knows_again_what_an_earlier_release_took_in_and_revises_only_what_has_changed_since()
+    public async Task items_imported_by_an_earlier_release_are_recognised_and_revised_only_if_changed()
     {
         var items =
             Named("1", "1", "Kafé", "<b>Pris:</b>50 kr. Se www.example.org, eller ring <a href=\"tel:116123\">oss</a>.")
@@ -161,7 +161,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task revises_what_its_source_changes_until_a_person_does()
+    public async Task an_imported_update_follows_its_source_until_staff_edit_the_update()
     {
         var source = await Registered(Feed(Item("1", "Kafé", "Vi har åpent.")));
         await Polled(source);
@@ -184,7 +184,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task leaves_one_item_of_two_sources_to_the_one_that_it_came_from_until_that_is_read_no_longer()
+    public async Task an_item_in_two_sources_follows_the_first_source_until_that_source_is_removed()
     {
         var (one, other) = (
             await Registered(Feed(Item("1", "Kafé", Story))),
@@ -235,7 +235,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task marks_it_in_every_feed_and_says_where_it_stands_there()
+    public async Task feeds_mark_an_imported_update_and_link_to_its_original()
     {
         var source = await Registered(Feed(Item("1", "Kafé", "Vi har åpent.")));
         await Polled(source);
@@ -278,7 +278,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task stands_where_it_would_had_it_come_in_when_it_came_out()
+    public async Task imported_updates_are_ordered_by_their_original_publication_time()
     {
         var own = await Own("Vårt eget", "Det kom i dag.");
         await Polled(
@@ -327,7 +327,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task follows_a_text_that_comes_goes_and_comes_again()
+    public async Task an_imported_update_follows_a_source_text_that_changes_and_changes_back()
     {
         var source = await Registered(Feed(Item("1", "Kafé", "Åpent.")));
         foreach (var body in (string[])["Åpent.", "Stengt.", "Åpent."])
@@ -339,7 +339,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task keeps_what_vanishes_and_never_brings_back_what_was_withdrawn()
+    public async Task an_item_missing_from_its_source_stays_and_a_withdrawn_item_is_never_reimported()
     {
         var source = await Registered(Feed(Item("1", "Kafé", Story)));
         await Polled(source);
@@ -359,7 +359,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task lets_the_centre_let_out_what_is_held()
+    public async Task a_held_sources_item_becomes_a_draft_that_staff_can_publish()
     {
         var source = await Registered(Feed(Item("1", "Kafé", Story)), held: true);
         await Polled(source);
@@ -375,7 +375,7 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     }
 
     [Fact]
-    public async Task never_becomes_joint()
+    public async Task inviting_centres_to_co_publish_an_imported_update_gets_409()
     {
         var other = await Gateway.Centre();
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));

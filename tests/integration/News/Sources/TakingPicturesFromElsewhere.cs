@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Sources;
 public sealed class TakingPicturesFromElsewhere(RunningGateway gateway) : NewsFromSources(gateway)
 {
     [Fact]
-    public async Task leads_an_item_with_its_first_picture_that_is_no_icon_and_asks_for_it_once()
+    public async Task an_items_first_non_icon_image_becomes_its_picture_and_is_fetched_once()
     {
         Elsewhere
             .Answers("/icon.png", "200 OK\nContent-Type: image/png", Drawings.Png(32, 32))
@@ -41,7 +41,7 @@ public sealed class TakingPicturesFromElsewhere(RunningGateway gateway) : NewsFr
 
     [Theory]
     [InlineData("404 Not Found"), InlineData("200 OK\nContent-Type: image/jpeg")]
-    public async Task takes_news_without_a_picture_that_cannot_be_had(string answer)
+    public async Task an_item_is_imported_without_a_picture_if_the_image_download_fails(string answer)
     {
         Elsewhere.Answers("/gone.jpg", answer, "no picture"u8.ToArray());
         await Polled(

@@ -11,7 +11,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     private HttpClient Http => gateway.Public.Http;
 
     [Fact]
-    public async Task tells_of_what_joins_a_feed_changes_in_it_and_leaves_it()
+    public async Task a_feed_stream_sends_events_for_published_revised_and_withdrawn_updates()
     {
         var centre = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, centre, "Før");
@@ -56,7 +56,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_nobody_who_comes_back_what_was_taken_back_meanwhile()
+    public async Task a_reconnecting_client_gets_only_a_gone_event_for_an_update_withdrawn_meanwhile()
     {
         var centre = await gateway.Centre();
         await using var other = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream"); // so that something is kept
@@ -77,7 +77,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_entries_as_the_feed_does()
+    public async Task a_stream_event_has_the_same_json_as_the_feed_entry()
     {
         var centre = await gateway.Centre();
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream?lang=nb");
@@ -88,7 +88,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_of_all_that_is_public_as_the_list_does()
+    public async Task the_change_stream_sends_the_selected_types_with_their_sequence_numbers()
     {
         var centre = await gateway.Centre();
         await using var reader = await EventReader.Begin(
@@ -116,7 +116,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_on_for_who_comes_back_without_a_gap_and_without_anything_twice()
+    public async Task reconnecting_with_last_event_id_misses_and_repeats_no_event()
     {
         var centres = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => gateway.Centre()));
         var first = await EventReader.Begin(Http, "/v1/changes/stream");
@@ -180,7 +180,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
         InlineData("/v1/feeds/all/stream", "1.999999999"),
         InlineData("/v1/feeds/all/stream", "77.1")
     ]
-    public async Task begins_anew_for_who_comes_from_another_time(string address, string last)
+    public async Task a_last_event_id_from_the_future_or_another_epoch_gets_a_reset_event(string address, string last)
     {
         await using var reader = await EventReader.Begin(Http, address, last);
         await reader.Count(1);
@@ -189,14 +189,14 @@ public sealed class FollowingStreams(RunningGateway gateway)
     }
 
     [Theory, InlineData("x"), InlineData("1"), InlineData("1.-1"), InlineData("1.1.1")]
-    public async Task refuses_an_id_that_is_none(string last)
+    public async Task a_malformed_last_event_id_gets_400(string last)
     {
         (await gateway.Public.Get("/v1/changes/stream", ("Last-Event-ID", last))).IsProblem(400, "stream.id_invalid");
         (await gateway.Public.Get($"/v1/changes/stream?lastEventId={last}")).IsProblem(400, "stream.id_invalid");
     }
 
     [Fact]
-    public async Task shows_members_alone_what_is_theirs()
+    public async Task a_members_only_stream_gives_outsiders_404_and_ends_when_the_member_leaves()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
         (
@@ -263,7 +263,7 @@ public sealed class FollowingStreams(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_nothing_more_to_a_key_that_was_revoked()
+    public async Task a_members_only_stream_ends_without_further_events_when_its_key_is_revoked()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
         (
@@ -296,6 +296,6 @@ public sealed class FollowingStreams(RunningGateway gateway)
         InlineData("/v1/feeds/topics/nothing/stream"),
         InlineData("/v1/feeds/nothing/here/stream")
     ]
-    public async Task knows_no_feed_that_there_is_not(string address) =>
+    public async Task the_stream_of_an_unknown_feed_gets_404(string address) =>
         (await gateway.Public.Get(address)).IsProblem(404, "feed.not_found");
 }

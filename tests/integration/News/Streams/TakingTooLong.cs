@@ -14,7 +14,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
 
     /// <summary>It takes nothing while the news comes, is cut off, and has each of them once when it comes back with the last that was whole.</summary>
     [Fact]
-    public async Task ends_a_stream_and_loses_nothing()
+    public async Task a_stalled_stream_client_is_disconnected_and_loses_no_event_on_reconnecting()
     {
         var centre = await gateway.Centre();
         await Waiting.Until(() => Readers.ClientCount == 0);
@@ -47,7 +47,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     }
 
     [Fact]
-    public async Task ends_an_answer()
+    public async Task a_client_that_does_not_read_its_response_is_disconnected()
     {
         const string path = "/openapi/v1.json";
         var whole = (await gateway.Public.Get(path)).Body.Length;
@@ -68,7 +68,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     }
 
     [Fact]
-    public async Task is_not_what_somebody_does_who_has_nothing_to_take()
+    public async Task an_idle_stream_stays_open_and_its_last_event_id_advances()
     {
         using var response = await gateway.Public.Http.GetAsync(
             "/v1/changes/stream?types=update.merged",
@@ -97,7 +97,7 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     }
 
     [Fact]
-    public async Task follows_no_more_streams_than_one_may_until_one_ends()
+    public async Task a_stream_over_the_clients_limit_gets_429_until_another_stream_ends()
     {
         await Waiting.Until(() => Readers.ClientCount == 0);
         var http = gateway.Public.Http;

@@ -9,7 +9,7 @@ public sealed partial class BringingAPostInOnce
     private const string WordsInHtml = "<p>Vi går <b>tur</b> &amp; koker kaffe.</p>";
 
     [Fact]
-    public async Task a_draft_corrects_the_mirrors_own_post_that_staff_published()
+    public async Task a_resend_as_draft_corrects_a_mirrored_post_that_staff_published()
     {
         var id = (await SendAs("1", publish: false)).Text("id");
         (await Editor.Post($"/v1/updates/{id}/publish", new { }, IfMatch.Any)).IsStatus(200);
@@ -67,7 +67,7 @@ public sealed partial class BringingAPostInOnce
     [InlineData("<!-- wp:paragraph --><p class=\"a\">Vi g&aring;r&nbsp;tur &#038; koker kaffe.</p>")]
     [InlineData("<div>Vi går <a href=\"/tur\">tur</a><br>&amp; koker kaffe</div>")]
     [InlineData("## Vi går [tur](https://tur.example/)\r\n\r\n- & koker  kaffe!")]
-    public async Task a_new_id_with_other_markup_keeps_the_update_and_its_address(string body)
+    public async Task the_same_text_in_other_markup_under_a_new_id_keeps_the_existing_update(string body)
     {
         var first = await SendAs("1");
 
@@ -79,7 +79,7 @@ public sealed partial class BringingAPostInOnce
     }
 
     [Fact]
-    public async Task a_withdrawn_post_at_a_shared_address_stays_away_in_other_markup()
+    public async Task a_withdrawn_post_with_a_shared_url_is_not_reimported_in_other_markup()
     {
         await SendAs("1");
         await SendAs("2", title: "Fest");
@@ -91,7 +91,7 @@ public sealed partial class BringingAPostInOnce
     }
 
     [Fact]
-    public async Task an_erased_revision_stays_away_under_a_new_id()
+    public async Task an_erased_revision_is_not_reimported_under_a_new_id()
     {
         var id = (await SendAs("1", title: "Navngitt")).Text("id");
         await SendAs("1", title: "Anonym");
@@ -102,7 +102,7 @@ public sealed partial class BringingAPostInOnce
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task an_edited_post_stays_locked_and_only_its_new_id_deletes_it(bool eraseEarlier)
+    public async Task a_post_edited_by_staff_ignores_resends_and_only_its_new_id_deletes_it(bool eraseEarlier)
     {
         await SendAs("1");
         var edit = new { texts = Texts("Vår tekst"), eraseEarlier };
@@ -118,7 +118,7 @@ public sealed partial class BringingAPostInOnce
     }
 
     [Theory, InlineData("Tur", "Fest"), InlineData("Fest", "Tur")]
-    public async Task two_ids_share_an_update_until_their_words_differ(string first, string second)
+    public async Task two_external_ids_share_an_update_until_their_texts_differ(string first, string second)
     {
         await SendBoth("Tur", "Tur");
         Assert.Equal(await SendBoth("Tur", "Tur"), await SendBoth("Tur", "Tur"));

@@ -12,7 +12,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
 {
     [Theory]
     [InlineData("SWM"), InlineData("SMW"), InlineData("WSM"), InlineData("WMS"), InlineData("MSW"), InlineData("MWS")]
-    public async Task lists_each_post_once_and_keeps_what_staff_did(string order)
+    public async Task source_import_and_mirror_in_any_order_list_each_post_once_and_keep_staff_edits(string order)
     {
         titles = ["Bål", "Trukket", "Slettet", "Redigert", "Senere"];
         await Bring(order[0]);
@@ -67,7 +67,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task a_tag_from_the_desk_stays_and_the_correction_arrives()
+    public async Task a_mirrored_correction_arrives_and_keeps_a_tag_added_by_staff()
     {
         await Bring('W');
         var id = (await Send("Bål", "Navngitt")).Text("id");
@@ -84,7 +84,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData("Felles tur", false), InlineData("Andre ord", true)]
-    public async Task what_staff_wrote_is_neither_doubled_nor_overwritten_nor_deleted(string title, bool hasAddress)
+    public async Task a_mirror_does_not_duplicate_overwrite_or_delete_an_update_written_by_staff(string title, bool hasAddress)
     {
         var originalUrl = hasAddress ? AddressOf("1") : null;
         await Editor.Post(
@@ -105,7 +105,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task new_ids_double_nothing_and_bring_back_nothing(bool deletesFirst)
+    public async Task new_external_ids_neither_duplicate_posts_nor_republish_removed_ones(bool deletesFirst)
     {
         titles = ["Bål", "Trukket", "Slettet"];
         await Bring('S');
@@ -130,7 +130,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task a_source_with_new_ids_brings_back_nothing()
+    public async Task a_source_with_new_item_ids_does_not_republish_withdrawn_or_erased_posts()
     {
         string FeedOf(string system) =>
             Feed(
@@ -149,7 +149,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData("nyheter"), InlineData("")]
-    public async Task an_erased_post_without_an_address_of_its_own_is_known_by_text_and_date(string path)
+    public async Task an_erased_post_without_a_unique_url_is_recognised_by_text_and_date(string path)
     {
         await SendDated("1", "En", "2024-05-01");
         await SendDated("2", "To", "2024-05-01");
@@ -171,7 +171,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task a_post_at_a_blocked_address_deletes_no_other_and_arrives_at_its_own()
+    public async Task a_post_at_a_blocked_url_is_ignored_without_harm_and_accepted_at_its_own_url()
     {
         await SendDated("1", "Navngitt", "nyheter", "2024-05-01");
         var correction = new { texts = Texts("Anonym"), eraseEarlier = true };
@@ -195,7 +195,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task a_key_that_may_not_publish_cannot_rewrite_a_published_post()
+    public async Task a_key_without_the_publish_scope_cannot_rewrite_a_published_post()
     {
         await Bring('S');
         var program = await Gateway.KeyFor(Centre, "editor", "updates.write");
@@ -207,15 +207,15 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [PostgresFact]
-    public Task works_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
+    public Task posts_from_several_import_routes_are_deduplicated_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
         {
             string[] orders = ["SWM", "SMW", "WSM", "WMS", "MSW", "MWS"];
             foreach (var order in orders.Take(Trials.Size(1, orders.Length, orders.Length)))
             {
-                await Run(it => it.lists_each_post_once_and_keeps_what_staff_did(order));
+                await Run(it => it.source_import_and_mirror_in_any_order_list_each_post_once_and_keep_staff_edits(order));
             }
 
-            await Run(it => it.a_withdrawn_post_at_a_shared_address_stays_away_in_other_markup());
+            await Run(it => it.a_withdrawn_post_with_a_shared_url_is_not_reimported_in_other_markup());
 
             async Task Run(Func<BringingAPostInOnce, Task> test)
             {
@@ -227,7 +227,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         });
 
     [Theory, InlineData('S'), InlineData('W')]
-    public async Task reconciles_old_twins_once_their_address_is_recorded(char way)
+    public async Task old_duplicates_are_merged_once_their_original_url_is_recorded(char way)
     {
         titles = ["Bål", "Trukket", "Redigert"];
         await Bring(way);
@@ -247,7 +247,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [InlineData("http://www.@/bål")]
     [InlineData("https://@/b%C3%A5l/?utm_source=rss")]
     [InlineData("https://@/b%c3%a5l/#mer")]
-    public async Task knows_other_spellings_of_an_address(string address)
+    public async Task another_spelling_of_the_original_url_matches_the_same_post(string address)
     {
         await Bring('S');
         await Send("Bål", "Speilet", address.Replace("@", Host, StringComparison.Ordinal));
@@ -256,7 +256,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData(""), InlineData("nyheter")]
-    public async Task keeps_posts_apart_that_share_an_address(string path)
+    public async Task different_posts_with_a_shared_url_stay_separate(string path)
     {
         var page = $"https://{Host}/{path}";
         await Send("1", "En", page);
@@ -269,7 +269,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task keeps_the_published_copy_beside_a_draft_until_the_post_is_deleted()
+    public async Task a_mirrored_draft_leaves_the_published_copy_listed_until_the_post_is_deleted()
     {
         await Bring('S');
         await Editor.Put(
@@ -288,7 +288,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task follows_the_mirror_after_a_discarded_draft_only_if_that_was_a_duplicate(bool isDuplicate)
+    public async Task a_discarded_draft_blocks_the_mirrored_post_unless_the_draft_was_a_duplicate(bool isDuplicate)
     {
         await Poll(held: true);
         var draft = Assert.Single((await Editor.Get($"/v1/updates?centre={Centre}")).Items);
@@ -306,7 +306,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Theory, InlineData("S"), InlineData("SW"), InlineData("SWM")]
-    public async Task an_erasure_leaves_no_text_address_or_id_of_any_writer(string ways)
+    public async Task an_erasure_leaves_no_text_url_or_external_id_from_any_import_route(string ways)
     {
         var name = Gateway.Name("navngitt");
         titles = [name];
@@ -323,7 +323,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task erases_a_corrected_name_from_merged_copies_and_keeps_their_urls()
+    public async Task a_correction_erases_a_name_from_merged_copies_and_their_urls_still_resolve()
     {
         var name = Gateway.Name("Navngitt").ToUpperInvariant();
         titles = [name];
@@ -351,7 +351,7 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     }
 
     [Fact]
-    public async Task lets_the_mirror_delete_a_post_from_which_staff_erased_a_name()
+    public async Task the_mirror_can_delete_a_post_after_staff_redacted_a_name()
     {
         await Bring('S');
         var path = await PathOf("Bål");

@@ -13,7 +13,7 @@ public class FindingAnOldStory(RunningGateway gateway)
     [InlineData("from=2019-05-01T00:00:00Z&to=2019-06-01T00:00:00Z", 1)]
     [InlineData("from=2019-06-01T00:00:00Z", 0)]
     [InlineData("to=2019-05-01T00:00:00Z", 0)]
-    public async Task is_done_by_the_day_on_which_it_came_out(string when, int found)
+    public async Task the_date_filter_matches_a_published_update_by_its_publication_date(string when, int found)
     {
         var centre = await gateway.Centre();
         var id = new UpdateId($"upd-old{centre.Replace("-", "", StringComparison.Ordinal)}");
@@ -31,7 +31,7 @@ public class FindingAnOldStory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_done_by_its_creation_while_it_is_not_out()
+    public async Task the_date_filter_matches_a_draft_by_its_creation_date()
     {
         var centre = await gateway.Centre();
         await RunningGateway.Draft(gateway.Operator, centre);

@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Updates;
 public class ListingAnnouncements(RunningGateway gateway)
 {
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public Task a_terms_programme_hides_no_story(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
+    public Task many_activity_announcements_do_not_push_a_story_off_the_news_pages(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var network = await SmallNetwork.Start(on);
             var owner = network.Centre;
@@ -61,7 +61,7 @@ public class ListingAnnouncements(RunningGateway gateway)
         });
 
     [Theory, OnDatabases]
-    public Task outputs_name_an_activity_only_while_it_is_listed(DatabaseKind kind) =>
+    public Task news_outputs_reference_an_activity_only_while_the_activity_is_listed(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var owner = await on.Centre();
@@ -80,7 +80,7 @@ public class ListingAnnouncements(RunningGateway gateway)
         });
 
     [Theory, OnDatabases]
-    public Task outputs_name_a_joint_text_and_the_news_page_keeps_it(DatabaseKind kind) =>
+    public Task news_outputs_reference_a_joint_text_and_the_news_page_lists_its_announcement(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var owner = await on.Centre();

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Updates;
 public class LookingBackAtRevisions(RunningGateway gateway)
 {
     [Fact]
-    public async Task lists_how_each_begins_page_by_page_and_shows_one_in_full()
+    public async Task revisions_are_paginated_without_bodies_and_a_single_revision_has_the_full_text()
     {
         var path = await Revised(4);
         var first = await gateway.Public.Get($"{path}/revisions?limit=3");
@@ -32,7 +32,7 @@ public class LookingBackAtRevisions(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_that_there_is_no_such_one()
+    public async Task an_unknown_revision_gets_404()
     {
         var path = await Revised(0);
         (await gateway.Public.Get($"{path}/revisions/2")).IsProblem(404, "update.no_revision");
@@ -40,7 +40,7 @@ public class LookingBackAtRevisions(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_updates_without_their_bodies()
+    public async Task the_list_of_updates_has_summaries_but_no_bodies()
     {
         var path = await Revised(0);
         var owner = (await gateway.Public.Get(path)).Text("owner");

@@ -35,7 +35,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    public async Task creates_once_corrects_withdraws_and_reinstates_among_the_old_news()
+    public async Task a_mirrored_post_is_created_once_and_can_be_corrected_deleted_and_reinstated()
     {
         await RunningGateway.Published(program, centre, "I dag");
         var first = await Task.WhenAll(Send("Tur"), Send("Tur"), Send("Tur"));
@@ -62,7 +62,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [InlineData("withdraw", true)]
     [InlineData("redact", false)]
     [InlineData("redact", true)]
-    public async Task changes_nothing_after_staff_have_acted(string action, bool isDeletedFirst)
+    public async Task the_mirror_is_ignored_after_staff_edit_withdraw_or_redact_the_post(string action, bool isDeletedFirst)
     {
         var update = (await Send("Tur")).Header("Location")!;
         if (isDeletedFirst)
@@ -87,7 +87,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task erases_its_id_and_its_address_with_its_texts()
+    public async Task redacting_a_mirrored_post_also_erases_its_external_id_and_original_url()
     {
         const string slug = "møt-navngitt-nordmann";
         await Send("Først", slug);
@@ -118,18 +118,18 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
     /// <summary>These reach all of the SQL.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public Task works_on_each_database(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async own =>
+    public Task mirroring_region_renaming_and_key_rotation_work_on_each_database(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async own =>
         {
             MirroringAWebsite tests = new(own);
             await tests.InitializeAsync();
-            await tests.erases_its_id_and_its_address_with_its_texts();
-            await tests.creates_once_corrects_withdraws_and_reinstates_among_the_old_news();
-            await new KeepingAnAddress(own).follows_a_region_that_is_renamed_until_a_centre_takes_its_name();
-            await new ConnectingAProgram(own).keeps_idempotency_keys_through_two_rotations_and_revokes_at_once();
+            await tests.redacting_a_mirrored_post_also_erases_its_external_id_and_original_url();
+            await tests.a_mirrored_post_is_created_once_and_can_be_corrected_deleted_and_reinstated();
+            await new KeepingAnAddress(own).an_old_region_name_still_selects_the_renamed_region_until_a_centre_reuses_the_name();
+            await new ConnectingAProgram(own).idempotency_keys_survive_two_key_rotations_and_revocation_is_immediate();
         });
 
     [Fact]
-    public async Task keeps_the_rules_of_consent_and_does_not_invite_twice()
+    public async Task mirrored_new_content_needs_consent_again_and_does_not_reinvite_a_removed_centre()
     {
         string[] inviteCentres = [await gateway.Centre(), await gateway.Centre()];
         var update = (await program.Put($"{Posts}/17", new { texts = Texts("Tur"), inviteCentres })).Header("Location");
@@ -153,7 +153,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task returns_without_a_centre_and_a_network_that_left_while_it_was_deleted()
+    public async Task a_reinstated_post_omits_a_centre_and_a_network_removed_in_the_meantime()
     {
         var other = await gateway.Centre();
         var network = await gateway.Network();
@@ -184,7 +184,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task takes_urls_as_ids_and_keeps_similar_ones_apart()
+    public async Task urls_work_as_external_ids_and_similar_ids_stay_distinct()
     {
         string[] ids =
         [
@@ -213,11 +213,11 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [InlineData("2021-05-17 12:00:00", "2021-05-17T10:00:00")]
     [InlineData("2021-05-17T12:00:00+0100", "2021-05-17T11:00:00")]
     [InlineData("17.05.2021", "must be a date, e.g. 2021-05-17")]
-    public async Task reads_a_websites_date_or_says_how_to_write_it(string date, string expected) =>
+    public async Task common_website_date_formats_are_parsed_and_others_get_a_format_hint(string date, string expected) =>
         Assert.Contains(expected, (await Send("Tur", date: date)).Json.GetRawText(), StringComparison.Ordinal);
 
     [Fact]
-    public async Task publishes_nothing_without_the_permission()
+    public async Task a_mirror_without_the_publish_scope_gets_403_and_can_only_save_drafts()
     {
         await Send("Tur");
         await program.Delete($"{Posts}/17");
@@ -235,7 +235,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Theory]
     [InlineData("picture", "alt=")]
     [InlineData("file", "name=a.pdf")]
-    public async Task stores_an_upload_once_and_leaves_it_erased(string kind, string query)
+    public async Task an_upload_with_an_external_id_is_stored_once_and_gets_410_after_erasure(string kind, string query)
     {
         var both = await Task.WhenAll(Upload(), Upload());
         Assert.Equal([200, 201], both.Select(it => it.Status).Order());
@@ -254,7 +254,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task corrects_a_caption_and_a_byline_and_leaves_the_caption_of_a_deleted_picture_erased()
+    public async Task a_mirror_corrects_caption_and_byline_but_cannot_restore_an_erased_caption()
     {
         var uploaded = await program.Send(
             "POST",
@@ -291,7 +291,7 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task takes_an_original_at_the_desk_and_fixes_its_date()
+    public async Task the_desk_accepts_an_original_date_and_url_and_the_date_is_fixed_after_publishing()
     {
         await RunningGateway.Published(program, centre, "I dag");
         using var editor = await Visitor.For(gateway, centre);

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Updates;
 public class PostingInANetwork(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_for_its_members()
+    public async Task only_members_of_a_network_can_post_in_the_network()
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
@@ -23,7 +23,7 @@ public class PostingInANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_over_with_its_last_day_also_for_drafts_from_before()
+    public async Task a_closed_network_refuses_new_updates_and_the_publication_of_earlier_drafts()
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");

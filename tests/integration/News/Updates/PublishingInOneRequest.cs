@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Updates;
 public class PublishingInOneRequest(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_the_update_in_its_feeds_when_it_returns()
+    public async Task an_update_created_with_publish_is_in_the_feed_when_the_request_returns()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var editor = await gateway.KeyFor(owner, "editor");
@@ -25,7 +25,7 @@ public class PublishingInOneRequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_the_permission_to_publish()
+    public async Task creating_with_publish_gets_403_without_the_publish_scope()
     {
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
@@ -35,7 +35,7 @@ public class PublishingInOneRequest(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_with_a_time_for_later()
+    public async Task combining_publish_with_a_scheduled_time_gets_400()
     {
         var owner = await gateway.Centre();
         var refused = await gateway.Operator.Post(

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Updates;
 public class ReadingWhatIsForMembers(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_nobody_else_that_there_is_anything()
+    public async Task outsiders_see_no_trace_of_a_members_only_update()
     {
         var (network, owner) = (await gateway.Network(), await gateway.Centre());
         var (editor, stranger) = (
@@ -62,7 +62,7 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_members_until_they_leave()
+    public async Task a_member_reads_members_only_updates_and_gets_404_after_leaving_the_network()
     {
         var (network, owner, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Member());
         var (editor, reader) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(member, "reader"));
@@ -108,7 +108,7 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_the_centres_that_were_asked_as_well()
+    public async Task an_invited_centre_outside_the_network_can_read_a_members_only_update()
     {
         var (network, owner, asked) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         await Join(network, owner);
@@ -123,7 +123,7 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_with_the_withdrawal_and_leaves_its_tombstone_to_members()
+    public async Task a_withdrawn_members_only_update_gives_410_to_members_and_404_to_the_public()
     {
         var (network, owner, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         var (editor, reader) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(member, "reader"));
@@ -145,7 +145,7 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task needs_a_network_and_stays_as_others_were_asked()
+    public async Task a_members_only_update_needs_a_network_and_its_audience_is_fixed_after_an_invitation()
     {
         var (network, other, owner, asked) = (
             await gateway.Network(),

@@ -27,7 +27,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         InlineData("byline"),
         InlineData("wordpress")
     ]
-    public async Task the_earlier_text_is_private_and_staff_find_and_erase_it(string way)
+    public async Task the_revision_with_a_removed_name_is_private_and_staff_can_find_and_erase_the_name(string way)
     {
         await Post(way, name);
         var path = $"/v1/updates/{Assert.Single(await Listed())}";
@@ -69,7 +69,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
 
     [Theory, Trait("Size", "rest")]
     [InlineData(false), InlineData(true)]
-    public async Task a_name_that_only_a_held_draft_had_is_found_and_erased(bool isPublished)
+    public async Task a_name_only_in_an_earlier_version_of_a_held_draft_is_found_and_erased(bool isPublished)
     {
         source = await Registered(Feed(""), held: true);
         await Post("source", name);
@@ -91,7 +91,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     }
 
     [Fact, Trait("Size", "rest")]
-    public async Task a_link_that_is_corrected_after_the_title_loses_the_name()
+    public async Task correcting_the_link_after_the_title_removes_the_name_from_public_outputs()
     {
         await Post("title and link", name);
         await Poll(Named("1", $"veien-{name}", $"Veien tilbake for {Anonymous}", Story));
@@ -126,7 +126,7 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     }
 
     [Fact, Trait("Size", "rest")]
-    public async Task an_earlier_export_and_a_feed_archive_lose_the_name()
+    public async Task a_removed_name_disappears_from_an_earlier_export_and_a_feed_archive()
     {
         await Post("mirror", name);
         await Task.WhenAll(Enumerable.Range(0, 100).Select(it => RunningGateway.Published(Editor, Centre, $"Nr {it}")));

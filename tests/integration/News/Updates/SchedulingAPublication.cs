@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Updates;
 public class SchedulingAPublication(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_when_to_those_whom_it_concerns()
+    public async Task the_owner_can_read_move_and_clear_the_scheduled_time()
     {
         var owner = await gateway.Centre();
         var editor = await gateway.KeyFor(owner, "editor");
@@ -40,7 +40,7 @@ public class SchedulingAPublication(RunningGateway gateway)
     [InlineData("2020-01-01T09:00", 422, "update.schedule_past")]
     [InlineData("i morgen", 400, "body.invalid")]
     [InlineData("2099-02-30T09:00", 400, "body.invalid")]
-    public async Task asks_back_what_is_no_time(string publishAt, int status, string code)
+    public async Task an_invalid_ambiguous_or_past_publication_time_is_refused(string publishAt, int status, string code)
     {
         var owner = await gateway.Centre();
         (await (await gateway.KeyFor(owner, "editor")).Post("/v1/updates", Later(owner, publishAt))).IsProblem(
@@ -50,7 +50,7 @@ public class SchedulingAPublication(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_the_permission_to_publish()
+    public async Task scheduling_gets_403_without_the_publish_scope()
     {
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");

@@ -23,7 +23,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task a_centre_checks_picture_caller_lengths_logo_name_and_alternative_text()
+    public async Task editing_a_centre_checks_picture_caller_lengths_logo_name_and_alt_text_in_order()
     {
         OrganisationId id = new(await gateway.Centre());
         var centre = Grains.Centre(id);
@@ -53,7 +53,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_member_checks_site_name_lengths_and_logo()
+    public async Task saving_a_member_checks_site_name_lengths_and_logo_in_order()
     {
         OrganisationId id = new(await gateway.Member());
         var member = Grains.Member(id);
@@ -116,7 +116,7 @@ public class BreakingSeveralRulesAtOnce(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task opening_hours_check_centre_date_and_lengths()
+    public async Task opening_hours_check_centre_date_and_lengths_in_order()
     {
         OrganisationId id = new(await gateway.Centre());
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn, FirstVisit: tooLong);

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Centres;
 public class ClosingACentreForGood(RunningGateway gateway)
 {
     [Fact]
-    public async Task takes_it_off_the_lists_and_keeps_its_address_and_news()
+    public async Task a_closed_centre_leaves_the_lists_but_keeps_its_page_and_news()
     {
         var (centre, successor) = (await gateway.Centre(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
@@ -44,7 +44,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_it_from_beginning_and_joining_anything()
+    public async Task a_closed_centre_cannot_start_or_join_anything_but_can_still_leave()
     {
         var (closed, other, network) = (await gateway.Centre(), await gateway.Centre(), await gateway.Network());
         var former = await gateway.PersonFor(closed, "leader");
@@ -121,7 +121,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_it_off_a_proposal_that_it_had_accepted_before_people_can_sign_up()
+    public async Task a_closed_co_organiser_of_a_proposal_cannot_read_registrations_after_confirmation()
     {
         var closed = await gateway.Centre();
         var owner = await gateway.Centre();
@@ -144,7 +144,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_while_people_would_come_to_a_group_there()
+    public async Task closing_gets_409_while_the_centre_has_a_published_offering_or_confirmed_activity()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -198,7 +198,7 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_done_by_the_operator_who_saw_the_address_before_it_was_permanent()
+    public async Task the_operator_adds_a_centre_after_reviewing_its_url_then_closes_and_reopens_the_centre()
     {
         var name = gateway.Name("Lillehamer");
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);

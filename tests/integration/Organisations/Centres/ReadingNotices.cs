@@ -21,7 +21,7 @@ public class ReadingNotices
     private static readonly OrganisationId kbt = Arranging.Kbt;
 
     [Theory, OnDatabases]
-    public async Task is_in_the_order_in_which_it_happened_page_by_page(DatabaseKind kind)
+    public async Task notices_are_listed_in_chronological_order_across_pages(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -58,7 +58,7 @@ public class ReadingNotices
     }
 
     [Fact]
-    public async Task is_for_the_staff_of_the_centre()
+    public async Task only_the_centres_own_staff_can_read_its_notices()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);

@@ -9,7 +9,7 @@ public class ShowingABoard(RunningGateway gateway)
     [InlineData("2001-12-31", "term-over")]
     [InlineData("2999-12-31", "in-office")]
     [InlineData(null, "in-office")]
-    public async Task says_whether_its_term_is_over(string? termEnds, string state)
+    public async Task a_board_is_shown_as_in_office_until_its_term_ends(string? termEnds, string state)
     {
         var id = gateway.Name("centre");
         var path = $"/v1/centres/{id}";

@@ -32,7 +32,7 @@ public class GuessingKeys : IAsyncLifetime
     public Task DisposeAsync() => gateway.DisposeAsync();
 
     [Fact]
-    public async Task is_stopped_after_a_few_before_a_key_is_looked_up()
+    public async Task repeated_wrong_keys_get_429_before_any_key_lookup()
     {
         await Guess();
         for (var i = 0; i < 10; i++)
@@ -47,7 +47,7 @@ public class GuessingKeys : IAsyncLifetime
     }
 
     [Fact]
-    public async Task stops_nobody_at_that_address_whose_key_held_before()
+    public async Task a_previously_valid_key_still_works_from_a_rate_limited_address()
     {
         var key = await gateway.KeyFor(await gateway.Centre(), "reader");
         Assert.Equal(200, (await key.Get("/v1/topics")).Status);
@@ -58,7 +58,7 @@ public class GuessingKeys : IAsyncLifetime
     }
 
     [Fact]
-    public async Task stops_a_key_that_was_revoked_like_any_other()
+    public async Task a_revoked_key_is_rate_limited_like_a_guessed_key()
     {
         var issued = await gateway.Operator.Post(
             "/v1/keys",
@@ -81,7 +81,7 @@ public class GuessingKeys : IAsyncLifetime
     }
 
     [Fact]
-    public void remembers_only_so_many_and_the_latest()
+    public void the_cache_of_known_tokens_is_bounded_and_keeps_the_latest()
     {
         ValidCredentialCache known = new(100);
         for (var i = 0; i < 1000; i++)

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Keys;
 public class KeepingKeysToPeople(RunningGateway gateway)
 {
     [Fact]
-    public async Task issues_an_operators_key_to_somebody_who_is_there_alone()
+    public async Task a_personal_operator_key_needs_an_existing_person_and_ends_with_their_erasure()
     {
         (
             await gateway.Operator.Post(
@@ -51,7 +51,7 @@ public class KeepingKeysToPeople(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_who_issued_a_key_and_when()
+    public async Task the_key_list_shows_the_issuer_and_the_time_of_issue()
     {
         var centre = await gateway.Centre();
         var machine = await gateway.KeyFor(centre, "leader");

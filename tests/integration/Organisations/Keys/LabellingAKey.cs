@@ -21,7 +21,7 @@ public class LabellingAKey
     private static readonly KeyId second = new("key-bbbbbbbbbbbb");
 
     [Theory, OnDatabases]
-    public async Task leaves_no_trace_once_the_person_is_erased(DatabaseKind kind)
+    public async Task erasing_a_person_erases_the_labels_of_their_keys(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
@@ -39,7 +39,7 @@ public class LabellingAKey
 
     /// <summary>Nothing of it is in the event log, so the rebuilt rows rest on the labels beside it.</summary>
     [Theory, OnDatabases]
-    public async Task lasts_when_the_read_model_is_rebuilt(DatabaseKind kind)
+    public async Task key_labels_survive_a_rebuild_of_the_read_model(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Keys;
 public class LimitingAKey(RunningGateway gateway)
 {
     [Fact]
-    public async Task to_nothing_gives_it_no_permissions()
+    public async Task a_key_with_an_empty_scope_list_has_no_permissions()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -41,7 +41,7 @@ public class LimitingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task happens_only_where_scopes_are_given()
+    public async Task a_key_issued_without_a_scope_list_is_not_limited()
     {
         var centre = await gateway.Centre();
         var issued = (
@@ -63,7 +63,7 @@ public class LimitingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lasts_for_the_keys_that_it_issues_and_that_replace_it()
+    public async Task a_limited_key_cannot_gain_scopes_by_issuing_or_rotation()
     {
         var centre = await gateway.Centre();
         var issuer = await gateway.KeyFor(centre, "leader", "keys.write");
@@ -97,7 +97,7 @@ public class LimitingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_refused_for_a_sign_in_link()
+    public async Task a_sign_in_link_with_scopes_gets_422()
     {
         var link = new
         {

@@ -25,7 +25,7 @@ public class RotatingAKey(RunningGateway gateway)
         new(null, new OrganisationId(organisation), role, [], key);
 
     [Fact]
-    public void is_for_its_leaders_and_for_itself()
+    public void only_a_leader_the_system_or_the_key_itself_can_rotate_a_key()
     {
         KeyRotated rotated = new(next, noon.AddHours(2));
         Assert.Equal([rotated], Rotate(issued, As(Role.Leader)).Events.ToArray());
@@ -38,7 +38,7 @@ public class RotatingAKey(RunningGateway gateway)
 
     /// <summary>A leader can make a key for a colleague. With it they would take over what the colleague's own key shows.</summary>
     [Fact]
-    public void is_not_for_another_key_of_the_same_person()
+    public void a_personal_key_cannot_be_rotated_with_another_key_of_the_same_person()
     {
         PersonId kari = new("per-aaaaaaaa");
         var own = issued with { Request = issued.Request! with { Person = kari } };
@@ -51,7 +51,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public void is_done_once_and_to_what_holds()
+    public void a_rotated_revoked_or_expired_key_cannot_be_rotated()
     {
         var rotated = issued.With(new KeyRotated(next, noon.AddHours(2)));
         Assert.Equal(KeyRefusals.Rotated, Rotate(rotated, Caller.System).Refusal);
@@ -61,7 +61,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public void lets_it_hold_until_the_overlap_is_over()
+    public void a_rotated_key_stays_valid_until_the_overlap_ends()
     {
         var rotated = issued.With(new KeyRotated(next, noon.AddHours(2)));
         Assert.True(rotated.Authenticate(id, "secret", null, noon.AddHours(2).AddTicks(-1)).Succeeded);
@@ -69,7 +69,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_another_that_is_good_for_the_same()
+    public async Task rotation_issues_a_new_key_with_the_same_label_role_and_scopes()
     {
         var centre = await gateway.Centre();
         var first = (
@@ -124,7 +124,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_it_at_once_where_there_is_no_overlap()
+    public async Task rotation_without_overlap_invalidates_the_old_key_immediately()
     {
         var centre = await gateway.Centre();
         var first = (
@@ -147,7 +147,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_one_when_many_ask_at_once()
+    public async Task concurrent_rotations_issue_exactly_one_successor()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -185,7 +185,7 @@ public class RotatingAKey(RunningGateway gateway)
 
     /// <summary>Whoever took a key may have exchanged it, and that one too, while its leader revokes it.</summary>
     [Fact]
-    public async Task leaves_no_successor_to_a_thief_when_it_is_revoked_with_them()
+    public async Task revoking_with_successors_also_revokes_keys_from_concurrent_rotations()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -222,7 +222,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_its_successor_when_it_is_revoked_alone()
+    public async Task revoking_only_the_old_key_leaves_its_successor_valid()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -244,7 +244,7 @@ public class RotatingAKey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_when_a_key_was_last_used()
+    public async Task the_key_list_shows_the_hour_of_last_use()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");

@@ -38,7 +38,7 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task gives_minutes_and_copies_the_network_while_their_owner_belongs(bool belongs)
+    public async Task minutes_and_copies_of_an_activity_inherit_the_network_only_while_the_owner_is_a_member(bool belongs)
     {
         var network = await SmallNetwork.Start(gateway);
         var centre = network.Coordinator;
@@ -67,7 +67,7 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_rejected_application_only_to_its_two_sides()
+    public async Task a_rejected_application_is_visible_only_to_the_applicant_and_the_coordinator()
     {
         var network = await SmallNetwork.Start(gateway);
         var member = await gateway.Member();
@@ -89,7 +89,7 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Theory, InlineData("applications", "applied"), InlineData("invitations", "invited")]
-    public async Task a_pending_membership_is_shown_only_to_its_two_sides(string requests, string state)
+    public async Task a_pending_membership_is_visible_only_to_the_organisation_and_the_coordinator(string requests, string state)
     {
         var network = await SmallNetwork.Start(gateway);
         var member = await gateway.Member();
@@ -110,7 +110,7 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_former_member_that_applies_again_is_still_shown_as_left()
+    public async Task a_former_member_with_a_new_application_is_still_shown_as_left()
     {
         var network = await SmallNetwork.Start(gateway);
         var members = $"{network.Path}/members";
@@ -127,7 +127,7 @@ public class BelongingToANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task refuses_a_centre_the_name_of_a_member_or_a_network()
+    public async Task a_centre_cannot_take_the_name_of_a_member_or_a_network()
     {
         var network = await SmallNetwork.Start(gateway);
 

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Networks;
 public class HavingManyNetworks
 {
     [Theory, OnDatabases]
-    public async Task lets_the_national_coordinator_edit_pages(DatabaseKind kind)
+    public async Task the_national_coordinator_can_edit_pages_with_over_200_networks(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var centre = await server.Gateway.Centre();

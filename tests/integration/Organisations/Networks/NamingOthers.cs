@@ -129,7 +129,7 @@ public class NamingOthers(RunningGateway gateway)
     public static TheoryData<string> OfNetworks => [.. ways.Keys.Where(it => ways[it].Named == Named.Network)];
 
     [Theory, MemberData(nameof(All))]
-    public async Task tells_the_named_and_lets_them_get_off(string name)
+    public async Task a_named_organisation_or_network_is_notified_and_can_remove_its_name(string name)
     {
         var way = ways[name];
         var item = await Publish(way);
@@ -147,7 +147,7 @@ public class NamingOthers(RunningGateway gateway)
     }
 
     [Theory, MemberData(nameof(OfNetworks))]
-    public async Task has_one_rule_for_networks(string name)
+    public async Task every_item_type_needs_membership_to_name_a_network_and_a_removal_is_final(string name)
     {
         var way = ways[name];
         var item = await Publish(way);
@@ -171,17 +171,17 @@ public class NamingOthers(RunningGateway gateway)
     }
 
     [PostgresFact, Trait("Size", "long")]
-    public Task works_on_postgres_too() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
+    public Task the_rules_for_naming_networks_and_showing_memberships_hold_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
         {
             foreach (var name in ways.Keys.Where(it => ways[it].Named == Named.Network))
             {
-                await new NamingOthers(other).has_one_rule_for_networks(name);
+                await new NamingOthers(other).every_item_type_needs_membership_to_name_a_network_and_a_removal_is_final(name);
             }
 
-            await new BelongingToANetwork(other).shows_a_rejected_application_only_to_its_two_sides();
-            await new BelongingToANetwork(other).a_former_member_that_applies_again_is_still_shown_as_left();
-            await new BelongingToANetwork(other).refuses_a_centre_the_name_of_a_member_or_a_network();
-            await new CorrectingAnOpEd(other).corrects_the_network_and_erases_the_headline_after_printing();
+            await new BelongingToANetwork(other).a_rejected_application_is_visible_only_to_the_applicant_and_the_coordinator();
+            await new BelongingToANetwork(other).a_former_member_with_a_new_application_is_still_shown_as_left();
+            await new BelongingToANetwork(other).a_centre_cannot_take_the_name_of_a_member_or_a_network();
+            await new CorrectingAnOpEd(other).a_printed_op_ed_can_get_a_network_and_have_its_headline_erased_everywhere();
         });
 
     private static Func<string, object> Partner(string role) => id => new { partners = new[] { new { id, role } } };

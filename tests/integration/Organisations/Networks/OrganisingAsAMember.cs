@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Networks;
 public class OrganisingAsAMember(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_a_co_organiser_only_those_whom_it_registered()
+    public async Task a_co_organising_member_sees_only_the_participants_registered_by_its_own_staff()
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Coordinator, network.Centre);
@@ -36,7 +36,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_its_own_activity_in_its_network_and_keeps_the_participants_after_a_removal()
+    public async Task a_members_activity_stays_out_of_common_lists_and_keeps_participants_after_removal_from_the_network()
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Municipality, network.Member);
@@ -87,7 +87,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_participants_a_number_to_ring()
+    public async Task the_pages_of_a_members_activity_show_the_members_phone_number()
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Municipality, network.Member);
@@ -104,7 +104,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task needs_the_networks_permission()
+    public async Task a_member_gets_403_for_an_activity_unless_the_network_allows_members_to_publish()
     {
         var network = await SmallNetwork.Start(gateway, membersPublish: false);
 
@@ -115,7 +115,7 @@ public class OrganisingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task uses_a_centres_house_only_with_its_consent_and_never_its_offering()
+    public async Task a_member_needs_consent_to_use_a_centres_premises_and_cannot_link_an_offering()
     {
         var network = await SmallNetwork.Start(gateway);
         var member = network.Municipality;

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Networks;
 public class PublishingAsAMember(RunningGateway gateway)
 {
     [Fact]
-    public async Task needs_the_networks_permission_for_new_items_only()
+    public async Task revoking_the_permission_to_publish_blocks_new_updates_but_not_edits()
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Publish(network);
@@ -32,7 +32,7 @@ public class PublishingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task reaches_common_lists_only_while_a_centre_stands_behind_it()
+    public async Task a_members_update_is_in_the_common_lists_only_while_a_centre_co_publishes()
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Publish(network);
@@ -78,7 +78,7 @@ public class PublishingAsAMember(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_members_apart_from_centres()
+    public async Task an_update_lists_member_organisations_separately_from_centres()
     {
         var network = await SmallNetwork.Start(gateway);
         var path =
@@ -107,7 +107,7 @@ public class PublishingAsAMember(RunningGateway gateway)
     [InlineData(true, "public", "withdrawn")]
     [InlineData(false, "members", "withdrawn")]
     [InlineData(false, "public", "published")]
-    public async Task lets_the_coordinator_remove_its_network_for_good(bool isOfMember, string audience, string state)
+    public async Task the_coordinator_can_permanently_remove_an_update_from_the_network(bool isOfMember, string audience, string state)
     {
         var network = await SmallNetwork.Start(gateway);
         var (owner, client) = isOfMember

@@ -9,7 +9,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     private const string Reason = "Hører til i nord";
 
     [Fact]
-    public async Task removes_an_offering_that_the_form_put_into_the_network()
+    public async Task the_coordinator_can_permanently_remove_an_offering_from_the_network()
     {
         var network = await SmallNetwork.Start(gateway);
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
@@ -47,7 +47,7 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task removes_a_submitted_response_with_its_announcement()
+    public async Task removing_a_submitted_response_from_the_network_also_removes_its_announcement()
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Submit(network);

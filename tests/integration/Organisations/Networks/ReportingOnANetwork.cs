@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Networks;
 public class ReportingOnANetwork(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_who_took_part_and_when()
+    public async Task the_report_lists_participating_organisations_and_their_membership_periods()
     {
         var (network, centre, member, guest) = (
             await gateway.Network(),
@@ -45,7 +45,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task counts_an_organisation_once_and_as_what_it_is_now()
+    public async Task the_report_counts_a_rejoined_organisation_once_with_its_current_kind_and_role()
     {
         var (network, member) = (await gateway.Network(), await gateway.Member());
         await Sync(network, (member, "member", "2018-02-01"));
@@ -69,7 +69,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task counts_what_is_public_in_it()
+    public async Task the_report_counts_only_the_networks_public_updates()
     {
         var (network, centre) = (await gateway.Network(), await gateway.Centre());
         await Sync(network, (centre, "member", null));
@@ -112,7 +112,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_page_by_page()
+    public async Task the_report_is_paginated_and_lists_every_organisation_once()
     {
         var network = await gateway.Network();
         List<string> all = [];
@@ -134,7 +134,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_when_it_closed()
+    public async Task the_report_of_a_closed_network_shows_the_closing_time()
     {
         var network = await gateway.Network();
         await gateway.Operator.Put(
@@ -154,7 +154,7 @@ public class ReportingOnANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_members_by_state_and_role()
+    public async Task the_member_list_can_be_filtered_by_state_and_role()
     {
         var (network, centre, member, guest) = (
             await gateway.Network(),

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Networks;
 public class RunningANetwork(RunningGateway gateway)
 {
     [Fact]
-    public async Task gives_a_name_to_one_of_several_concurrent_leaders()
+    public async Task only_one_of_several_concurrent_requests_gets_a_network_name()
     {
         var leader = await gateway.KeyFor(await gateway.Member(), "leader");
         var body = new { kind = "regional", name = gateway.Name("Sammen") };
@@ -24,7 +24,7 @@ public class RunningANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_only_the_operator_give_a_member_a_name_that_is_in_use()
+    public async Task only_the_operator_can_give_a_member_a_name_already_in_use()
     {
         var network = await SmallNetwork.Start(gateway);
         var centre = (await gateway.Public.Get($"/v1/centres/{network.Centre}")).Text("name");
@@ -40,7 +40,7 @@ public class RunningANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_new_fields_that_a_put_omits()
+    public async Task a_put_without_the_newer_fields_keeps_their_values()
     {
         var network = await SmallNetwork.Start(gateway);
         (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, IfMatch.Any)).IsStatus(200);
@@ -61,7 +61,7 @@ public class RunningANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_one_coordinator_when_both_leave_concurrently()
+    public async Task one_coordinator_remains_when_both_leave_concurrently()
     {
         var network = await SmallNetwork.Start(gateway);
         using var centre = await Visitor.For(gateway, network.Centre, "leader");
@@ -81,7 +81,7 @@ public class RunningANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task admits_an_applicant_and_ignores_an_outdated_withdrawal()
+    public async Task an_admitted_applicant_stays_active_after_a_stale_withdrawal_of_the_application()
     {
         var network = await SmallNetwork.Start(gateway);
         var other = await gateway.Member();
@@ -101,7 +101,7 @@ public class RunningANetwork(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_news_for_members_at_their_desks_until_they_leave()
+    public async Task members_see_members_only_news_at_the_desk_until_they_leave()
     {
         var network = await SmallNetwork.Start(gateway);
         using var writer = await Visitor.For(gateway, network.Centre);

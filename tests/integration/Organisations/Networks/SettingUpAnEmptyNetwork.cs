@@ -12,7 +12,7 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
     private static readonly string[] ids = ["solsiden", "brygga", "tunet", "varden", "kilden"];
 
     [Fact]
-    public async Task leads_to_five_centres_with_a_joint_update()
+    public async Task the_operator_gets_from_an_empty_installation_to_five_centres_with_a_joint_update()
     {
         using Visitor admin = new(gateway.Public.Http.BaseAddress!);
         await admin.Open(

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Networks;
 public class SynchronisingMembers(RunningGateway gateway)
 {
     [Fact]
-    public async Task makes_active_for_the_operator()
+    public async Task an_operators_sync_makes_members_active_immediately()
     {
         var (network, centre, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Member());
         var reply = await gateway.Operator.Put(
@@ -34,7 +34,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task invites_accepts_and_changes_for_a_coordinator()
+    public async Task a_coordinators_sync_invites_newcomers_accepts_applicants_and_changes_roles()
     {
         var (network, leader, _) = await Coordinated();
         var (asked, applicant, other) = (await gateway.Member(), await gateway.Centre(), await gateway.Centre());
@@ -73,7 +73,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_leaders_of_coordinators()
+    public async Task anybody_but_a_coordinators_leader_gets_403_for_a_sync()
     {
         var (network, _, centre) = await Coordinated();
         var member = await gateway.Centre();
@@ -95,7 +95,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_what_is_wrong_and_changes_nothing()
+    public async Task an_invalid_sync_names_the_wrong_entries_and_changes_nothing()
     {
         var (network, leader, centre) = await Coordinated();
         var member = await gateway.Member();
@@ -153,7 +153,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task removes_nobody()
+    public async Task a_sync_does_not_remove_members_missing_from_the_list()
     {
         var (network, leader, centre) = await Coordinated();
         var member = await gateway.Member();
@@ -164,7 +164,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task again_with_the_same_key_gives_the_first_answer()
+    public async Task a_sync_repeated_with_the_same_idempotency_key_replays_the_first_response()
     {
         var (network, leader, centre) = await Coordinated();
         var (asked, key) = (await gateway.Member(), ("Idempotency-Key", gateway.Name("key")));
@@ -186,7 +186,7 @@ public class SynchronisingMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task answers_in_the_order_of_the_list()
+    public async Task sync_results_come_in_the_order_of_the_request()
     {
         var (network, leader, _) = await Coordinated();
         var centres = new List<string>();

@@ -15,7 +15,7 @@ public class AnsweringTheFirstQuestions
     private static readonly string[] days = ["tue", "wed"];
 
     [Theory, OnDatabases]
-    public async Task the_answers_follow_checked_hours_and_the_evening_cafe(DatabaseKind kind)
+    public async Task opening_status_answers_follow_confirmed_hours_and_the_evening_cafe(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         SetClock clock = new(At(12));

@@ -9,7 +9,7 @@ public class AskingFromAPlace(RunningGateway gateway)
     [InlineData("2317Hamar", "Hamar", false, false)]
     [InlineData("hamr", "Hamar", true, false)]
     [InlineData("9170", "Longyearbyen", false, true)]
-    public async Task says_whether_it_guessed_and_whether_all_centres_are_far(
+    public async Task a_place_search_reports_a_guessed_place_and_whether_all_centres_are_far_away(
         string typed,
         string place,
         bool guessed,
@@ -39,7 +39,7 @@ public class AskingFromAPlace(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_centre_has_a_task_until_its_address_says_where_it_is()
+    public async Task a_centre_has_a_task_until_its_address_resolves_to_one_place()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");

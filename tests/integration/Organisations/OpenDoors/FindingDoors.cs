@@ -17,7 +17,7 @@ public class FindingDoors
     private static readonly OrganisationId borkenes = new("borkenes");
 
     [Theory, OnDatabases]
-    public async Task knows_which_are_open_and_which_are_near(DatabaseKind kind)
+    public async Task door_queries_return_each_centres_opening_status_and_the_nearest_centres(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         DateTimeOffset monday = new(2026, 3, 2, 9, 0, 0, TimeSpan.Zero);

@@ -21,7 +21,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task changes_it_in_both_resources_through_either()
+    public async Task changing_the_phone_number_on_the_centre_or_the_hours_updates_both()
     {
         var centre = await NewCentre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -43,7 +43,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_it_when_the_hours_are_refused_or_repeated()
+    public async Task a_refused_or_replayed_hours_request_leaves_the_phone_number_unchanged()
     {
         var centre = await NewCentre();
         var key = ("Idempotency-Key", gateway.Name("key"));
@@ -92,7 +92,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_back_any_text_that_the_desk_has_stored()
+    public async Task the_api_accepts_back_a_free_text_phone_number_stored_by_the_desk()
     {
         var centre = await NewCentre();
         using var kari = await Visitor.For(gateway, centre);
@@ -106,7 +106,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     [Theory]
     [InlineData(First)]
     [InlineData(Second)]
-    public async Task keeps_two_stored_ones_until_the_desk_has_an_answer(string right)
+    public async Task two_different_stored_phone_numbers_stay_until_staff_choose_one(string right)
     {
         var centre = await CentreWithTwo();
         (
@@ -128,7 +128,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_one_from_the_hours_and_no_text_against_the_times()
+    public async Task the_contact_page_shows_the_phone_number_from_the_hours_and_no_conflicting_hours_text()
     {
         var centre = await CentreWithTwo();
         using var kari = await Visitor.For(gateway, centre);
@@ -144,7 +144,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
 
     /// <summary>The profile's event and its outbox message are all that was written.</summary>
     [Fact]
-    public async Task tells_the_hours_after_a_crash()
+    public async Task a_changed_phone_number_reaches_the_opening_hours_after_a_crash()
     {
         var centre = await CentreWithTwo();
         var profile = (await Grains.Centre(new(centre)).Get(CancellationToken.None)).Value!.Profile;
@@ -163,7 +163,7 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
 
     /// <summary>The profile had the typed number already, so no outbox message would correct the hours.</summary>
     [Fact]
-    public async Task completes_an_edit_that_ended_before_the_hours()
+    public async Task retrying_an_interrupted_centre_edit_copies_the_phone_number_to_the_hours_once()
     {
         var centre = await CentreWithTwo();
         var grain = Grains.Centre(new(centre));

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class KeepingHoursAtTheDesk(RunningGateway gateway)
 {
     [Fact]
-    public async Task takes_a_week_in_two_fields()
+    public async Task two_fields_set_the_hours_of_all_weekdays_and_single_days_can_differ()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
@@ -31,7 +31,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_was_typed_when_a_time_is_wrong()
+    public async Task an_end_before_the_start_is_refused_and_the_form_keeps_the_input()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
@@ -48,7 +48,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task closes_some_days_and_opens_them_again()
+    public async Task staff_can_add_and_remove_a_closed_period()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
@@ -62,7 +62,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task loses_no_time_that_the_rows_cannot_show()
+    public async Task saving_the_form_keeps_opening_times_beyond_the_daily_rows()
     {
         var centre = await gateway.Centre();
         (
@@ -104,7 +104,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_a_long_night_after_a_question()
+    public async Task long_overnight_hours_are_saved_after_a_confirmation()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
@@ -120,7 +120,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
 
     /// <summary>6 February 2099 is a Friday.</summary>
     [Fact]
-    public async Task asks_what_other_days_mean_and_saves_the_answer()
+    public async Task an_exception_over_closed_days_or_another_exception_is_saved_after_a_confirmation()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
@@ -153,7 +153,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_asked_whether_old_hours_are_right_and_answers_with_one_tap()
+    public async Task staff_are_prompted_to_confirm_old_opening_hours_with_one_tap()
     {
         var centre = await gateway.Centre();
         var week = new[]
@@ -183,7 +183,7 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task adds_a_help_word_for_all()
+    public async Task a_help_word_added_at_the_desk_is_found_in_the_shared_list()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);

@@ -33,7 +33,7 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_program_that_omits_the_answer_keeps_it()
+    public async Task a_request_without_the_step_free_field_keeps_the_stored_value()
     {
         var path = $"/v1/centres/{await StepFreeCentre()}/hours";
 
@@ -52,7 +52,7 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task an_offering_in_the_house_inherits_nothing()
+    public async Task an_offering_on_the_premises_does_not_inherit_the_step_free_entrance()
     {
         var centre = await StepFreeCentre();
 
@@ -83,7 +83,7 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_centre_with_its_own_text_on_a_first_visit_is_still_called_free() =>
+    public async Task a_centre_with_its_own_first_visit_text_is_still_described_as_free_of_charge() =>
         Assert.Matches("(?s)Heisen er til venstre.*Det er gratis", await TextOf($"/sentre/{await StepFreeCentre()}"));
 
     private async Task<string> StepFreeCentre()

@@ -25,7 +25,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     private static string Today => Oslo.DayOf(TestClock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     [Fact]
-    public async Task returns_what_was_written_and_takes_it_back()
+    public async Task opening_hours_round_trip_through_get_and_put_without_a_new_etag()
     {
         var centre = await gateway.Centre();
         (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsProblem(404, "hours.not_found");
@@ -90,7 +90,7 @@ public class WritingOpeningHours(RunningGateway gateway)
         """{ "visits": "walk-in", "exceptions": [{ "date": "2027-02-01" }, { "date": "2027-02-31" }] }""",
         "$.exceptions[1].date"
     )]
-    public async Task names_the_field_that_makes_no_sense_and_stores_nothing(string body, string field)
+    public async Task invalid_opening_hours_get_422_naming_the_field_and_nothing_is_stored(string body, string field)
     {
         var centre = await gateway.Centre();
         var refused = await gateway.Operator.Send("PUT", $"/v1/centres/{centre}/hours", Client.Raw(body), create);
@@ -100,7 +100,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_the_centres_own_editors()
+    public async Task another_centres_leader_gets_403_and_an_unknown_centre_gets_404()
     {
         var centre = await gateway.Centre();
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
@@ -119,7 +119,7 @@ public class WritingOpeningHours(RunningGateway gateway)
 
     /// <summary>Programs from before the hours replace a centre as a whole.</summary>
     [Fact]
-    public async Task survives_an_older_program_that_replaces_the_centre()
+    public async Task the_computed_hours_text_still_follows_the_hours_after_an_older_client_replaces_the_centre()
     {
         var centre = await gateway.Centre();
         await gateway.Operator.Put(
@@ -178,7 +178,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_the_centres_own_text_as_it_was_written()
+    public async Task saving_opening_hours_leaves_the_centres_own_hours_text_unchanged()
     {
         var centre = await gateway.Centre();
         await gateway.Operator.Put(
@@ -205,7 +205,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_texts_out_of_the_event_log_and_erases_earlier_ones()
+    public async Task opening_hours_texts_stay_out_of_the_event_log_and_earlier_versions_are_erased()
     {
         var centre = await gateway.Centre();
         await gateway.Operator.Put(
@@ -241,7 +241,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_nearest_door_first()
+    public async Task a_place_search_lists_the_nearest_centre_first()
     {
         var centre = gateway.Name("elverum");
         await gateway.Operator.Put(
@@ -270,7 +270,7 @@ public class WritingOpeningHours(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_every_centre_change_the_help_words()
+    public async Task only_editors_of_centres_can_change_the_help_words()
     {
         // The tests share one list, and others look for its usual words.
         var words = JsonNode.Parse((await gateway.Public.Get("/v1/help-words")).Body)!;

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Persons;
 public class BelongingToOneOrganisation(RunningGateway gateway)
 {
     [Fact]
-    public async Task keeps_a_colleague_from_the_leaders_of_others()
+    public async Task another_organisations_leader_cannot_read_or_add_a_centres_staff_member()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var (person, key) = await Colleague(centre);
@@ -40,7 +40,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
 
     /// <summary>The operator gave the second role. The leaders there make keys and links for the person, but do not become them.</summary>
     [Fact]
-    public async Task lets_no_key_of_one_organisation_be_somebody_who_acts_for_two()
+    public async Task one_organisations_key_cannot_manage_the_account_of_a_person_with_roles_in_two()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var (person, key) = await Colleague(centre);
@@ -85,7 +85,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_an_operator_from_leaders_where_they_also_work()
+    public async Task a_centre_cannot_erase_or_promote_a_colleague_with_an_operator_key()
     {
         var centre = await gateway.Centre();
         var (person, key) = await Colleague(centre);
@@ -111,7 +111,7 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_what_a_former_employer_reads()
+    public async Task a_former_employer_gets_404_once_the_person_joins_another_organisation()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var (person, _) = await Colleague(centre);

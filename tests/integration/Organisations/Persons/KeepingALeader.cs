@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Persons;
 public class KeepingALeader(RunningGateway gateway)
 {
     [Fact]
-    public async Task holds_on_request_when_all_step_down_at_once()
+    public async Task the_keep_leader_option_leaves_one_leader_when_all_resign_concurrently()
     {
         var staff = $"/v1/centres/{await gateway.Centre()}/staff";
         var leaders = await Task.WhenAll(

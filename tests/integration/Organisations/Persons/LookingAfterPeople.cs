@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Persons;
 public class LookingAfterPeople(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_who_acts_for_a_centre_to_its_own_staff()
+    public async Task only_a_centres_own_staff_can_read_the_staff_list()
     {
         var (centre, person, key) = await Editor();
         var listed = Assert.Single((await key.Get($"/v1/centres/{centre}/staff")).Items);
@@ -26,7 +26,7 @@ public class LookingAfterPeople(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_person_to_themself_and_their_leaders()
+    public async Task a_person_is_visible_to_themselves_and_their_leaders_but_not_to_editors()
     {
         var (centre, person, key) = await Editor();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -39,7 +39,7 @@ public class LookingAfterPeople(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task exports_what_is_known_page_by_page()
+    public async Task a_person_can_export_their_data_page_by_page_but_their_leader_cannot()
     {
         var (centre, person, key) = await Editor();
         var draft = await RunningGateway.Draft(key, centre);
@@ -65,7 +65,7 @@ public class LookingAfterPeople(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_who_it_is_and_keeps_what_was_done()
+    public async Task erasing_a_person_removes_their_details_and_keeps_their_published_updates()
     {
         var (centre, person, key) = await Editor();
         var published = await RunningGateway.Published(key, centre);
@@ -96,7 +96,7 @@ public class LookingAfterPeople(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_who_somebody_is_who_acts_for_nobody_else()
+    public async Task a_leader_can_correct_a_persons_details_unless_the_person_has_a_role_elsewhere()
     {
         var (centre, person, key) = await Editor();
         var (leader, stranger) = (
@@ -124,7 +124,7 @@ public class LookingAfterPeople(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_whom_the_organisation_registered_and_who_acts_for_nobody()
+    public async Task a_leader_can_erase_a_person_without_roles_registered_by_the_same_organisation()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");

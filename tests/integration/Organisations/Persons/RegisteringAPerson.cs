@@ -15,7 +15,7 @@ public class RegisteringAPerson(RunningGateway gateway)
     [InlineData("kari@@senteret.example")]
     [InlineData("kari@senteret..example")]
     [InlineData("kari nordmann@senteret.example")]
-    public async Task is_refused_with_an_address_that_cannot_be_one(string email) =>
+    public async Task an_invalid_email_address_gets_422(string email) =>
         (await gateway.Operator.Post("/v1/persons", new { name = "Kari", email })).IsProblem(422, "person.email");
 
     [Theory]
@@ -23,11 +23,11 @@ public class RegisteringAPerson(RunningGateway gateway)
     [InlineData("kåri.o'nordmann+nytt@blåbær.senteret.example")]
     [InlineData(null)]
     [InlineData("Kari.Nordmann@Senteret.Example")]
-    public async Task takes_any_that_can(string? email) =>
+    public async Task any_valid_email_address_is_stored_as_given(string? email) =>
         Assert.Equal(email, (await gateway.Operator.Post("/v1/persons", new { name = "Kari", email })).Text("email"));
 
     [Fact]
-    public async Task takes_a_name_and_an_address_as_they_are_pasted()
+    public async Task a_pasted_name_and_email_address_are_normalised()
     {
         var person = await gateway.Operator.Post(
             "/v1/persons",
@@ -37,7 +37,7 @@ public class RegisteringAPerson(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_an_organisation_number_in_groups()
+    public async Task an_organisation_number_with_spaces_is_normalised()
     {
         var member = gateway.Name("member");
         var made = await gateway.Operator.Put(

@@ -52,7 +52,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_reach_a_second_organisation_before_an_operator_links_it_again()
+    public async Task an_identity_cannot_act_for_a_second_organisation_until_an_operator_links_the_identity_again()
     {
         var (first, second) = (await gateway.Centre(), await gateway.Centre());
         var person = await Colleague(first);
@@ -79,7 +79,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_when_the_person_moves_until_the_next_organisation_invites_them()
+    public async Task after_a_move_an_identity_gets_403_until_the_new_organisation_invites_the_person()
     {
         var (first, second) = (await gateway.Centre(), await gateway.Centre());
         var person = await Colleague(first);
@@ -94,7 +94,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_show_where_the_person_takes_part_with_another_login()
+    public async Task an_identity_does_not_see_registrations_made_with_the_persons_other_identity()
     {
         var (centre, host) = (await gateway.Centre(), await gateway.Centre());
         var person = await Colleague(centre);
@@ -115,7 +115,7 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
 
     /// <summary>Earlier releases did not store the organisation with the identity, but the event log has it.</summary>
     [Theory, OnDatabases]
-    public async Task holds_for_identities_of_earlier_releases(DatabaseKind kind)
+    public async Task the_migration_binds_identities_of_earlier_releases_to_their_organisation(DatabaseKind kind)
     {
         await using var fresh = await Databases.Empty(kind);
         await using var database = OpenStorage.Reach(fresh.Options);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Audit;
 public class ReadingTheHistory(RunningGateway gateway)
 {
     [Fact]
-    public async Task says_who_did_what_newest_first()
+    public async Task the_audit_log_lists_actor_and_action_newest_first()
     {
         var (owner, invited) = (await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(await gateway.KeyFor(owner, "editor"), owner, invite: [invited]);
@@ -39,7 +39,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_no_text()
+    public async Task the_audit_log_contains_no_titles_or_withdrawal_reasons()
     {
         var owner = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner, title: "Overskriften");
@@ -64,7 +64,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_leader_what_concerns_their_organisation()
+    public async Task a_leader_sees_only_the_events_concerning_their_organisation()
     {
         var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(await gateway.KeyFor(owner, "editor"), owner, invite: [invited]);
@@ -91,7 +91,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_an_operator_an_organisation_as_its_leaders_see_it()
+    public async Task an_operator_filtering_by_organisation_sees_the_same_events_as_its_leader()
     {
         var owner = await gateway.Centre();
         var leader = await gateway.KeyFor(owner, "leader");
@@ -104,7 +104,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_nobody_of_what_is_not_their_business()
+    public async Task the_audit_log_reveals_nothing_to_other_organisations_or_to_non_leaders()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
@@ -126,7 +126,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_keys_and_staff_to_those_who_lead()
+    public async Task a_leader_sees_key_and_staff_events_without_an_erased_persons_name()
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
@@ -175,7 +175,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_every_stream_that_it_names()
+    public async Task every_stream_named_in_the_audit_log_works_as_a_filter()
     {
         var (centre, network) = (await gateway.Centre(), await gateway.Network());
         await gateway.Member();
@@ -217,7 +217,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     [InlineData("")]
     [InlineData("&type=update.published")]
     [InlineData("&from=2020-01-01T00:00:00Z&to=2100-01-01T00:00:00Z")]
-    public async Task comes_page_by_page_without_a_gap(string filter)
+    public async Task paging_through_the_audit_log_skips_no_event(string filter)
     {
         var owner = await gateway.Centre();
         var leader = await gateway.KeyFor(owner, "leader");
@@ -237,7 +237,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task binds_a_cursor_to_what_was_asked()
+    public async Task an_audit_cursor_used_with_another_filter_gets_400()
     {
         var owner = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, owner);
@@ -252,7 +252,7 @@ public class ReadingTheHistory(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_out_what_was_done_at_other_times()
+    public async Task the_from_and_to_filters_exclude_events_outside_the_period()
     {
         var owner = await gateway.Centre();
         var first = (await gateway.Operator.Get($"/v1/audit?stream=centre/{owner}"))

@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Audit;
 public class VerifyingAnotherPlace
 {
     [Fact]
-    public async Task than_in_the_stream_that_was_asked_for_begins_that_stream_anew()
+    public async Task a_cursor_from_another_stream_restarts_verification_of_the_requested_stream()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);

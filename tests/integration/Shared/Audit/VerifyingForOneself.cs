@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Audit;
 public class VerifyingForOneself(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_open_to_those_whose_stream_it_is()
+    public async Task leaders_can_verify_their_own_streams_and_only_operators_the_whole_log()
     {
         var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);

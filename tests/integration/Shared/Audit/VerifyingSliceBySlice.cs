@@ -16,7 +16,7 @@ public class VerifyingSliceBySlice
     private static readonly StoredText text = WrittenText.ToStored("Tittel", "Tekst");
 
     [Theory, OnDatabases]
-    public async Task comes_to_what_the_whole_comes_to(DatabaseKind kind)
+    public async Task the_totals_of_all_slices_equal_a_full_verification(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
@@ -38,7 +38,7 @@ public class VerifyingSliceBySlice
     }
 
     [Theory, OnDatabases]
-    public async Task goes_on_in_the_middle_of_a_stream(DatabaseKind kind)
+    public async Task verification_resumes_in_the_middle_of_a_long_stream(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
@@ -52,7 +52,7 @@ public class VerifyingSliceBySlice
 
     [Theory]
     [MemberData(nameof(Tamperings))]
-    public async Task finds_what_the_whole_finds(DatabaseKind kind, string sql)
+    public async Task sliced_verification_finds_the_same_break_as_a_full_verification(DatabaseKind kind, string sql)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
@@ -87,7 +87,7 @@ public class VerifyingSliceBySlice
 
     /// <summary>A break shows at once where an earlier slice ended at an event that is gone since.</summary>
     [Theory, OnDatabases]
-    public async Task notices_that_the_place_is_gone(DatabaseKind kind)
+    public async Task deleting_the_event_at_the_cursor_is_reported_as_a_break(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);

@@ -19,7 +19,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     private readonly ChangingCentre centre = new(gateway);
 
     [Fact]
-    public async Task covers_every_public_list_and_page()
+    public async Task every_public_list_and_page_is_cached()
     {
         await centre.Create();
         foreach (var path in centre.Outputs.Where(it => !it.Contains(centre.Activity, StringComparison.Ordinal)))
@@ -31,7 +31,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     }
 
     [Fact]
-    public async Task leaves_out_credentials_and_unlisted_activities()
+    public async Task authenticated_responses_and_unlisted_activities_are_not_cached()
     {
         await centre.Create();
         (
@@ -53,7 +53,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     }
 
     [Fact]
-    public async Task answers_while_other_documents_wait_to_be_rendered()
+    public async Task a_cached_feed_is_served_while_other_documents_wait_for_rendering()
     {
         var limiter = gateway.Services.GetRequiredService<RenderLimiter>().LimiterFor(OutputSize.Document, isSearch: false)!;
         await Warm("/feeds/all.atom");
@@ -80,7 +80,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     [InlineData("/calendars/all.ics")]
     [InlineData("/sitemap-sider.xml")]
     [InlineData("/en/horingssvar/con-0123456789abcdef0123")]
-    public async Task refuses_large_documents_under_overload_and_still_renders_pages(string path)
+    public async Task under_overload_large_documents_get_503_and_pages_still_render(string path)
     {
         var host = ("Host", $"{gateway.Name("host")}.example");
         await using FullQueue queue = new(gateway, OutputSize.Document);
@@ -90,7 +90,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     }
 
     [Fact]
-    public async Task ends_after_a_sign_up_that_nobody_announces()
+    public async Task a_cached_list_is_refreshed_after_a_sign_up_fills_an_activity()
     {
         await centre.Create();
         await Warm("/v1/activities?state=full");
@@ -103,7 +103,7 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     }
 
     [Fact]
-    public async Task holds_back_a_write_and_its_webhook_until_the_lease_of_a_dead_gateway_is_over()
+    public async Task a_write_and_its_webhook_wait_until_a_dead_gateways_cache_lease_expires()
     {
         await centre.Create();
         var editor = await gateway.KeyFor(await gateway.Centre(), "editor");

@@ -15,7 +15,7 @@ public class ReadingAfterAWrite
     private int round;
 
     [Theory, OnDatabases]
-    public Task includes_it_in_every_output_of_another_gateway(DatabaseKind kind) =>
+    public Task a_write_is_visible_immediately_in_every_output_of_another_gateway(DatabaseKind kind) =>
         TwoGateways.Run(kind, async gateways =>
         {
             ChangingCentre centre = new(gateways.First);

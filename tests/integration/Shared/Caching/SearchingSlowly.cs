@@ -24,7 +24,7 @@ public class SearchingSlowly
     private static readonly string[] others = ["/", "/nyheter", "/sentre", "/feeds/all.rss", "/v1/updates"];
 
     [PostgresFact]
-    public async Task leaves_slots_and_connections_for_other_readers()
+    public async Task slow_searches_leave_render_slots_and_connections_for_other_readers()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         SmallGateway gateway = new(database);

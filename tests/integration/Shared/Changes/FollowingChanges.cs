@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Changes;
 public partial class FollowingChanges(RunningGateway gateway)
 {
     [Fact]
-    public async Task tells_of_each_change_once_and_in_order()
+    public async Task the_change_feed_lists_a_published_update_in_sequence_order()
     {
         var next = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
         var centre = await gateway.Centre();
@@ -25,7 +25,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_out_what_is_not_asked_for()
+    public async Task the_types_filter_excludes_other_change_types()
     {
         await RunningGateway.Published(gateway.Operator, await gateway.Centre());
         var page = await gateway.Public.Get("/v1/changes?types=update.published&limit=100");
@@ -33,7 +33,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_which_types_there_are() =>
+    public async Task an_unknown_change_type_gets_400_listing_the_valid_types() =>
         Assert.EndsWith(
             string.Join(", ", ChangeTypes.Known),
             (await gateway.Public.Get("/v1/changes?types=foo"))
@@ -45,7 +45,7 @@ public partial class FollowingChanges(RunningGateway gateway)
         );
 
     [Fact]
-    public void knows_every_type_that_there_is()
+    public void the_known_change_types_match_the_types_emitted_by_grains()
     {
         var told =
             from file in Directory.EnumerateFiles(
@@ -62,7 +62,7 @@ public partial class FollowingChanges(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task starts_over_after_a_restore()
+    public async Task a_cursor_from_before_a_restore_gets_410_resync()
     {
         var old = Cursor.Encode(Page.CursorScopeOf("/v1/changes", ""), "-7 1");
         (await gateway.Public.Get($"/v1/changes?after={old}")).IsProblem(410, "changes.resync");

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Changes;
 public class FollowingWhatIsForMembers(RunningGateway gateway)
 {
     [Fact]
-    public async Task tells_members_of_each_change_and_of_nothing_public()
+    public async Task the_members_change_feed_lists_members_only_changes_and_no_public_ones()
     {
         var (network, owner) = (await gateway.Network(), await gateway.Centre());
         var (editor, reader) = (
@@ -43,7 +43,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_nobody_else_and_ends_with_the_membership()
+    public async Task outsiders_and_former_members_get_404_for_the_members_change_feed()
     {
         var (network, owner, member) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         var (editor, reader) = (await Member(network, owner, "editor"), await Member(network, member, "reader"));
@@ -63,7 +63,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_it_away_from_a_network_that_it_is_no_longer_for()
+    public async Task an_update_removed_from_a_network_is_marked_deleted_only_in_the_feed_of_the_network()
     {
         var (one, other, owner) = (await gateway.Network(), await gateway.Network(), await gateway.Centre());
         var editor = await Member(one, owner, "editor");
@@ -92,7 +92,7 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_who_stands_behind_it()
+    public async Task a_co_publishers_consent_appears_in_the_members_change_feed()
     {
         var (network, owner, asked) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         var editor = await Member(network, owner, "editor");

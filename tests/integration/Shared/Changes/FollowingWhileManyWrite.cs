@@ -24,7 +24,7 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     };
 
     [Theory, OnDatabases]
-    public async Task finds_nothing_later_that_it_has_passed_by(DatabaseKind kind)
+    public async Task a_follower_misses_no_change_while_many_processes_write(DatabaseKind kind)
     {
         var seed = Environment.TickCount & 0xffff;
         output.WriteLine($"seed {seed}");

@@ -38,7 +38,7 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task ends_with_exactly_what_there_is_however_often_the_program_dies()
+    public async Task a_clients_copy_ends_up_equal_to_the_api_despite_random_client_crashes()
     {
         var seed = Environment.TickCount & 0xffff;
         output.WriteLine($"seed {seed}");

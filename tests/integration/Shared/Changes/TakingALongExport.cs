@@ -16,7 +16,7 @@ public class TakingALongExport
     private static readonly int many = Trials.Size(5_500, 100_000, 1_000_000);
 
     [Theory, OnDatabases]
-    public async Task comes_in_parts_of_a_size_that_does_not_grow(DatabaseKind kind)
+    public async Task a_large_export_is_complete_and_comes_in_parts_of_bounded_size(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var silo = await SiloHost.StartQuietly(database, _ => { });

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Changes;
 public class TakingAnExport(RunningGateway gateway)
 {
     [Fact]
-    public async Task has_each_thing_as_its_address_shows_it_and_the_hash_of_each_part()
+    public async Task export_lines_equal_the_public_api_responses_and_each_part_matches_its_hash()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Ny linje");
@@ -45,7 +45,7 @@ public class TakingAnExport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task stays_as_it_was_at_its_position_and_the_changes_go_on_from_there()
+    public async Task an_export_is_a_stable_snapshot_and_the_change_feed_continues_from_its_position()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Først");
@@ -73,7 +73,7 @@ public class TakingAnExport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_opening_hours_and_their_changes_name_their_url()
+    public async Task opening_hours_are_exported_and_their_changes_link_to_the_hours_url()
     {
         var (centre, withoutHours) = (await gateway.Centre(), await gateway.Centre());
         var path = $"/v1/centres/{centre}/hours";
@@ -115,7 +115,7 @@ public class TakingAnExport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task continues_with_cursor_as_with_after()
+    public async Task the_change_feed_accepts_either_cursor_or_after_but_not_both()
     {
         await gateway.Centre();
         var position = (await gateway.Public.Get("/v1/export?limit=1")).Text("changes").Split('=')[1];
@@ -130,7 +130,7 @@ public class TakingAnExport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lacks_what_was_taken_back_since()
+    public async Task an_earlier_export_omits_texts_withdrawn_or_redacted_since()
     {
         var centre = await gateway.Centre();
         var (withdrawn, redacted) = (
@@ -177,7 +177,7 @@ public class TakingAnExport(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_nothing_that_is_for_members_only()
+    public async Task an_export_omits_members_only_updates()
     {
         var (network, owner) = (await gateway.Network(), await gateway.Centre());
         await gateway.Operator.Put(
@@ -207,11 +207,11 @@ public class TakingAnExport(RunningGateway gateway)
     [InlineData("/v1/export/update", 400, "cursor.invalid")]
     [InlineData("/v1/export/update?cursor=AQID", 400, "cursor.invalid")]
     [InlineData("/v1/export/update?part=1", 400, "query.invalid")]
-    public async Task refuses_what_is_no_part(string address, int status, string code) =>
+    public async Task an_invalid_export_cursor_or_parameter_gets_400(string address, int status, string code) =>
         (await gateway.Public.Get(address)).IsProblem(status, code);
 
     [Fact]
-    public async Task begins_anew_after_a_restore()
+    public async Task an_export_cursor_from_before_a_restore_gets_410_resync()
     {
         var place = Cursor.Encode(Page.CursorScopeOf("/v1/export", ""), "7 1 update ");
         (await gateway.Public.Get($"/v1/export?cursor={place}")).IsProblem(410, "changes.resync");

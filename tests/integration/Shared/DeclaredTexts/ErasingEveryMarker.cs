@@ -48,7 +48,7 @@ public class ErasingEveryMarker
     };
 
     [Fact]
-    public void leaves_out_only_what_the_manual_lists()
+    public void the_fields_exempt_from_erasure_are_exactly_those_listed_in_the_manual()
     {
         var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "privacy", "erasure.md"))
             .Split("## What stays")[1]
@@ -61,7 +61,7 @@ public class ErasingEveryMarker
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task leaves_none_in_the_database_also_after_a_restore(DatabaseKind kind)
+    public async Task erased_texts_leave_no_marker_in_the_database_even_after_a_restore(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         Markers markers = new();

@@ -16,7 +16,7 @@ public class FindingInADatabase
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task gives_what_a_model_gives_in_its_order(DatabaseKind kind)
+    public async Task search_results_and_their_order_match_an_in_memory_model(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -56,7 +56,7 @@ public class FindingInADatabase
 
     /// <summary>Two in the same millisecond, and as many as one likes, whose numbers would be the same by chance.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task keeps_apart_what_would_have_the_same_number(DatabaseKind kind)
+    public async Task a_search_document_with_a_colliding_number_gets_the_next_free_number(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -95,7 +95,7 @@ public class FindingInADatabase
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task keeps_to_a_stretch_of_time(DatabaseKind kind)
+    public async Task a_time_range_limits_results_to_documents_dated_within_the_range(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
@@ -132,7 +132,7 @@ public class FindingInADatabase
 
     /// <summary>PostgreSQL's index has the first 256 places of a word, and none after the 16,383rd word.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public async Task finds_a_phrase_that_stands_late_in_a_long_text(DatabaseKind kind)
+    public async Task a_phrase_near_the_end_of_a_long_text_is_found(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Search;
 public class Searching(RunningGateway gateway)
 {
     [Fact]
-    public async Task finds_a_word_in_another_form_and_marks_it()
+    public async Task search_finds_and_highlights_an_inflected_form_of_a_word()
     {
         var (owner, editor) = await Centre();
         var id = await Published(
@@ -34,7 +34,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task marks_the_right_word_after_line_breaks_from_windows()
+    public async Task highlighting_marks_the_right_word_after_windows_line_breaks()
     {
         var (owner, editor) = await Centre();
         var created = await editor.Post(
@@ -51,7 +51,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task puts_what_fits_best_first_and_of_that_the_newest()
+    public async Task results_are_ordered_by_relevance_and_then_newest_first()
     {
         var (owner, editor) = await Centre();
         var anywhere = await Published(editor, owner, "Nytt fra oss", "Vi holder kurset hver tirsdag.");
@@ -63,7 +63,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_all_words_or_nothing()
+    public async Task a_result_must_contain_every_word_of_the_query()
     {
         var (owner, editor) = await Centre();
         var both = await Published(editor, owner, "Kafé på Hamar", "Åpent.");
@@ -73,7 +73,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_words_in_quotation_marks_as_they_stand_and_one_after_another()
+    public async Task a_quoted_phrase_matches_only_the_exact_words_in_order()
     {
         var (owner, editor) = await Centre();
         var exact = await Published(editor, owner, "Frokost", "Ingenting om oss uten oss er navnet.");
@@ -84,7 +84,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_the_beginning_of_a_word_with_a_star()
+    public async Task a_trailing_asterisk_matches_the_beginning_of_a_word()
     {
         var (owner, editor) = await Centre();
         var id = await Published(editor, owner, "Recoveryskolen", "Velkommen.");
@@ -94,7 +94,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_what_is_out_and_says_now_and_nothing_else()
+    public async Task search_finds_only_the_current_text_of_published_updates()
     {
         var (owner, editor) = await Centre();
         var draft = await RunningGateway.Draft(editor, owner, "Fjellturen");
@@ -123,7 +123,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_no_text_that_was_taken_out()
+    public async Task search_does_not_find_redacted_text()
     {
         var (owner, editor) = await Centre();
         var update = await RunningGateway.Draft(editor, owner, "Hemmeligheten");
@@ -172,7 +172,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_what_is_for_members_as_a_member_alone()
+    public async Task only_current_members_and_the_operator_find_members_only_updates()
     {
         var network = await gateway.Network();
         var (owner, editor) = await Centre();
@@ -222,7 +222,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_centres_networks_activities_and_consultations_too()
+    public async Task search_also_finds_centres_networks_activities_and_consultations()
     {
         var name = gateway.Name("Nordlysstua").Replace("-", "", StringComparison.Ordinal);
         var id = gateway.Name("nordlys");
@@ -286,7 +286,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_on_where_the_page_before_ended()
+    public async Task search_pages_continue_in_order_without_gaps_or_duplicates()
     {
         var (owner, editor) = await Centre();
         List<string> made = [];
@@ -315,7 +315,7 @@ public class Searching(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task narrows_it_to_what_is_asked_for()
+    public async Task search_filters_exclude_non_matching_results()
     {
         var (owner, editor) = await Centre();
         var draft = await editor.Post(
@@ -369,7 +369,7 @@ public class Searching(RunningGateway gateway)
     [InlineData("q=%2C.%3B!%F0%9F%99%82", "query.invalid")]
     [InlineData("q=%22%22", "query.invalid")]
     [InlineData("q=k*", "query.invalid")]
-    public async Task says_what_is_wrong_with_a_question(string query, string code) =>
+    public async Task an_empty_or_invalid_search_query_gets_400(string query, string code) =>
         (await gateway.Public.Get($"/v1/search?{query}")).IsProblem(400, code);
 
     [Theory]
@@ -380,14 +380,14 @@ public class Searching(RunningGateway gateway)
     [InlineData("𝔉𝔢𝔩𝔩𝔢𝔰 ﬁ Ａ १२३ 中文字符 ‮abc")]
     [InlineData("\u0301\u0301 e\u0301 \u200b\u00ad x\u00ady")]
     [InlineData("* ** *kurs kurs* k*u*r*s** ku*")]
-    public async Task takes_whatever_people_send_as_words(string words) =>
+    public async Task sql_operators_and_unusual_unicode_in_a_query_cause_no_server_error(string words) =>
         Assert.Contains(
             (await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(words)}")).Status,
             new[] { 200, 400 }
         );
 
     [Fact]
-    public async Task takes_as_many_words_as_a_question_holds()
+    public async Task a_query_of_66_short_words_is_accepted()
     {
         var words = string.Join(' ', Enumerable.Range(0, 66).Select(i => (char)('a' + (i % 26)) + $"{i % 10}"));
         Assert.Equal(200, (await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(words)}")).Status);

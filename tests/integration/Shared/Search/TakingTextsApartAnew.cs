@@ -16,7 +16,7 @@ public class TakingTextsApartAnew
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task happens_at_the_next_start_and_once(DatabaseKind kind)
+    public async Task outdated_search_terms_are_rebuilt_once_at_the_next_start(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind);
         string[] newest;

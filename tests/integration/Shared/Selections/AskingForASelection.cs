@@ -44,7 +44,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
     [InlineData("/del?tag=mat%2C+drikke", 200, "all.rss?tag=mat%2C%20drikke")]
     [InlineData("/del?list=activities&from=2026-01-01", 200, "Lista begynner alltid")]
     [InlineData("/del?list=responses&from=2026-01-01", 200, "href=\"/del?list=activities\"")]
-    public async Task says_what_would_be_right(string address, int status, string expected) =>
+    public async Task an_invalid_selection_gets_an_error_explaining_the_valid_values(string address, int status, string expected) =>
         Assert.Contains(expected, await Text(address, status), StringComparison.Ordinal);
 
     [
@@ -54,14 +54,14 @@ public sealed class AskingForASelection(RunningGateway gateway)
         InlineData("/feeds/centres/nobody.rss")
     ]
     [InlineData("/feeds/all.rss?from=2027-01-02&to=2027-01-01")]
-    public async Task refuses_a_webhook_that_would_stay_silent(string selection) =>
+    public async Task a_webhook_with_an_invalid_selection_gets_422(string selection) =>
         (await gateway.Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection })).IsProblem(
             422,
             "webhook.selection_invalid"
         );
 
     [Fact]
-    public async Task has_the_title_of_a_group_only_in_the_calendar_for_partners()
+    public async Task the_agenda_calendar_shows_group_titles_and_is_linked_only_from_the_sharing_page()
     {
         var centre = await gateway.Centre();
         await FollowingASelection.Offer(gateway.Operator, centre, "angst");
@@ -97,7 +97,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_confirm_a_guess_at_a_removed_tag()
+    public async Task deleted_entries_in_a_tag_feed_do_not_reveal_a_removed_tag()
     {
         var (staff, centre) = (gateway.Operator, await gateway.Centre());
         var corrected = await FollowingASelection.Publish(staff, centre, "Kari");
@@ -118,7 +118,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_valid_feeds_of_the_agenda()
+    public async Task the_agenda_feed_is_valid_atom()
     {
         var centre = await gateway.Centre();
         await FollowingASelection.Offer(gateway.Operator, centre, "tur");
@@ -130,7 +130,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task continues_at_a_cursor_of_an_earlier_release()
+    public async Task a_feed_cursor_from_an_earlier_release_still_works()
     {
         var centre = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, centre, "Først");
@@ -141,7 +141,7 @@ public sealed class AskingForASelection(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task pages_through_doors()
+    public async Task the_doors_endpoint_is_paginated_and_lists_every_selected_centre_once()
     {
         string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
         var first = await gateway.Public.Get($"/v1/doors?centre={string.Join(',', centres)}&limit=2");

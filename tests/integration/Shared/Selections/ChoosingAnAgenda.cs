@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Selections;
 public sealed class ChoosingAnAgenda(RunningGateway gateway)
 {
     [Fact]
-    public async Task has_one_box_for_relatives_and_the_counties_in_view()
+    public async Task the_sharing_form_has_one_checkbox_for_relatives_and_shows_the_chosen_county()
     {
         using Visitor webmaster = new(gateway.Public.Http.BaseAddress!);
         await webmaster.Open("/del?list=activities&forWhom=relatives&county=Troms");
@@ -21,7 +21,7 @@ public sealed class ChoosingAnAgenda(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_told_of_a_place_that_does_not_count()
+    public async Task the_sharing_form_names_the_recognised_places_when_one_place_is_unknown()
     {
         using Visitor webmaster = new(gateway.Public.Http.BaseAddress!);
         await webmaster.Open("/del?list=activities&place=Hamar,Xyzzyq,Namsos");

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Selections;
 public sealed class FollowingASelection(RunningGateway shared)
 {
     [Theory, OnDatabases]
-    public Task tells_webhooks_and_subscribers(DatabaseKind kind) =>
+    public Task webhooks_and_websub_subscribers_are_notified_of_changes_in_their_selection(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, shared, gateway =>
             Task.WhenAll(
                 NewsByWebhook(gateway),

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Selections;
 public sealed class KeepingAnAddress(RunningGateway gateway)
 {
     [Fact]
-    public async Task follows_a_region_that_is_renamed_until_a_centre_takes_its_name()
+    public async Task an_old_region_name_still_selects_the_renamed_region_until_a_centre_reuses_the_name()
     {
         var centre = await gateway.Centre();
         var region = gateway.Name("Ødemark");
@@ -37,7 +37,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_the_open_successor_of_a_closed_centre_until_it_reopens()
+    public async Task the_feeds_of_a_closed_centre_name_its_open_successor_until_the_centre_reopens()
     {
         string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
         var old = centres[0];
@@ -83,7 +83,7 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task answers_for_a_network_that_is_renamed_and_closed()
+    public async Task feed_and_calendar_urls_still_work_after_a_network_is_renamed_and_closed()
     {
         var network = await gateway.Network();
         var ended = new

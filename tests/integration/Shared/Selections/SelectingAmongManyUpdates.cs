@@ -19,7 +19,7 @@ public sealed class SelectingAmongManyUpdates
     private readonly Random random = new(Trials.Seed);
 
     [Theory, OnDatabases]
-    public async Task equals_a_plain_filter_page_by_page(DatabaseKind kind)
+    public async Task paged_results_of_the_news_index_equal_a_plain_filter(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Selections;
 public sealed class SelectingByWhatWasSent(RunningGateway gateway)
 {
     [Fact]
-    public async Task finds_signers_tagged_people_and_the_networks_of_a_new_offering()
+    public async Task selections_match_signers_audience_tags_and_the_networks_of_a_new_offering()
     {
         await using var receiver = await Receiver.Start();
         var samples = await SampleResources.Create(gateway.Operator, $"{receiver.Address()}");

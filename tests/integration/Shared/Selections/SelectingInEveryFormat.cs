@@ -27,7 +27,7 @@ public sealed partial class SelectingInEveryFormat
     private RandomContent content = null!;
 
     [Theory, OnDatabases]
-    public async Task finds_the_same_public_items_in_the_same_order(DatabaseKind kind)
+    public async Task every_format_returns_the_same_public_items_in_the_same_order(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         GatewayWithClock gateway = new(database, clock);

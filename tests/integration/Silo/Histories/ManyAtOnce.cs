@@ -24,7 +24,7 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task show_nothing_without_consent_and_leave_what_the_journal_says(DatabaseKind kind)
+    public async Task concurrent_random_commands_show_nothing_without_consent_and_end_as_the_event_log_says(DatabaseKind kind)
     {
         List<Trial> tried = [];
         while (tried.Count < trials || (!EnoughHappened(tried) && tried.Count < 10 * trials)) // chance may leave one history without a joint update

@@ -10,7 +10,7 @@ public class ReadingTheFigures(RunningGateway gateway)
     private const string Hostile = "=HYPERLINK(\"https://example.org\";\"Klikk, her\");@x";
 
     [PythonFact]
-    public async Task gives_a_file_that_other_programs_read_and_none_takes_for_formulas()
+    public async Task the_attendance_csv_parses_in_other_programs_and_escapes_formulas()
     {
         var owner = await gateway.Centre();
         var profile = await gateway.Operator.Get($"/v1/centres/{owner}");
@@ -72,7 +72,7 @@ public class ReadingTheFigures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_the_same_to_whoever_asks_and_as_JSON()
+    public async Task attendance_figures_are_the_same_for_every_caller_and_available_as_json()
     {
         var owner = await gateway.Centre();
         await Held(owner);
@@ -92,7 +92,7 @@ public class ReadingTheFigures(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_a_file_for_Excel_in_Norwegian()
+    public async Task the_excel_variant_has_norwegian_headings_and_semicolons()
     {
         var owner = await gateway.Centre();
         await Held(owner);

@@ -20,7 +20,7 @@ public class WritingACsvFile
     ];
 
     [PythonFact]
-    public async Task is_read_as_it_was_meant_by_a_program_that_knows_nothing_of_it()
+    public async Task pythons_csv_module_reads_every_cell_as_intended()
     {
         var rows = await PythonsCsv.Read(
             CsvFile.ToBytes(["name", "number"], names.Select(it => new object[] { it.Name, -7L }))
@@ -32,7 +32,7 @@ public class WritingACsvFile
     }
 
     [Fact]
-    public void has_lines_and_quotes_as_the_standard_wants_them() =>
+    public void the_csv_has_crlf_line_ends_and_doubled_quotes() =>
         Assert.Equal(
             "name,number\r\n\"Senteret \"\"Håp\"\"\",12\r\n",
             Encoding.UTF8.GetString(
@@ -46,7 +46,7 @@ public class WritingACsvFile
         );
 
     [Fact]
-    public void is_opened_by_Excel_with_Norwegian_settings()
+    public void the_excel_variant_has_a_byte_order_mark_and_semicolons()
     {
         var file = CsvFile.ToExcelBytes(
             ["År", "Navn"],
@@ -60,7 +60,7 @@ public class WritingACsvFile
 
     /// <summary>Wherever a program splits it, and however little it cares for quotes, no part begins as a formula does.</summary>
     [Theory, InlineData(','), InlineData(';'), InlineData('\t'), InlineData('|')]
-    public void begins_no_formula_wherever_it_is_split(char separator)
+    public void no_cell_starts_a_formula_whichever_separator_splits_the_file(char separator)
     {
         var file = Encoding.UTF8.GetString(
             CsvFile.ToBytes(["name", "other"], names.Select(it => new object[] { it.Name, it.Name }))

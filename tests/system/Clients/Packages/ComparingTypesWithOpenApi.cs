@@ -48,11 +48,11 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
     };
 
     [Fact]
-    public Task finds_no_difference_in_csharp() =>
+    public Task the_csharp_client_types_match_the_openapi_schemas() =>
         AssertMatch(schemas.Keys.Append(typeof(Selection)).ToDictionary(it => it.Name, it => TypeShape.Of(it)));
 
     [NodeFact]
-    public async Task finds_no_difference_in_typescript() =>
+    public async Task the_typescript_client_types_match_the_openapi_schemas() =>
         await AssertMatch(
             JsonSerializer.Deserialize<Dictionary<string, TypeShape>>(
                 await TypeScriptDriver.Node("build/test/fields.js"),
@@ -61,7 +61,7 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
         );
 
     [Fact]
-    public async Task would_notice_one()
+    public async Task the_comparison_detects_a_type_differing_from_its_schema()
     {
         var api = await Describe();
         Assert.Equal(

@@ -13,23 +13,23 @@ public class ConnectingAWebsite(Sandbox sandbox)
     private Uri Server => sandbox.Server.Address;
 
     [Fact]
-    public Task doubles_nothing_and_brings_nothing_back_in_csharp() =>
+    public Task the_csharp_mirror_neither_duplicates_posts_nor_republishes_removed_ones() =>
         Mirror("speil-cs", key => new CSharpDriver(Server, key));
 
     [NodeFact]
-    public Task doubles_nothing_and_brings_nothing_back_in_typescript() =>
+    public Task the_typescript_mirror_neither_duplicates_posts_nor_republishes_removed_ones() =>
         Mirror("speil-ts", key => new TypeScriptDriver(Server, key));
 
     [Fact]
-    public async Task makes_a_leaders_calls_in_csharp() =>
+    public async Task the_csharp_client_can_make_the_calls_reserved_for_leaders() =>
         await new CSharpDriver(Server, await LeaderKey()).CallAsLeader(await sandbox.OpenActivity(capacity: 1));
 
     [NodeFact]
-    public async Task makes_a_leaders_calls_in_typescript() =>
+    public async Task the_typescript_client_can_make_the_calls_reserved_for_leaders() =>
         await new TypeScriptDriver(Server, await LeaderKey()).CallAsLeader(await sandbox.OpenActivity(capacity: 1));
 
     [Fact]
-    public async Task does_not_retry_https_at_a_plain_port()
+    public async Task the_client_does_not_retry_https_against_a_plain_http_port()
     {
         NetworkClient client = new($"https://{Server.Authority}");
         using CancellationTokenSource beforeTheLastRetry = new(TimeSpan.FromSeconds(30));
@@ -39,7 +39,7 @@ public class ConnectingAWebsite(Sandbox sandbox)
     [Theory]
     [InlineData("ts", "clients/typescript/test/mirror.ts")]
     [InlineData("csharp", "tests/system/Clients/Packages/NightlyMirror.cs")]
-    public void is_the_manuals_program(string language, string file)
+    public void the_mirror_example_in_the_manual_matches_the_tested_program(string language, string file)
     {
         var program = Unindented("docs/api/mirror.md").Split($"```{language}\n")[1].Split("```")[0];
         Assert.NotEmpty(program);

@@ -23,7 +23,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public async Task repeats_a_write_with_the_same_key_and_body_and_never_before_retry_after()
+    public async Task a_retried_write_keeps_its_idempotency_key_and_body_and_honours_retry_after()
     {
         var client = ClientWith([
             Refusal(429, "rate.limited", retryAfter: 7),
@@ -46,7 +46,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public async Task stops_at_the_limit_at_a_refusal_at_a_long_retry_after_and_when_cancelled()
+    public async Task retries_stop_at_the_limit_a_refusal_a_long_retry_after_or_a_cancellation()
     {
         var client = ClientWith(
             [
@@ -73,7 +73,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     [InlineData("http://api.example/")]
     [InlineData("https://api.example.other.example/")]
     [InlineData("https://api.example@other.example/")]
-    public async Task sends_its_key_to_no_other_server(string next)
+    public async Task the_client_refuses_a_next_link_to_another_server(string next)
     {
         var client = ClientWith([$$"""{ "items": [], "next": "{{next}}" }"""]);
         await Assert.ThrowsAsync<ArgumentException>(async () => await client.Feeds.NewsAsync("all").CountAsync());
@@ -81,7 +81,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public async Task has_its_key_in_no_exception()
+    public async Task no_exception_contains_the_api_key()
     {
         var client = ClientWith([new HttpRequestException(Key), Refusal(400, Key)], maxRetries: 0);
         Exception[] failures =
@@ -95,7 +95,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public async Task escapes_ids_and_selections_and_keeps_unknown_fields_and_values()
+    public async Task the_client_escapes_ids_and_selections_and_keeps_unknown_fields_and_values()
     {
         var client = ClientWith(["""{ "state": "archived", "colour": "red" }"""]);
         var update = await client.Updates.GetAsync("../keys?x");
@@ -117,7 +117,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public async Task has_the_export_and_nothing_else_after_a_restore()
+    public async Task a_sync_after_a_server_restore_replaces_the_local_copy_with_the_export()
     {
         var store = await StoreWithOneUpdate();
         const string Parts =
@@ -131,7 +131,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public async Task deletes_nothing_at_the_404_of_a_proxy_and_nothing_outside_its_folder()
+    public async Task a_sync_deletes_nothing_on_a_proxys_404_and_nothing_outside_its_folder()
     {
         var store = await StoreWithOneUpdate();
         var client = ClientWith([
@@ -146,7 +146,7 @@ public sealed class UsingTheCSharpClient : IDisposable
     }
 
     [Fact]
-    public void accepts_any_signature_of_a_delivery_that_is_unchanged_and_fresh()
+    public void webhook_verification_accepts_any_valid_signature_and_rejects_changed_or_old_deliveries()
     {
         const string Secret = Api.Webhooks.WebhookRequests.ExampleSecret,
             Body = """{"id":"å"}""";

@@ -23,10 +23,10 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         CallEverything((url, key) => new TypeScriptDriver(url, key));
 
     [NodeFact]
-    public Task publishes_each_update_once_and_keeps_an_equal_copy() => PublishAndCopy(shared, kills: 0);
+    public Task clients_publish_each_update_once_and_keep_an_exact_copy_despite_network_faults() => PublishAndCopy(shared, kills: 0);
 
     [NodeTheory, OnDatabases, Trait("Size", "long")]
-    public async Task does_so_while_the_server_is_killed_and_restored(DatabaseKind kind)
+    public async Task clients_publish_once_and_keep_an_exact_copy_across_server_kills_and_a_restore(DatabaseKind kind)
     {
         Sandbox own = new() { Kind = kind };
         await own.InitializeAsync();

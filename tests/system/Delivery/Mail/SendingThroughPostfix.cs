@@ -17,7 +17,7 @@ public class SendingThroughPostfix
     private const int Guests = 12;
 
     [PostfixTheory, OnDatabases]
-    public async Task loses_no_message_and_repeats_only_what_was_on_its_way(DatabaseKind kind)
+    public async Task killing_the_server_loses_no_email_and_repeats_only_messages_in_flight(DatabaseKind kind)
     {
         var guests = Enumerable.Range(0, Guests).Select(i => $"guest{i}").ToArray();
         await using var postfix = await PostfixOfItsOwn.Start(guests);

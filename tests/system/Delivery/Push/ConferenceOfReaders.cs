@@ -17,7 +17,7 @@ public sealed class ConferenceOfReaders(RunningGateway gateway) : CentreWithSour
     private static readonly DateTimeOffset yesterday = TestClock.Now.AddDays(-1);
 
     [OtherFeedReadersFact]
-    public async Task hears_of_an_item_elsewhere_once_and_of_its_revision_and_its_withdrawal()
+    public async Task feed_readers_get_an_imported_item_once_and_then_its_revision_and_withdrawal()
     {
         await using var subscriber = await Subscriber.Start();
         await using var follower = await EventReader.Begin(Gateway.Public.Http, "/v1/feeds/all/stream");

@@ -34,7 +34,7 @@ public partial class DyingAtANamedPlace
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task loses_nothing_and_does_nothing_twice(string name, DatabaseKind kind)
+    public async Task a_kill_at_each_failure_point_loses_and_duplicates_no_write(string name, DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         await using var dying = await Server.On(
@@ -53,7 +53,7 @@ public partial class DyingAtANamedPlace
     }
 
     [Fact]
-    public void is_possible_at_every_place_that_matters() =>
+    public void failure_points_exist_around_the_transaction_the_commit_and_the_notification() =>
         Assert.Superset(
             new HashSet<string>
             {
@@ -68,7 +68,7 @@ public partial class DyingAtANamedPlace
         );
 
     [Fact]
-    public void is_tried_by_somebody_at_every_place()
+    public void every_other_failure_point_is_used_by_some_test()
     {
         var tests = string.Concat(
             new[] { "Backups", "Moves", "Mail", "Releases" }

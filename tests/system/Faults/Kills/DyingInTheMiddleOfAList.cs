@@ -24,7 +24,7 @@ public class DyingInTheMiddleOfAList
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task is_finished_by_sending_it_again(string place, DatabaseKind kind)
+    public async Task a_member_sync_interrupted_by_a_kill_is_completed_by_a_retry(string place, DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         string leader;

@@ -40,7 +40,7 @@ public class DyingInTheMiddleOfASubmission
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task has_submitted_it_or_not(string place, DatabaseKind kind)
+    public async Task a_submission_interrupted_by_a_kill_is_atomic_and_a_retry_submits_once(string place, DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         (string Key, string Address) there;

@@ -31,7 +31,7 @@ public class DyingWhileAnActivityIsTold
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task is_in_each_feed_once_with_what_it_became(string place, DatabaseKind kind)
+    public async Task an_activity_announcement_reaches_each_feed_once_and_up_to_date_after_a_kill(string place, DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         (string Key, string Address) there;

@@ -33,7 +33,7 @@ public class DyingWhileNewsIsTaken
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task has_each_item_once(string place, int visit, DatabaseKind kind)
+    public async Task a_source_poll_interrupted_by_a_kill_imports_each_item_once(string place, int visit, DatabaseKind kind)
     {
         await using var elsewhere = ScriptedServer.Start();
         await using var database = await Databases.Fresh(kind);

@@ -31,7 +31,7 @@ public class DyingWhilePeopleRegister
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task has_registered_them_or_not(string place, DatabaseKind kind)
+    public async Task a_registration_interrupted_by_a_kill_is_atomic_and_a_retry_registers_once(string place, DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         Prepared there;
@@ -72,7 +72,7 @@ public class DyingWhilePeopleRegister
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task has_changed_its_shape_for_all_or_for_none(string place, DatabaseKind kind)
+    public async Task a_format_change_interrupted_by_a_kill_moves_all_participants_or_none(string place, DatabaseKind kind)
     {
         object digital = new
         {

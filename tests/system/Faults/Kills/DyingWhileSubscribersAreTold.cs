@@ -32,7 +32,7 @@ public class DyingWhileSubscribersAreTold
     }
 
     [Theory, MemberData(nameof(Places))]
-    public async Task tells_them_all_the_same(string place, DatabaseKind kind)
+    public async Task websub_subscribers_are_still_notified_after_a_kill_during_delivery(string place, DatabaseKind kind)
     {
         await using var subscriber = await Subscriber.Start();
         await using var database = await Databases.Fresh(kind);
@@ -60,7 +60,7 @@ public class DyingWhileSubscribersAreTold
     }
 
     [Theory, OnDatabases]
-    public async Task tells_after_a_kill_what_came_out_before_it(DatabaseKind kind)
+    public async Task an_update_published_before_a_kill_reaches_websub_subscribers_after_the_restart(DatabaseKind kind)
     {
         await using var subscriber = await Subscriber.Start();
         await using var database = await Databases.Fresh(kind);

@@ -17,7 +17,7 @@ public class DyingWhileWebhooksAreTold
     private static readonly string[] loopback = ["--sources-allow-loopback"];
 
     [Theory, OnDatabases]
-    public async Task tells_it_the_same_again_and_then_the_rest(DatabaseKind kind)
+    public async Task a_webhook_delivery_interrupted_by_a_kill_is_repeated_and_the_rest_follow(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         await using var database = await Databases.Fresh(kind);
@@ -46,7 +46,7 @@ public class DyingWhileWebhooksAreTold
     }
 
     [Theory, OnDatabases]
-    public async Task tells_after_a_kill_what_changed_before_it(DatabaseKind kind)
+    public async Task changes_made_before_a_kill_reach_the_webhook_after_the_restart(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
         receiver.Answers = _ => Task.FromResult(503);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Faults.Kills;
 public class KillingPostgres
 {
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task loses_nothing_and_is_survived_without_a_restart(DatabaseKind kind)
+    public async Task killing_postgres_loses_no_write_and_the_server_recovers_without_a_restart(DatabaseKind kind)
     {
         var random = new Random(Trials.Seed);
         using PostgresOfItsOwn postgres = new();

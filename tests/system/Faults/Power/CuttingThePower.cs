@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Faults.Power;
 public class CuttingThePower
 {
     [Theory, OnDatabases]
-    public async Task loses_nothing_that_was_acknowledged_and_does_nothing_twice(DatabaseKind kind)
+    public async Task a_power_cut_loses_no_acknowledged_write_and_duplicates_none(DatabaseKind kind)
     {
         var (servers, cuts) =
             kind == DatabaseKind.Sqlite
@@ -39,7 +39,7 @@ public class CuttingThePower
     /// The check itself: the program looks at these settings when it starts, and nobody keeps an administrator from changing them afterwards.
     /// </summary>
     [PostgresTheory, MemberData(nameof(Databases.OnlyPostgres), MemberType = typeof(Databases))]
-    public async Task would_be_found_out_if_PostgreSQL_did_not_wait_for_the_disk(DatabaseKind kind)
+    public async Task the_power_cut_test_detects_losses_when_fsync_or_synchronous_commit_is_off(DatabaseKind kind)
     {
         var disk = await PowerDisk.Mount();
         await using (disk)

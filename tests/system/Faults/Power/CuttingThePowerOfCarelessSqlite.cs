@@ -17,7 +17,7 @@ public class CuttingThePowerOfCarelessSqlite
     private const int Writers = 8;
 
     [Fact]
-    public async Task is_found_out()
+    public async Task the_power_cut_test_detects_losses_when_sqlite_synchronous_is_normal()
     {
         var disk = await PowerDisk.Mount();
         await using (disk)

@@ -36,13 +36,13 @@ public sealed class PromotingAStandby : IAsyncLifetime
     }
 
     [PostgresFact]
-    public Task loses_nothing_after_a_crash() => FailOverSynchronously("crashed", Postgres.Primary.Crash);
+    public Task promoting_a_synchronous_standby_after_a_primary_crash_loses_no_write() => FailOverSynchronously("crashed", Postgres.Primary.Crash);
 
     [PostgresFact]
-    public Task loses_nothing_with_a_frozen_primary() => FailOverSynchronously("frozen", Postgres.Freeze);
+    public Task promoting_a_synchronous_standby_beside_a_frozen_primary_loses_no_write() => FailOverSynchronously("frozen", Postgres.Freeze);
 
     [PostgresFact]
-    public async Task that_lags_stops_all_silos_until_the_primary_returns()
+    public async Task promoting_a_lagging_standby_stops_all_silos_until_the_primary_returns()
     {
         await using TimedWriters writers = new(_cluster.Operator);
         await Postgres.StopReplication();
@@ -59,7 +59,7 @@ public sealed class PromotingAStandby : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task that_lags_keeps_a_key_revoked_after_the_recovery()
+    public async Task a_revoked_key_stays_revoked_after_recovery_from_a_lagging_standby()
     {
         using var issued = await _cluster.Operator.PostAsJsonAsync("/v1/keys", new { label = "A", role = "operator" });
         var key = await issued.Content.ReadFromJsonAsync<JsonElement>();

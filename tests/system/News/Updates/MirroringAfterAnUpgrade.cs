@@ -11,10 +11,10 @@ public class MirroringAfterAnUpgrade
     private const string Mirrored = "upd-ext";
 
     [Fact]
-    public Task no_post_is_doubled_on_sqlite() => Mirror(variant: "");
+    public Task mirroring_after_an_upgrade_duplicates_no_post_on_sqlite() => Mirror(variant: "");
 
     [PostgresFact]
-    public Task no_post_is_doubled_on_postgres() => Mirror(variant: "postgres");
+    public Task mirroring_after_an_upgrade_duplicates_no_post_on_postgres() => Mirror(variant: "postgres");
 
     private static async Task Mirror(string variant)
     {

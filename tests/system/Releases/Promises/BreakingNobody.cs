@@ -30,7 +30,7 @@ public class BreakingNobody
     ];
 
     [Fact]
-    public async Task is_what_the_api_does()
+    public async Task the_openapi_description_has_no_unexplained_breaking_change_since_earlier_releases()
     {
         var releases = Release.All.Where(it => it.IsOut && it.Version != "0.1.0").ToArray();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);

@@ -183,7 +183,7 @@ public class ComparingDescriptions
         };
 
     [Theory, MemberData(nameof(Breaks))]
-    public void finds_that(string what, string at, string? becomes, string finds) =>
+    public void each_kind_of_breaking_api_change_is_detected(string what, string at, string? becomes, string finds) =>
         Assert.True(Compared(at, becomes).Contains(finds), $"{what}: {string.Join('\n', Compared(at, becomes))}");
 
     [Theory]
@@ -201,10 +201,10 @@ public class ComparingDescriptions
     )]
     [InlineData("paths./things/{id}.get.responses.404", null)]
     [InlineData("paths./new", """{ "get": { "responses": { "200": {} } } }""")]
-    public void lets_pass_what_breaks_for_nobody(string at, string? becomes) => Assert.Empty(Compared(at, becomes));
+    public void a_compatible_api_change_is_not_reported(string at, string? becomes) => Assert.Empty(Compared(at, becomes));
 
     [Fact]
-    public void lets_go_what_was_deprecated_and_said_so_in_its_answers()
+    public void a_deprecated_operation_may_be_removed_only_after_deprecation_and_sunset_headers()
     {
         var before = JsonNode.Parse(Before)!;
         Set(before, $"{Get}.deprecated", "true");

@@ -15,7 +15,7 @@ public sealed class CompilingEarlierSource
 
     /// <summary>deploy/release.sh runs this. It needs the history of the repository.</summary>
     [Fact, Trait("Size", "long")]
-    public async Task passes_apicompat_against_the_release_before()
+    public async Task the_assemblies_pass_apicompat_against_the_previous_release()
     {
         var folder = Databases.Folder();
         await Build(Release.All.Last(it => it.IsOut), folder);
@@ -45,7 +45,7 @@ public sealed class CompilingEarlierSource
     [InlineData("CP0006", "Updates.IUpdateGrain.Added(System.String)", true)]
     [InlineData("CP0002", "Updates.IUpdateGrain.Get(System.String)", false)]
     [InlineData("CP0017", $"{Standing},System.Boolean,System.Boolean)", false)]
-    public void allows_only_added_grain_methods_and_optional_parameters(
+    public void only_added_grain_methods_and_optional_parameters_are_exempt_from_apicompat(
         string diagnostic,
         string member,
         bool passes
@@ -56,7 +56,7 @@ public sealed class CompilingEarlierSource
         );
 
     [Fact, Obsolete("It calls obsolete members.")]
-    public void takes_records_apart_as_earlier_releases_did()
+    public void records_can_still_be_deconstructed_as_in_earlier_releases()
     {
         PoolView pool = new(AttendanceMode.Physical, Capacity: 9, 0, 0, 0, Shares: [], Held: 2, Repeated: 1);
         var (_, _, _, _, _, _, _, held) = pool;

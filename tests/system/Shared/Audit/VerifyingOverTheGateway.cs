@@ -16,7 +16,7 @@ public class VerifyingOverTheGateway
         "DELETE FROM journal; INSERT INTO journal SELECT * FROM kept_journal; DELETE FROM content; INSERT INTO content SELECT * FROM kept_content; DELETE FROM journal_head; INSERT INTO journal_head SELECT * FROM kept_head";
 
     [Theory, OnDatabases]
-    public async Task says_where_somebody_tampered(DatabaseKind kind)
+    public async Task the_verify_endpoint_reports_where_the_event_log_was_tampered_with(DatabaseKind kind)
     {
         await using var database = await Databases.Empty(kind);
         string id;

@@ -13,7 +13,7 @@ namespace NetworkBackend.Tests.Changes;
 public class ResumingAnExport
 {
     [Theory, OnDatabases]
-    public async Task goes_on_after_the_server_was_killed(DatabaseKind kind)
+    public async Task an_export_resumes_with_the_same_parts_after_the_server_was_killed(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         List<Part> all;
@@ -32,7 +32,7 @@ public class ResumingAnExport
     }
 
     [PostgresFact]
-    public async Task goes_on_at_another_gateway()
+    public async Task an_export_resumes_with_the_same_parts_on_another_gateway()
     {
         await using var cluster = await Cluster.Cluster.Begin(silos: 2, gateways: 2);
         await cluster.StartAll();

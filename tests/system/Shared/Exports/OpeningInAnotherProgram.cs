@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Exports;
 public class OpeningInAnotherProgram
 {
     [LibreOfficeFact]
-    public async Task shows_what_there_is()
+    public async Task libreoffice_shows_the_title_headings_and_tables_of_an_exported_response()
     {
         var (pages, html) = await LibreOffice.Read(OfficeExport.Render(AResponse.Rich));
         var page = new HtmlParser().ParseDocument(html);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities;
 public class AMillionCommands
 {
     [Theory, InlineData(250), InlineData(550)]
-    public void never_seat_one_too_many_and_leave_no_seat_free_while_somebody_waits(int capacity)
+    public void random_commands_never_overbook_or_leave_seats_free_for_the_first_waiting_party(int capacity)
     {
         Random random = new(Trials.Seed + capacity);
         var rules = SeatRules.Usual with { MostPasses = 3, LargestParty = 4 };

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Activities;
 public class AnsweringForACentre
 {
     [Fact]
-    public void acknowledges_only_the_revision_that_was_shown_and_accepts_no_invitation_with_it()
+    public void acknowledging_a_change_needs_the_current_revision_and_does_not_accept_an_invitation()
     {
         var postponed = Confirmed.After(it =>
             it.ChangeFormatOrSchedule(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon)
@@ -21,7 +21,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void is_for_its_own_editors()
+    public void only_a_centres_own_editors_can_accept_or_decline_its_invitation()
     {
         Assert.Equal("organiser.not_your_centre", Word(Proposed.AcceptCoOrganising(Editor(Sagatun), Kbt)));
         Assert.Equal("organiser.not_your_centre", Word(Proposed.DeclineOrWithdraw(Editor(Sagatun), Kbt)));
@@ -32,7 +32,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void is_for_those_who_were_asked()
+    public void an_uninvited_centre_cannot_accept_or_decline()
     {
         Assert.Equal("activity.not_found", Word(Proposed.AcceptCoOrganising(Editor(Bikuben), Bikuben)));
         Assert.Equal("organiser.not_invited", Word(Confirmed.AcceptCoOrganising(Editor(Bikuben), Bikuben)));
@@ -41,7 +41,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void with_yes_makes_it_an_organiser_and_a_second_yes_nothing()
+    public void accepting_makes_the_centre_an_organiser_and_is_idempotent()
     {
         var accepted = Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt));
         Assert.Equal([Sagatun, Kbt], accepted.OwnerAndAcceptedCentres);
@@ -61,7 +61,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void with_no_is_the_end_of_what_it_sees()
+    public void declining_hides_a_proposed_activity_from_the_centre_and_is_idempotent()
     {
         var declined = Proposed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal(ConsentState.Declined, declined.Others[0].Consent);
@@ -71,7 +71,7 @@ public class AnsweringForACentre
     }
 
     [Theory, InlineData("proposed"), InlineData("confirmed"), InlineData("open"), InlineData("postponed")]
-    public void with_no_can_be_taken_back_for_as_long_as_it_is_to_come(string when)
+    public void a_centre_can_accept_after_declining_while_the_activity_is_upcoming(string when)
     {
         var declined = Proposed
             .After(it => it.DeclineOrWithdraw(Editor(Varres), Varres))
@@ -87,7 +87,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void after_leaving_in_public_needs_to_be_asked_again()
+    public void a_centre_leaving_a_confirmed_activity_needs_a_new_invitation_to_rejoin()
     {
         var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal("organiser.has_left", Word(left.AcceptCoOrganising(Editor(Kbt), Kbt)));
@@ -99,7 +99,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void after_leaving_while_it_was_planned_is_a_change_of_mind()
+    public void a_centre_leaving_a_proposal_can_rejoin_until_the_activity_is_confirmed()
     {
         var left = Proposed.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal([Sagatun, Kbt], left.After(it => it.AcceptCoOrganising(Editor(Kbt), Kbt)).OwnerAndAcceptedCentres);
@@ -110,7 +110,7 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void takes_a_name_away_that_was_there()
+    public void leaving_removes_a_centre_from_the_organisers_and_ends_its_rights()
     {
         var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
         Assert.Equal(ConsentState.Withdrawn, left.Others[0].Consent);
@@ -120,21 +120,21 @@ public class AnsweringForACentre
     }
 
     [Fact]
-    public void has_no_meaning_for_the_owner()
+    public void the_owners_acceptance_changes_nothing_and_the_owner_cannot_leave()
     {
         Assert.Equal("so", Word(Proposed.AcceptCoOrganising(Editor(Sagatun), Sagatun)));
         Assert.Equal("activity.owner_invited", Word(Proposed.DeclineOrWithdraw(Editor(Sagatun), Sagatun)));
     }
 
     [Fact]
-    public void ends_when_it_was_held_and_a_name_can_still_be_taken_away()
+    public void after_an_activity_is_held_a_centre_can_leave_but_not_accept()
     {
         Assert.Equal("activity.is_over", Word(Opened.Held().AcceptCoOrganising(Editor(Varres), Varres)));
         Assert.Equal("yes", Word(Opened.Held().DeclineOrWithdraw(Editor(Kbt), Kbt)));
     }
 
     [Fact]
-    public void raises_the_revision_and_no_sequence()
+    public void accepting_raises_the_revision_but_not_the_calendar_sequence()
     {
         var accepted = Confirmed.After(it => it.AcceptCoOrganising(Editor(Varres), Varres));
         Assert.Equal((Confirmed.Revision + 1, Confirmed.Sequence), (accepted.Revision, accepted.Sequence));

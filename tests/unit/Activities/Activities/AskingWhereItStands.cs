@@ -9,7 +9,7 @@ public class AskingWhereItStands
     private static readonly Activity opened = Opened.Come([1, 2]);
 
     [Fact]
-    public void has_the_seat_among_all_registrations_that_somebody_has_had()
+    public void a_persons_seat_is_the_active_one_among_all_their_registrations()
     {
         var again = opened
             .After(it => it.CancelRegistration(Id(1), isOwn: true, Noon))
@@ -20,13 +20,13 @@ public class AskingWhereItStands
     }
 
     [Fact]
-    public void has_none_for_who_waits() =>
+    public void a_person_on_the_waiting_list_has_no_seat() =>
         Assert.Null(
             Opened.Reshaped(To(ActivityShape.Physical, 1)).Come([1, 2]).StatusForCaller(Person(2), [Id(2)], Noon).Seat
         );
 
     [Fact]
-    public void knows_organisers_from_others()
+    public void only_editors_of_an_organiser_may_manage_the_activity()
     {
         Assert.Null(opened.StatusForCaller(Editor(Kbt), [], Noon).NotArranging);
         Assert.Equal("role.editor_required", opened.StatusForCaller(Reader(Sagatun), [], Noon).NotArranging?.Code);
@@ -35,7 +35,7 @@ public class AskingWhereItStands
 
     /// <summary>What people wrote in an evaluation, and a report that grows, are not for a centre that was asked once and never answered.</summary>
     [Fact]
-    public void counts_as_organisers_those_who_said_yes()
+    public void only_the_owner_and_accepting_centres_count_as_organisers()
     {
         Assert.All([Reader(Sagatun), Reader(Kbt)], it => Assert.True(opened.StatusForCaller(it, [], Noon).IsOrganiser));
         Assert.All([Editor(Varres), Editor(Bikuben), Person(1)], it =>
@@ -44,7 +44,7 @@ public class AskingWhereItStands
     }
 
     [Fact]
-    public void has_begun_from_its_beginning_on_unless_it_is_put_off()
+    public void an_activity_has_begun_from_its_start_time_unless_postponed()
     {
         Assert.False(opened.StatusForCaller(Person(1), [], Starts.AddTicks(-1)).HasBegun);
         Assert.True(opened.StatusForCaller(Person(1), [], Starts).HasBegun);

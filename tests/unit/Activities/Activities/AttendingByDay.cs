@@ -19,10 +19,10 @@ public class AttendingByDay
     );
 
     [Fact]
-    public void has_the_days_from_the_first_to_the_last() => Assert.Equal(days, course.DaysIfMultiDay.AsEnumerable());
+    public void a_course_has_every_day_from_the_first_to_the_last() => Assert.Equal(days, course.DaysIfMultiDay.AsEnumerable());
 
     [Fact]
-    public void has_the_days_of_the_programme_if_it_has_several()
+    public void a_course_with_sessions_on_several_days_has_only_the_programmes_days()
     {
         var weekly = Open(
             Conference with
@@ -48,7 +48,7 @@ public class AttendingByDay
     }
 
     [Theory, InlineData(18, 26), InlineData(9, 16), InlineData(20, 32)]
-    public void is_one_day_also_past_midnight(int from, int to) =>
+    public void an_activity_running_past_midnight_counts_as_a_single_day(int from, int to) =>
         Assert.Empty(
             Open(
                 Conference with
@@ -59,7 +59,7 @@ public class AttendingByDay
         );
 
     [Fact]
-    public void means_without_a_day_the_one_that_it_is()
+    public void a_check_in_without_a_day_counts_for_the_current_course_day()
     {
         var there = course.After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0, -3)));
         Assert.Equal([days[0]], DaysOf(there));
@@ -69,7 +69,7 @@ public class AttendingByDay
     }
 
     [Fact]
-    public void gives_a_certificate_from_the_limit_on()
+    public void a_certificate_needs_the_minimum_number_of_attended_days()
     {
         var two = course
             .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
@@ -82,7 +82,7 @@ public class AttendingByDay
     }
 
     [Fact]
-    public void takes_back_one_day_and_then_the_attendance()
+    public void undoing_a_check_in_removes_one_day_and_the_last_day_removes_the_attendance()
     {
         var two = course
             .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Time(0)))
@@ -97,7 +97,7 @@ public class AttendingByDay
     }
 
     [Fact]
-    public void refuses_other_days_and_those_to_come()
+    public void a_check_in_for_a_future_day_or_a_day_outside_the_course_is_refused()
     {
         Assert.Equal(
             "registration.not_a_day",
@@ -107,7 +107,7 @@ public class AttendingByDay
     }
 
     [Fact]
-    public void needs_no_more_days_than_there_are()
+    public void a_certificate_cannot_require_more_days_than_the_course_has()
     {
         Assert.Equal(
             "certificate.after",

@@ -10,7 +10,7 @@ public class BeingAskedToChoose
     private static readonly DateTimeOffset end = Noon.AddDays(7);
 
     [Fact]
-    public void ends_with_a_choice_and_a_second_one_changes_nothing()
+    public void choosing_a_mode_clears_the_choice_deadline_and_is_idempotent()
     {
         var chosen = Smaller().After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Physical, Noon));
         Assert.Null(chosen.Of(3).ChooseUntil);
@@ -19,7 +19,7 @@ public class BeingAskedToChoose
     }
 
     [Fact]
-    public void keeps_those_who_do_not_answer()
+    public void by_default_a_participant_without_a_choice_stays_on_the_waiting_list_after_the_deadline()
     {
         Assert.Equal(end, Smaller().NextAutomaticChangeAt);
         Assert.Equal("so", Word(Smaller().ApplyDueChanges(end.AddTicks(-1))));
@@ -29,7 +29,7 @@ public class BeingAskedToChoose
     }
 
     [Fact]
-    public void or_lets_them_give_way_where_that_was_said()
+    public void with_the_release_option_participants_without_a_choice_lose_their_seats_at_the_deadline()
     {
         var digital = full.Reshaped(To(ActivityShape.Digital, digital: 2) with { Unanswered = Unanswered.Release })
             .After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
@@ -44,14 +44,14 @@ public class BeingAskedToChoose
     }
 
     [Fact]
-    public void never_outlasts_the_beginning()
+    public void the_choice_deadline_is_never_later_than_the_start_of_the_activity()
     {
         var late = Starts.AddDays(-2);
         Assert.Equal(Starts, full.Reshaped(To(ActivityShape.Digital), late).Of(1).ChooseUntil);
     }
 
     [Fact]
-    public void is_over_when_it_is_called_off()
+    public void postponing_the_activity_clears_all_choice_deadlines()
     {
         var halted = Smaller().Halted();
         Assert.All(halted.Seats.All.Values, it => Assert.Null(it.ChooseUntil));
@@ -60,7 +60,7 @@ public class BeingAskedToChoose
 
     /// <summary>Yes to a seat is a choice: whoever took it does not lose it for not having chosen.</summary>
     [Fact]
-    public void ends_with_a_seat_that_is_accepted()
+    public void accepting_an_offered_seat_clears_the_choice_deadline()
     {
         var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
         var accepted = offered.After(it => it.AcceptSeatOffer(Id(3), Noon.AddDays(6)));
@@ -69,7 +69,7 @@ public class BeingAskedToChoose
     }
 
     [Fact]
-    public void lasts_as_long_as_the_offer_that_came_meanwhile()
+    public void a_seat_offer_can_still_be_accepted_at_the_choice_deadline()
     {
         var offered = Smaller(Unanswered.Release).After(it => it.CancelRegistration(Id(1), true, Noon.AddDays(6)));
         Assert.Equal("so", Word(offered.ApplyDueChanges(end)));
@@ -78,7 +78,7 @@ public class BeingAskedToChoose
 
     /// <summary>Who was told that not answering costs nothing, has as long as all others once it does.</summary>
     [Fact]
-    public void begins_again_when_not_answering_costs_a_seat_from_now_on()
+    public void switching_to_the_release_option_restarts_the_choice_deadline()
     {
         var late = end.AddMinutes(-1);
         var change = To(ActivityShape.Digital, digital: 9) with { Unanswered = Unanswered.Release };

@@ -21,7 +21,7 @@ public class BeingEvaluatedByUsers
         InlineData("varres", Organises),
         InlineData("bikuben", "yes")
     ]
-    public void is_for_nobody_who_organises_it_or_is_asked_to(string service, string outcome)
+    public void an_organiser_or_invited_centre_cannot_be_the_commissioner_of_an_evaluation(string service, string outcome)
     {
         var profile = Profile with { Partners = [new(new(service), PartnerRole.Commissioner)] };
         Assert.Equal(
@@ -42,7 +42,7 @@ public class BeingEvaluatedByUsers
     }
 
     [Fact]
-    public void shows_no_names_in_another_role_either()
+    public void a_commissioner_cannot_also_become_an_organiser_but_can_be_a_funder()
     {
         Assert.Equal(Organises, Word(opened.Change(To(evaluation) with { Organisers = [Bikuben] })));
         Assert.Equal(
@@ -64,7 +64,7 @@ public class BeingEvaluatedByUsers
     }
 
     [Fact]
-    public void leaves_it_an_outsider()
+    public void a_commissioners_leader_has_no_organiser_rights()
     {
         var leader = TestCaller.Leader(Bikuben);
         Assert.Equal("activity.not_organiser", opened.CheckIsOrganiser(leader)?.Code);
@@ -72,7 +72,7 @@ public class BeingEvaluatedByUsers
     }
 
     [Fact]
-    public void cannot_accept_an_earlier_invitation()
+    public void a_commissioner_cannot_accept_an_earlier_invitation_to_organise()
     {
         var declined = Proposed.After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
         Assert.Equal("yes", Word(declined.AcceptCoOrganising(Editor(Varres), Varres)));
@@ -81,7 +81,7 @@ public class BeingEvaluatedByUsers
     }
 
     [Fact]
-    public void stays_as_people_read_it_when_they_signed_up()
+    public void a_commissioner_cannot_be_removed_after_a_sign_up_or_added_after_the_start()
     {
         Assert.Equal("yes", Word(opened.Change(To(Profile))));
         Assert.Equal("activity.commissioner_stays", Word(opened.Come(1).Change(To(Profile))));
@@ -95,7 +95,7 @@ public class BeingEvaluatedByUsers
 
     /// <summary>Its staff could sign up, and read the notes before they are public.</summary>
     [Fact]
-    public void makes_no_participant_of_its_staff()
+    public void a_commissioners_staff_do_not_get_participant_access_by_registering()
     {
         var come = opened.Come(1);
         Assert.True(come.StatusForCaller(Person(1), [Id(1)], Starts).SeesAll);

@@ -12,7 +12,7 @@ public class ChangingAGroup
         .Come(3, party: 3);
 
     [Fact]
-    public void keeps_the_seat_and_takes_free_ones()
+    public void a_growing_party_keeps_its_seats_and_can_take_only_free_ones()
     {
         var grown = full.After(it => it.ResizeParty(Id(2), 2, Noon));
         Assert.Equal(
@@ -26,14 +26,14 @@ public class ChangingAGroup
     [Theory]
     [InlineData(3, "yes")]
     [InlineData(4, "registration.party_too_large")]
-    public void stops_at_the_largest_party_although_seats_are_free(int party, string outcome)
+    public void a_party_cannot_exceed_the_maximum_size_although_seats_are_free(int party, string outcome)
     {
         var roomy = OpenWith(new(new(20, []), null, null), rules: SeatRules.Usual with { LargestParty = 3 }).Come(1);
         Assert.Equal(outcome, Word(roomy.ResizeParty(Id(1), party, Noon)));
     }
 
     [Fact]
-    public void gives_what_becomes_free_to_the_next()
+    public void seats_freed_by_a_shrinking_party_are_offered_to_the_waiting_list()
     {
         var left = full.After(it => it.CancelRegistration(Id(2), true, Noon)).ResizeParty(Id(1), 1, Noon);
         Assert.Equal(
@@ -43,18 +43,18 @@ public class ChangingAGroup
     }
 
     [Fact]
-    public void seats_a_group_that_has_become_small_enough() =>
+    public void a_waiting_party_is_offered_seats_after_shrinking_enough() =>
         Assert.Equal(RegistrationState.Offered, full.After(it => it.ResizeParty(Id(3), 1, Noon)).Of(3).State);
 
     [Fact]
-    public void is_refused_while_the_activity_is_postponed() =>
+    public void resizing_a_party_is_refused_while_the_activity_is_postponed() =>
         Assert.Equal(
             "registration.not_open",
             Word((full with { Halt = ActivityHaltState.Postponed }).ResizeParty(Id(1), 1, Noon))
         );
 
     [Fact]
-    public void twice_changes_nothing_and_nobody_who_left_can()
+    public void resizing_is_idempotent_and_refused_for_a_cancelled_or_unknown_registration()
     {
         Assert.Equal("so", Word(full.ResizeParty(Id(1), 2, Noon)));
         Assert.Equal(

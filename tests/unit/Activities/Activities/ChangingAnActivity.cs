@@ -14,7 +14,7 @@ public class ChangingAnActivity
     private static readonly ActivityTime later = new(new(Starts.AddDays(1), null), new(Ends.AddDays(1), null), null);
 
     [Fact]
-    public void is_for_editors_of_its_organisers()
+    public void only_editors_of_an_organiser_can_change_an_activity()
     {
         Assert.Equal("yes", Word(Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), null, title, ActivityContext.Empty, Noon)));
         Assert.Equal(
@@ -36,7 +36,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void is_based_on_what_it_is_now()
+    public void a_change_based_on_a_stale_revision_fails_the_precondition()
     {
         var stale = Confirmed.ChangeFactsSeatsAndRules(Editor(Kbt), Confirmed.Revision - 1, title, ActivityContext.Empty, Noon);
         Assert.Equal("precondition.failed", Word(stale));
@@ -48,7 +48,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void of_the_same_changes_nothing()
+    public void a_change_to_the_same_values_records_nothing()
     {
         Assert.Equal("so", Word(Opened.After(Opened.Change(title)).Change(title)));
         Assert.Equal(
@@ -58,7 +58,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void stays_good_while_people_come()
+    public void registrations_and_cancellations_do_not_raise_the_revision()
     {
         var come = Opened.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(Opened.Revision, come.Revision);
@@ -66,7 +66,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void moves_it_only_while_nobody_was_told()
+    public void an_edit_can_change_the_time_only_before_the_activity_is_confirmed()
     {
         var change = nothing with { Time = later };
         Assert.Equal("yes", Word(Proposed.Change(change)));
@@ -75,7 +75,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void says_when_exactly_what_is_past_was()
+    public void a_past_activity_with_only_a_period_can_be_given_exact_times()
     {
         var past = Propose(Conference with { Time = new(null, null, "2025-09") })
             .After(it => it.Confirm(Editor(Sagatun), null, Noon));
@@ -87,7 +87,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void keeps_the_programme_within_it()
+    public void a_programme_session_outside_the_activitys_time_is_refused()
     {
         ProgrammeSession session = new(new(Starts, null), new(Ends, null), "Åpning", null, null, []);
         var planned = Proposed.After(Proposed.Change(nothing with { Programme = [session] }));
@@ -100,7 +100,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void is_checked_like_a_proposal()
+    public void a_change_is_validated_by_the_same_rules_as_a_proposal()
     {
         Assert.Equal(
             "activity.not_one_line",
@@ -115,10 +115,10 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void ends_when_it_was_held() => Assert.Equal("activity.is_over", Word(Opened.Held().Change(title)));
+    public void a_held_activity_cannot_be_changed() => Assert.Equal("activity.is_over", Word(Opened.Held().Change(title)));
 
     [Fact]
-    public void asks_others_and_those_again_who_said_no()
+    public void a_change_invites_new_organisers_and_reinvites_centres_after_they_declined_or_left()
     {
         var left = Confirmed.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt)).After(it => it.DeclineOrWithdraw(Editor(Varres), Varres));
         var asked = left.After(left.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] }));
@@ -131,7 +131,7 @@ public class ChangingAnActivity
 
     /// <summary>Changes of the format say first what happens to whom.</summary>
     [Fact]
-    public void takes_seats_away_only_from_nobody()
+    public void capacity_cannot_be_reduced_below_the_seats_already_taken()
     {
         var three = Opened.Come([1, 2, 3]);
         Assert.Equal("yes", Word(three.Change(nothing with { Pools = new(new(3, []), null, null) })));
@@ -143,7 +143,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void gives_seats_to_those_who_wait_that_are_no_longer_held()
+    public void removing_a_centres_reserved_seats_offers_the_seats_to_the_waiting_list()
     {
         var held = OpenWith(new(new(2, [new(Kbt, 1)]), null, ReleaseOfShares)).Come([1, 2]);
         Assert.Equal(RegistrationState.Waitlisted, held.Of(2).State);
@@ -154,7 +154,7 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void is_not_stopped_by_a_share_of_a_centre_that_left()
+    public void reserved_seats_of_a_former_organiser_do_not_block_later_changes()
     {
         var left = OpenWith(new(new(9, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares))
             .After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
@@ -176,14 +176,14 @@ public class ChangingAnActivity
     }
 
     [Fact]
-    public void shares_cannot_end_in_an_hour_that_clocks_skip()
+    public void reserved_seats_cannot_be_released_in_the_hour_skipped_by_daylight_saving()
     {
         SeatPlan seats = new(new(250, []), null, new(null, new DateTime(2026, 3, 29, 2, 30, 0)));
         Assert.Equal("time.skipped_hour", Word(Opened.Change(nothing with { Pools = seats })));
     }
 
     [Fact]
-    public void tells_calendars_of_another_place_and_of_nothing_less()
+    public void a_new_place_raises_the_calendar_sequence_but_a_new_title_does_not()
     {
         var place = nothing with { Profile = Profile with { Place = "Oslo" } };
         Assert.Equal(Opened.Sequence + 1, Opened.After(Opened.Change(place)).Sequence);

@@ -14,7 +14,7 @@ public class ChangingTheFormat
 
     /// <summary>From each shape to each, with seats for some: everybody is still there, in the same order, and SEQUENCE says that something changed.</summary>
     [Theory, MemberData(nameof(Pairs))]
-    public void keeps_everybody_in_their_order(ActivityShape was, ActivityShape to)
+    public void every_format_change_keeps_all_registrations_in_their_order(ActivityShape was, ActivityShape to)
     {
         var before = physical.Reshaped(Whole(ActivityShape.Hybrid)).Come([11, 12, 13], AttendanceMode.Digital);
         before = was == ActivityShape.Hybrid ? before : before.Reshaped(Whole(was));
@@ -33,7 +33,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void takes_those_over_whose_mode_is_gone_and_asks_them()
+    public void going_digital_moves_all_participants_online_and_asks_each_to_choose()
     {
         var digital = physical.Reshape(To(ActivityShape.Digital));
         Assert.Equal(
@@ -52,7 +52,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void asks_nobody_who_stays_where_they_are()
+    public void participants_keeping_their_seat_and_mode_are_not_asked_to_choose()
     {
         Assert.Empty(OpenWith(new(new(3, []), null, null)).Come([1, 2]).Reshape(To(ActivityShape.Hybrid)).Seated());
         Assert.Empty(
@@ -61,7 +61,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void asks_only_those_whose_mode_is_gone()
+    public void only_participants_of_the_removed_mode_are_moved_and_asked_to_choose()
     {
         var hybrid = OpenWith(new(new(3, []), new(9, []), null), ActivityFormat.Hybrid)
             .Come([1, 2])
@@ -70,7 +70,7 @@ public class ChangingTheFormat
     }
 
     [Theory, InlineData(ActivityShape.Physical), InlineData(ActivityShape.Hybrid)]
-    public void refuses_two_shares_for_one_centre(ActivityShape shape)
+    public void two_seat_reservations_for_one_centre_are_refused(ActivityShape shape)
     {
         PoolPlan twice = new(3, [new(Sagatun, 1), new(Sagatun, 2)]);
         var change = ActivityChange.None with { Pools = new(twice, null, null) };
@@ -82,7 +82,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void seats_those_first_who_came_first_where_the_other_mode_is_small()
+    public void the_earliest_registrations_get_the_seats_when_the_new_mode_has_too_few()
     {
         var digital = physical.Reshaped(To(ActivityShape.Digital, digital: 2));
         Assert.Equal(
@@ -93,7 +93,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void to_fewer_seats_lets_those_give_way_who_came_last_before_all_who_wait()
+    public void fewer_seats_move_the_latest_participants_to_the_front_of_the_waiting_list()
     {
         var smaller = physical.Reshape(To(ActivityShape.Physical, 1));
         Assert.Equal(
@@ -112,7 +112,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void gives_what_a_large_party_left_to_those_who_fit()
+    public void seats_freed_by_a_displaced_large_party_are_offered_to_smaller_parties()
     {
         var activity = OpenWith(new(new(5, []), null, null)).Come(1, party: 2).Come(2, party: 3).Come(3);
         var smaller = activity.Reshaped(To(ActivityShape.Physical, 4));
@@ -124,14 +124,14 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void to_more_seats_gives_them_to_the_line() =>
+    public void added_seats_are_offered_to_the_waiting_list() =>
         Assert.Equal(
             [(Id(4), RegistrationState.Offered, SeatCause.Reshaped)],
             physical.Reshape(To(ActivityShape.Physical, 4)).Seated().Select(it => (it.Registration, it.State, it.Cause))
         );
 
     [Fact]
-    public void back_to_a_place_asks_again_and_those_may_stay_over_the_net()
+    public void going_from_digital_to_hybrid_keeps_participants_online_until_they_choose()
     {
         var back = physical.Reshaped(To(ActivityShape.Digital)).Reshaped(To(ActivityShape.Hybrid, 3));
         Assert.All(back.Seats.All.Values, it => Assert.Equal(AttendanceMode.Digital, it.Mode));
@@ -142,7 +142,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void says_what_it_comes_to_before_it_is_so()
+    public void deciding_the_same_format_change_twice_gives_the_same_seat_changes()
     {
         var (once, again) = (
             physical.Reshape(To(ActivityShape.Digital, digital: 2)),
@@ -156,7 +156,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void counts_for_calendars_from_when_it_was_confirmed()
+    public void format_changes_raise_the_calendar_sequence_only_after_confirmation()
     {
         Assert.Equal(0, Proposed.Reshaped(To(ActivityShape.Digital)).Sequence);
         Assert.Equal(
@@ -170,7 +170,7 @@ public class ChangingTheFormat
     }
 
     [Fact]
-    public void comes_back_as_far_as_it_had_come()
+    public void resuming_a_cancelled_activity_restores_its_state_and_registrations()
     {
         Assert.All([Proposed, Confirmed, Opened], activity =>
             Assert.Equal(
@@ -186,7 +186,7 @@ public class ChangingTheFormat
 
     /// <summary>Many who are moved at once stand in several events, and none of them is lost between two.</summary>
     [Fact]
-    public void moves_thousands_in_one_step()
+    public void moving_thousands_of_participants_is_one_decision_with_events_of_1000_changes()
     {
         var many = OpenWith(new(new(100_000, []), null, null)).Come(Enumerable.Range(1, 2_100));
         var decision = many.Reshape(To(ActivityShape.Digital));

@@ -11,7 +11,7 @@ public class ChoosingADate
         new(new(Starts.AddDays(days), null), new(Ends.AddDays(days), null), null);
 
     [Fact]
-    public void counts_whom_each_suits()
+    public void each_candidate_date_lists_the_centres_available_on_the_date()
     {
         var answered = offered
             .After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
@@ -28,7 +28,7 @@ public class ChoosingADate
     }
 
     [Fact]
-    public void keeps_what_was_said_when_there_are_more()
+    public void offering_new_dates_keeps_the_answers_for_the_remaining_dates()
     {
         var more = offered
             .After(it => it.RecordSuitableDates(Editor(Kbt), Kbt, [Starts.AddDays(20)]))
@@ -38,7 +38,7 @@ public class ChoosingADate
     }
 
     [Fact]
-    public void adds_a_date_to_the_planned_one_and_to_those_of_others()
+    public void an_added_date_joins_the_planned_date_and_the_other_candidates_in_order()
     {
         var added = Proposed
             .After(it => it.AddProposedDate(Editor(Sagatun), In(20)))
@@ -49,7 +49,7 @@ public class ChoosingADate
     }
 
     [Fact]
-    public void keeps_the_hours_of_the_programme_when_the_clocks_change()
+    public void choosing_a_date_across_a_daylight_saving_change_keeps_the_programmes_local_times()
     {
         var toWinter = TimeSpan.FromDays(60) + TimeSpan.FromHours(1);
         var planned = Propose(
@@ -74,7 +74,7 @@ public class ChoosingADate
     }
 
     [Fact]
-    public void is_for_those_who_arrange_it_until_the_public_knows()
+    public void only_organisers_can_offer_dates_and_only_valid_ones_before_confirmation()
     {
         Assert.Equal("activity.not_organiser", Word(Proposed.ReplaceProposedDates(Editor(Kbt), [In(1)])));
         Assert.Equal("activity.not_found", Word(offered.RecordSuitableDates(Editor(Bikuben), Bikuben, [])));

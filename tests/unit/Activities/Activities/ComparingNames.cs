@@ -17,7 +17,7 @@ public class ComparingNames
         InlineData("Hansen, Kari", "Kari Hansen"),
         InlineData("Haakon Nordman", "Håkon Nordmann")
     ]
-    public void knows_another_spelling(string one, string other) =>
+    public void another_spelling_of_a_name_counts_as_the_same_person(string one, string other) =>
         Assert.True(ContactComparison.AreSpellingVariants(one, other) && ContactComparison.AreSpellingVariants(other, one));
 
     [Theory]
@@ -33,6 +33,6 @@ public class ComparingNames
         InlineData("Hansen", "Kari Hansen"),
         InlineData("–", "Kari")
     ]
-    public void knows_somebody_else(string one, string other) =>
+    public void a_similar_but_different_name_counts_as_another_person(string one, string other) =>
         Assert.False(ContactComparison.AreSpellingVariants(one, other) || ContactComparison.AreSpellingVariants(other, one));
 }

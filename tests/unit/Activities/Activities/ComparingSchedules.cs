@@ -23,7 +23,7 @@ public class ComparingSchedules
         .Come(2, AttendanceMode.Digital);
 
     [Fact]
-    public void tells_of_a_new_place_those_who_go_there_and_the_other_organisers()
+    public void a_new_place_notifies_in_person_participants_and_the_other_organisers()
     {
         var moved = Edit(open, At("Skoleveien 9, Elverum"));
 
@@ -33,7 +33,7 @@ public class ComparingSchedules
     }
 
     [Fact]
-    public void tells_nobody_of_a_correction_a_title_more_seats_or_a_confirmed_house()
+    public void a_correction_new_title_more_seats_or_confirmed_venue_notifies_no_participant()
     {
         var profile = open.Facts!.Profile;
 
@@ -59,7 +59,7 @@ public class ComparingSchedules
     [InlineData("Storgata 12, 2408 Elverum", "Storstua, Storgata 12, 2408 Elverum", 1)]
     [InlineData("Storgt. 12, 2317 Hamar", "Storstua, Storgata 12, Hamar", 0)]
     [InlineData(null, "Storstua, Storgata 12, Hamar", 0)]
-    public void follows_the_house_also_after_its_centre_has_left(string? address, string place, int told)
+    public void the_place_follows_the_host_centres_address_even_after_the_centre_has_left(string? address, string place, int told)
     {
         var left = open.After(open.WithChangeNotifications(open.DeclineOrWithdraw(Editor(Kbt), Kbt), Editor(Kbt), surroundings, Noon));
 
@@ -77,7 +77,7 @@ public class ComparingSchedules
         InlineData("Strogata 12", "Storgata 12", "Hamar", true, 0)
     ]
     [InlineData(null, "Nyveien 5", "Hamar", false, 1), InlineData(null, null, "Elverum", false, 1)]
-    public void raises_the_sequence_with_each_address_and_tells_only_of_a_move(
+    public void every_address_change_raises_the_calendar_sequence_but_only_a_move_notifies(
         string? from,
         string? to,
         string town,
@@ -116,7 +116,7 @@ public class ComparingSchedules
     }
 
     [Fact]
-    public void tells_a_member_that_co_organises_which_stays_when_it_accepts_again()
+    public void a_co_organising_member_is_notified_of_a_change_and_accepting_again_clears_the_notice()
     {
         OrganisationId member = new("kommunen");
         var joint = open.With(new MembersInvited([member]))
@@ -133,14 +133,14 @@ public class ComparingSchedules
     }
 
     [Theory, InlineData(15, 2), InlineData(16, 0)]
-    public void tells_of_a_closing_only_on_its_own_day(int day, int told) =>
+    public void a_closed_day_at_the_venue_notifies_participants_only_if_on_the_activitys_date(int day, int told) =>
         Assert.Equal(
             told,
             Told(Follow(open, house with { Times = WeeklyTimes.None.With(new(new(2026, 9, day), null, [])) })).Count()
         );
 
     [Fact]
-    public void tells_of_a_house_that_closes_down() => Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
+    public void the_permanent_closing_of_the_host_centre_notifies_all_participants() => Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
 
     [Theory]
     [
@@ -149,7 +149,7 @@ public class ComparingSchedules
         InlineData("Elverum", false),
         InlineData("Parkveien 3", false)
     ]
-    public void leaves_a_house_for_a_place_that_is_clearly_another(string place, bool stays)
+    public void a_clearly_different_place_unlinks_the_activity_from_the_host_centre(string place, bool stays)
     {
         var inHouse = open.After(
             Edit(
@@ -165,7 +165,7 @@ public class ComparingSchedules
     }
 
     [Fact]
-    public void keeps_a_call_open_for_a_change_that_the_caller_has_not_seen()
+    public void a_follow_up_call_stays_open_if_the_caller_has_not_seen_the_latest_change()
     {
         var twice = open.After(it => Edit(it, At("Elverum"))).After(it => Edit(it, At("Løten")));
 

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Activities;
 public class ComparingWhatWasSent
 {
     [Fact]
-    public void finds_no_change_in_a_row_from_before_there_were_questions()
+    public void a_stored_participant_from_before_questions_existed_compares_as_unchanged()
     {
         NewRegistration sent = new(AttendanceMode.Physical, 1, null, null, null, new("Kari", null, null, null, "1"));
         var now = SentParticipantDigests.Of(sent, text => $"{text.GetHashCode(StringComparison.Ordinal):x16}");

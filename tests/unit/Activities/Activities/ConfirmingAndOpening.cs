@@ -16,7 +16,7 @@ public class ConfirmingAndOpening
     [InlineData("open, postponed", "activity.not_proposed", "activity.is_halted")]
     [InlineData("held", "activity.not_proposed", "activity.is_over")]
     [InlineData("reported", "activity.not_proposed", "activity.is_over")]
-    public void has_its_time(string state, string confirmed, string opened)
+    public void confirming_and_opening_are_each_allowed_only_in_the_right_state(string state, string confirmed, string opened)
     {
         var activity = At(state);
         Assert.Equal(confirmed, Word(activity.Confirm(Editor(Sagatun), null, Noon)));
@@ -24,7 +24,7 @@ public class ConfirmingAndOpening
     }
 
     [Fact]
-    public void is_for_editors_of_its_organisers_on_what_they_have_read()
+    public void confirming_and_opening_need_an_organisers_editor_and_the_current_revision()
     {
         Assert.Equal("activity.not_organiser", Word(Proposed.Confirm(Editor(Kbt), null, Noon)));
         Assert.Equal("activity.not_organiser", Word(Confirmed.OpenRegistration(Editor(Bikuben), null, Noon)));
@@ -35,7 +35,7 @@ public class ConfirmingAndOpening
     }
 
     [Fact]
-    public void needs_a_date_unless_it_is_past()
+    public void confirming_needs_a_date_unless_the_period_is_past_and_opening_needs_exact_times()
     {
         Assert.Equal("activity.needs_times", Word(InPeriod("2026-09").Confirm(Editor(Sagatun), null, Noon)));
         Assert.Equal("activity.needs_times", Word(InPeriod("2026").Confirm(Editor(Sagatun), null, Noon)));
@@ -45,14 +45,14 @@ public class ConfirmingAndOpening
     }
 
     [Fact]
-    public void takes_no_registrations_for_what_has_begun()
+    public void registration_cannot_be_opened_once_the_activity_has_begun()
     {
         Assert.Equal("activity.has_begun", Word(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts)));
         Assert.Equal("yes", Word(Confirmed.OpenRegistration(Editor(Sagatun), null, Starts.AddTicks(-1))));
     }
 
     [Fact]
-    public void is_full_and_open_again_as_seats_are()
+    public void an_activity_is_full_without_free_seats_and_reopens_after_a_cancellation()
     {
         var full = OpenWith(new(new(1, []), null, null)).Come(1);
         Assert.Equal(ActivityState.Full, full.State);
@@ -62,7 +62,7 @@ public class ConfirmingAndOpening
 
     /// <summary>A seat that is kept for those who wait is none for whoever comes.</summary>
     [Fact]
-    public void is_full_while_what_is_free_is_kept_for_a_large_party()
+    public void an_activity_is_full_while_its_free_seats_are_kept_for_a_large_party()
     {
         var kept = OpenWith(new(new(3, []), null, null), rules: SeatRules.Usual with { MostPasses = 0 })
             .Come(1)

@@ -13,7 +13,7 @@ public class ErasingParticipants
         new(null, null, null, null, null, SeatRules.Usual with { RetentionDays = days });
 
     [Fact]
-    public void comes_no_later_once_somebody_has_registered()
+    public void the_retention_period_cannot_be_extended_once_somebody_has_registered()
     {
         Assert.Equal("yes", Word(one.Change(Keep(730))));
         Assert.Equal("activity.retention_longer", Word(one.Come(1).Change(Keep(91))));
@@ -22,7 +22,7 @@ public class ErasingParticipants
     }
 
     [Fact]
-    public void comes_a_week_after_somebody_signed_off()
+    public void a_participant_is_erased_a_week_after_cancelling()
     {
         var left = one.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal((inAWeek, inAWeek), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
@@ -36,7 +36,7 @@ public class ErasingParticipants
     }
 
     [Fact]
-    public void comes_as_promised_for_those_who_signed_off_before_the_time_was_recorded()
+    public void a_cancellation_without_a_recorded_time_is_erased_after_the_usual_retention_period()
     {
         SeatChange earlier = new(
             Id(1),
@@ -51,14 +51,14 @@ public class ErasingParticipants
     }
 
     [Fact]
-    public void never_waits_longer_than_for_everybody_else()
+    public void a_cancelled_participant_is_never_erased_later_than_the_other_participants()
     {
         var left = one.Come(1).After(it => it.Change(Keep(0))).After(it => it.CancelRegistration(Id(1), true, Starts.AddHours(-1)));
         Assert.Equal((Ends, Ends), (left.NextAutomaticChangeAt, left.ErasureTimeOf(left.Of(1))));
     }
 
     [Fact]
-    public void begins_with_the_notes_when_an_offer_expires()
+    public void an_expired_offer_erases_the_participants_notes_but_not_yet_the_participant()
     {
         var offered = one.Come([1, 2]).After(it => it.CancelRegistration(Id(1), true, Noon));
         var expired = RegistrantErasure.Of(offered.ApplyDueChanges(Noon.AddHours(SeatRules.Usual.OfferHours)));
@@ -67,7 +67,7 @@ public class ErasingParticipants
     }
 
     [Fact]
-    public void gives_the_seat_of_an_erased_colleague_to_whoever_waits()
+    public void the_seat_of_an_erased_colleague_is_offered_to_the_waiting_list()
     {
         var released = one.Come([1, 2]).After(it => it.ReleaseSeatsOfErased([Id(1)], Noon));
         Assert.Equal(
@@ -79,7 +79,7 @@ public class ErasingParticipants
     }
 
     [Fact]
-    public void is_remembered_by_a_snapshot()
+    public void the_erasure_time_of_a_cancelled_participant_survives_a_snapshot()
     {
         var left = one.Come(1).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(

@@ -30,7 +30,7 @@ public class EveryRefusal
         InlineData(typeof(ProceedingsRefusals), "Proceedings"),
         InlineData(typeof(EvaluationRefusals), "Evaluations")
     ]
-    public void has_a_test(Type refusals, string folder) =>
+    public void every_refusal_code_appears_in_a_test(Type refusals, string folder) =>
         Assert.Empty(
             WithoutTest(
                 CodesOf(refusals).Distinct().Except(ofTheGrain).Where(it => it != OfTheTexts),
@@ -42,7 +42,7 @@ public class EveryRefusal
         );
 
     [Fact]
-    public void would_be_noticed_if_it_were_otherwise()
+    public void the_coverage_check_detects_a_refusal_code_without_a_test()
     {
         Assert.True(codes.Count > 45, $"{codes.Count} codes");
         Assert.Empty(ofTheGrain.Concat(["activity.not_found", "precondition.failed"]).Except(codes));
@@ -50,7 +50,7 @@ public class EveryRefusal
     }
 
     [Fact]
-    public void and_every_cause_of_a_seat_is_given_by_somebody()
+    public void every_seat_cause_is_used_in_the_activity_grains()
     {
         var code = Directory
             .EnumerateFiles(Path.Combine(Repository.Root, "grains", "Activities"), "*.cs", SearchOption.AllDirectories)

@@ -9,7 +9,7 @@ public class HoldingAndReporting
     private static readonly Activity come = Opened.Come(1);
 
     [Fact]
-    public void has_its_time()
+    public void marking_as_held_needs_a_confirmed_started_activity_and_reporting_needs_a_held_one()
     {
         Assert.Equal("activity.not_confirmed", Word(Proposed.MarkAsHeld(Editor(Sagatun), null, Ends)));
         Assert.Equal("activity.not_begun", Word(Opened.MarkAsHeld(Editor(Sagatun), null, Starts.AddTicks(-1))));
@@ -20,7 +20,7 @@ public class HoldingAndReporting
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void is_not_for_what_was_called_off(ActivityShape shape)
+    public void a_cancelled_or_postponed_activity_cannot_be_held_reported_or_attended(ActivityShape shape)
     {
         Assert.Equal("activity.is_halted", Word(Opened.Halted(shape).MarkAsHeld(Editor(Sagatun), null, Ends)));
         Assert.Equal("activity.not_held", Word(Opened.Halted(shape).MarkAsReported(Editor(Sagatun), null, Ends)));
@@ -28,7 +28,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void twice_changes_nothing()
+    public void marking_as_held_and_reporting_are_idempotent()
     {
         var reported = Opened.Held().After(it => it.MarkAsReported(Editor(Kbt), null, Ends));
         Assert.Equal(ActivityState.Reported, reported.State);
@@ -38,7 +38,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void says_how_many_were_there_and_corrects_it_also_once_it_is_reported()
+    public void the_attendance_count_can_be_recorded_and_corrected_even_after_reporting()
     {
         var held = Opened.After(it => it.MarkAsHeld(Editor(Sagatun), null, Ends, new(70, null)));
         Assert.Equal((ActivityState.Held, 70), (held.State, PoolViews.Of(held)[0].Attended));
@@ -51,7 +51,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void is_for_editors_of_its_organisers_on_what_they_have_read()
+    public void holding_and_reporting_need_an_organisers_editor_and_the_current_revision()
     {
         Assert.Equal("activity.not_organiser", Word(Opened.MarkAsHeld(Editor(Bikuben), null, Ends)));
         Assert.Equal("role.editor_required", Word(Opened.Held().MarkAsReported(Reader(Sagatun), null, Ends)));
@@ -60,7 +60,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void is_known_of_what_took_place_in_a_period()
+    public void a_past_activity_with_only_a_period_can_be_marked_as_held()
     {
         var past = Propose(Conference with { Time = new(null, null, "2022-09") })
             .After(it => it.Confirm(Editor(Sagatun), null, Noon));
@@ -68,7 +68,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void says_who_was_there_once()
+    public void check_in_opens_three_hours_before_the_start_and_is_idempotent()
     {
         Assert.Equal("activity.not_begun", Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3).AddTicks(-1))));
         Assert.Equal("yes", Word(come.RecordAttendance(Editor(Kbt), Id(1), Starts.AddHours(-3))));
@@ -80,7 +80,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void takes_back_what_was_ticked_by_mistake_until_it_is_reported()
+    public void a_check_in_can_be_undone_until_the_activity_is_reported()
     {
         var there = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
         var back = there.After(it => it.TakeBackAttendance(Editor(Kbt), Id(1)));
@@ -93,14 +93,14 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void lets_only_organisers_take_back_a_tick()
+    public void only_organisers_can_undo_a_check_in()
     {
         var there = come.After(it => it.RecordAttendance(Editor(Kbt), Id(1), Starts));
         Assert.Equal("activity.not_organiser", Word(there.TakeBackAttendance(Editor(Bikuben), Id(1))));
     }
 
     [Fact]
-    public void counts_those_who_waited_and_came_anyway()
+    public void a_person_on_the_waiting_list_can_be_checked_in_and_undoing_restores_their_place()
     {
         var full = OpenWith(new(new(1, []), null, null))
             .Come([1, 2, 3])
@@ -115,7 +115,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void tells_nobody_of_a_seat_whose_tick_is_taken_back()
+    public void undoing_a_check_in_does_not_repeat_the_notification_of_a_seat()
     {
         var moved = OpenWith(new(new(1, []), null, null), rules: SeatRules.Usual with { OfferHours = 0 })
             .Come([1, 2])
@@ -128,7 +128,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void says_so_of_nobody_who_cancelled()
+    public void check_in_is_refused_for_a_cancelled_or_unknown_registration_and_for_non_organisers()
     {
         var full = OpenWith(new(new(1, []), null, null)).Come([1, 2]).After(it => it.CancelRegistration(Id(2), true, Noon)).Held();
         Assert.Equal("registration.no_seat", Word(full.RecordAttendance(Editor(Sagatun), Id(2), Ends)));
@@ -138,7 +138,7 @@ public class HoldingAndReporting
     }
 
     [Fact]
-    public void forgets_who_was_there_when_the_rules_say_so_and_once()
+    public void participants_are_erased_once_after_the_retention_period_and_the_counts_stay()
     {
         var due = Ends.AddDays(SeatRules.Usual.RetentionDays);
         var held = come.Held();
@@ -153,7 +153,7 @@ public class HoldingAndReporting
 
     /// <summary>A seat that nobody is known to have is nobody's; of what took place the counts stay.</summary>
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void ends_what_was_held_and_waited_for_where_it_did_not_take_place(ActivityShape shape)
+    public void erasure_cancels_all_seats_offers_and_waiting_places_of_a_cancelled_or_postponed_activity(ActivityShape shape)
     {
         var halted = OpenWith(new(new(2, []), null, null))
             .Come([1, 2, 3, 4])
@@ -186,7 +186,7 @@ public class HoldingAndReporting
         InlineData(ActivityShape.Physical),
         InlineData(ActivityShape.Digital)
     ]
-    public void keeps_the_counts_of_what_may_have_taken_place_until_it_gets_another_shape(ActivityShape shape)
+    public void the_seats_of_erased_participants_stay_counted_until_the_activity_is_rescheduled(ActivityShape shape)
     {
         var due = Ends.AddDays(SeatRules.Usual.RetentionDays);
         var forgotten = come.After(it => it.ApplyDueChanges(due));
@@ -201,7 +201,7 @@ public class HoldingAndReporting
 
     /// <summary>What was moved has new people, and they are forgotten in turn.</summary>
     [Fact]
-    public void forgets_also_those_who_came_after_that()
+    public void participants_registering_after_an_erasure_get_a_new_erasure_date()
     {
         var (due, starts) = (Ends.AddDays(SeatRules.Usual.RetentionDays), Starts.AddYears(1));
         var forgotten = come.Halted().After(it => it.ApplyDueChanges(due));

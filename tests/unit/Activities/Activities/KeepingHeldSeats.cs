@@ -11,7 +11,7 @@ public class KeepingHeldSeats
         .Come(4, shareOf: Kbt);
 
     [Fact]
-    public void moves_their_release_along_with_the_date()
+    public void rescheduling_moves_the_release_of_reserved_seats_by_the_same_amount()
     {
         var moved = held.Reshaped(To(ActivityShape.Physical).At(Starts.AddDays(30)));
         Assert.Equal(ReleaseOfShares.Instant!.Value.AddDays(30), moved.SharesUntil);
@@ -21,7 +21,7 @@ public class KeepingHeldSeats
 
     /// <summary>It was refused, because the seats were held beyond the beginning.</summary>
     [Fact]
-    public void can_move_it_to_next_week()
+    public void rescheduling_to_next_week_keeps_the_seats_reserved_until_an_earlier_release()
     {
         var sooner = held.Reshaped(To(ActivityShape.Physical).At(Noon.AddDays(8)));
         Assert.Equal(Noon.AddDays(4), sooner.SharesUntil);
@@ -29,7 +29,7 @@ public class KeepingHeldSeats
     }
 
     [Fact]
-    public void takes_them_along_online()
+    public void reserved_seats_still_apply_after_the_activity_goes_digital()
     {
         var digital = held.Reshaped(To(ActivityShape.Digital) with { Digital = new(3, [new(Kbt, 1)]) });
         Assert.Equal(
@@ -44,7 +44,7 @@ public class KeepingHeldSeats
     }
 
     [Fact]
-    public void counts_those_that_nobody_has_taken()
+    public void the_reserved_count_includes_only_reserved_seats_not_yet_taken()
     {
         Assert.Equal(0, held.Seats.Physical!.Reserved);
         Assert.Equal(1, held.After(it => it.CancelRegistration(Id(4), true, Noon)).Seats.Physical!.Reserved);

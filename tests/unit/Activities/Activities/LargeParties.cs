@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Activities;
 public class LargeParties
 {
     [Fact]
-    public void keep_their_place_while_others_pass()
+    public void a_large_party_stays_first_on_the_waiting_list_while_smaller_parties_pass()
     {
         var passed = Begin(3).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(RegistrationState.Registered, passed.Of(6).State);
@@ -15,7 +15,7 @@ public class LargeParties
     }
 
     [Theory, InlineData(0), InlineData(1), InlineData(2)]
-    public void are_passed_so_many_times_at_most_and_then_what_is_free_is_kept_for_them(int most)
+    public void free_seats_are_kept_for_a_large_party_after_the_maximum_number_of_passes(int most)
     {
         var activity = Begin(most);
         foreach (var leaves in Enumerable.Range(1, most))
@@ -30,7 +30,7 @@ public class LargeParties
     }
 
     [Fact]
-    public void get_what_was_kept_for_them_when_it_is_enough()
+    public void a_large_party_is_seated_once_enough_seats_have_been_kept()
     {
         var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon)).After(it => it.CancelRegistration(Id(2), true, Noon));
         var seated = kept.CancelRegistration(Id(3), true, Noon).Seated();
@@ -41,21 +41,21 @@ public class LargeParties
     }
 
     [Fact]
-    public void are_not_passed_by_who_comes_to_a_seat_either()
+    public void a_new_registration_cannot_take_seats_kept_for_a_large_party()
     {
         var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, kept.Come(20).Of(20).State);
     }
 
     [Fact]
-    public void hold_nobody_up_any_more_when_they_leave()
+    public void kept_seats_go_to_the_next_in_line_when_a_large_party_cancels()
     {
         var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(Those(5, 6), kept.CancelRegistration(Id(5), true, Noon).Seated().Select(it => it.Registration));
     }
 
     [Fact]
-    public void hold_nobody_up_when_there_never_will_be_seats_for_them()
+    public void a_party_larger_than_the_capacity_does_not_block_the_waiting_list()
     {
         var smaller = Begin(0).Reshaped(To(ActivityShape.Physical, 2));
         Assert.Equal(Those(3, 4, 5), smaller.Line().Take(3));
@@ -68,7 +68,7 @@ public class LargeParties
     }
 
     [Fact]
-    public void count_their_passes_anew_for_the_next_in_front()
+    public void the_pass_count_restarts_for_the_next_large_party_in_line()
     {
         var activity = Begin(1)
             .Come(20, party: 3)
@@ -82,7 +82,7 @@ public class LargeParties
 
     /// <summary>What was kept for them is free for others the moment that they may be passed again.</summary>
     [Fact]
-    public void are_passed_at_once_when_the_rules_allow_it_again()
+    public void raising_the_pass_limit_immediately_seats_the_next_smaller_party()
     {
         var kept = Begin(0).After(it => it.CancelRegistration(Id(1), true, Noon));
         var eased = kept.Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 }));

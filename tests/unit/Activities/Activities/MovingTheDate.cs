@@ -24,7 +24,7 @@ public class MovingTheDate
         .Come([1, 2, 3]);
 
     [Fact]
-    public void keeps_the_hours_that_clocks_show()
+    public void a_new_date_keeps_the_local_hours_of_the_activity_and_its_programme()
     {
         var moved = planned.Reshaped(To(ActivityShape.Physical).At(november));
         Assert.Equal(new PlannedTime(november, november.AddHours(7), null), moved.Times);
@@ -41,7 +41,7 @@ public class MovingTheDate
     /// From two days in September to those between which clocks go back: the second day begins at nine as well, a day and an hour after the first.
     /// </summary>
     [Fact]
-    public void keeps_the_hours_of_a_second_day_after_the_clock_was_set_back()
+    public void a_second_day_keeps_its_local_hours_across_the_end_of_summer_time()
     {
         var (second, saturday) = (Starts.AddDays(1), new DateTimeOffset(2026, 10, 24, 7, 0, 0, TimeSpan.Zero));
         var twoDays = Propose(
@@ -60,7 +60,7 @@ public class MovingTheDate
     }
 
     [Fact]
-    public void asks_everybody_and_seats_nobody_else()
+    public void a_new_date_asks_everybody_to_choose_again_and_changes_no_seat()
     {
         var decision = planned.Reshape(To(ActivityShape.Physical).At(november));
         Assert.Equal(
@@ -77,7 +77,7 @@ public class MovingTheDate
     }
 
     [Fact]
-    public void to_where_it_is_changes_nothing()
+    public void a_move_to_the_current_date_changes_nothing()
     {
         Assert.Equal("so", Word(planned.Reshape(To(ActivityShape.Physical).At(Starts))));
         Assert.Equal("so", Word(planned.Reshape(To(ActivityShape.Physical).At(Starts, Ends))));
@@ -92,11 +92,11 @@ public class MovingTheDate
     }
 
     [Fact]
-    public void raises_the_sequence_once() =>
+    public void a_new_date_and_format_together_raise_the_calendar_sequence_once() =>
         Assert.Equal(planned.Sequence + 1, planned.Reshaped(To(ActivityShape.Digital).At(november)).Sequence);
 
     [Fact]
-    public void comes_with_the_shape_in_one_step()
+    public void a_postponed_activity_gets_a_new_date_format_and_seats_in_one_step()
     {
         var back = planned.Halted().Reshaped(To(ActivityShape.Hybrid, 3).At(november, november.AddHours(7)));
         Assert.Equal((ActivityFormat.Hybrid, november), (back.Format, back.Times.Starts));
@@ -104,7 +104,7 @@ public class MovingTheDate
     }
 
     [Fact]
-    public void goes_back_to_just_where_it_was()
+    public void moving_back_restores_the_original_times_and_programme()
     {
         var back = planned
             .Reshaped(To(ActivityShape.Physical).At(november))
@@ -114,14 +114,14 @@ public class MovingTheDate
     }
 
     [Fact]
-    public void is_refused_where_the_programme_would_not_fit() =>
+    public void new_times_too_short_for_the_programme_are_refused() =>
         Assert.Equal(
             "activity.session_outside",
             Word(planned.Reshape(To(ActivityShape.Physical).At(november, november.AddHours(5))))
         );
 
     [Fact]
-    public void moves_what_is_public_and_only_a_period()
+    public void a_public_activity_with_only_a_period_can_get_exact_times()
     {
         var past = Propose(Conference with { Time = new(null, null, "2025") })
             .After(it => it.Confirm(Editor(Sagatun), null, Noon));

@@ -18,7 +18,7 @@ public class NamingPartnersAndHosts
     private static readonly OrganiserCommandChecks checks = new(Editor(Sagatun), ClosedCentreIds: [], NetworksCallerMayName: [], houses);
 
     [Fact]
-    public void tells_them_at_publication_and_nothing_of_a_draft()
+    public void a_named_host_is_notified_at_publication_and_cannot_see_the_draft()
     {
         var draft = Edit(Proposed, In(Bikuben));
 
@@ -30,7 +30,7 @@ public class NamingPartnersAndHosts
     }
 
     [Fact]
-    public void tells_nobody_whom_an_earlier_release_has_named()
+    public void a_host_named_in_an_earlier_release_is_not_notified_but_can_decline()
     {
         var earlier = Opened.After(Opened.Change(ActivityChange.None with { Profile = In(Bikuben) }));
 
@@ -41,7 +41,7 @@ public class NamingPartnersAndHosts
     [Theory]
     [InlineData("bikuben", false), InlineData("varres", false), InlineData("kbt", false)]
     [InlineData("varres", true), InlineData("kbt", true)]
-    public void says_ring_first_until_the_place_changes_or_the_host_agrees(string name, bool hasOnlyAddress)
+    public void a_declining_host_marks_the_activity_ring_first_until_the_place_changes_or_the_host_agrees(string name, bool hasOnlyAddress)
     {
         OrganisationId host = new(name);
         var open = Edit(Opened, hasOnlyAddress ? Profile with { Place = $"{name}gata 1, Hamar" } : In(host)).Come(1);
@@ -60,7 +60,7 @@ public class NamingPartnersAndHosts
     }
 
     [Fact]
-    public void keeps_a_partner_off_until_it_agrees()
+    public void a_partner_that_declined_cannot_be_named_again_until_the_partner_agrees()
     {
         var naming = ActivityChange.None with
         {
@@ -80,7 +80,7 @@ public class NamingPartnersAndHosts
     }
 
     [Fact]
-    public void hides_a_commissioner_that_says_no_and_keeps_its_restrictions()
+    public void a_commissioner_that_declines_is_hidden_and_keeps_its_restrictions()
     {
         var named = Edit(Opened, Profile with { Partners = [new(Bikuben, PartnerRole.Commissioner)] }).Come(1);
 
@@ -95,7 +95,7 @@ public class NamingPartnersAndHosts
     }
 
     [Fact]
-    public void repeats_a_no_after_a_restore()
+    public void a_restore_repeats_the_refusal_of_a_host()
     {
         ActivityRemovals removals = new();
         var backup = Edit(Opened, In(Bikuben));
@@ -111,7 +111,7 @@ public class NamingPartnersAndHosts
     [InlineData("later day", true, true), InlineData("later end", true, true), InlineData("cancelled", true, false)]
     [InlineData("postponed", true, false), InlineData("online", true, false), InlineData("other house", true, false)]
     [InlineData("hybrid", false, false), InlineData("title", false, false), InlineData("other room", false, false)]
-    public void a_host_is_told_of_its_days_and_its_answer_stays(string change, bool afterYes, bool afterNo)
+    public void a_host_is_notified_of_changed_dates_and_its_earlier_answer_is_kept(string change, bool afterYes, bool afterNo)
     {
         foreach (var agrees in new[] { true, false })
         {
@@ -141,7 +141,7 @@ public class NamingPartnersAndHosts
     [Theory]
     [InlineData(ActivityShape.Cancelled, true), InlineData(ActivityShape.Cancelled, false)]
     [InlineData(ActivityShape.Digital, true), InlineData(ActivityShape.Digital, false)]
-    public void a_host_that_agreed_hears_that_a_postponed_activity_will_not_come(ActivityShape shape, bool agrees)
+    public void only_a_host_that_agreed_is_notified_when_a_postponed_activity_will_not_use_its_premises(ActivityShape shape, bool agrees)
     {
         var named = Edit(Opened, In(Bikuben));
         var postponed = Checked(named, named.Reshape(To(ActivityShape.Postponed)));
@@ -153,7 +153,7 @@ public class NamingPartnersAndHosts
     }
 
     [Fact]
-    public void a_new_title_tells_the_other_organisers_and_a_new_price_nobody()
+    public void a_new_title_notifies_the_other_organisers_and_a_new_price_does_not()
     {
         var retitling = Opened.Change(ActivityChange.None with { Profile = Profile with { Title = "Ny" } });
         var byKbt = checks with { By = Editor(Kbt) };
@@ -164,7 +164,7 @@ public class NamingPartnersAndHosts
     }
 
     [Fact]
-    public void a_partners_no_tells_the_owner_and_its_yes_nobody()
+    public void the_owner_is_notified_when_a_partner_declines_but_not_when_a_partner_agrees()
     {
         var named = Edit(Opened, Profile with { Partners = [new(Bikuben, PartnerRole.Funder)] });
 

@@ -11,11 +11,11 @@ public class OffersRunningOut
     private static readonly DateTimeOffset end = Noon.AddHours(48);
 
     [Fact]
-    public void are_waited_for() =>
+    public void an_open_offer_holds_the_seat_and_its_deadline_is_the_next_due_time() =>
         Assert.Equal((end, 1, 0), (offered.NextAutomaticChangeAt, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken));
 
     [Fact]
-    public void are_taken_before_that_and_once()
+    public void an_offer_can_be_accepted_until_its_deadline_and_accepting_is_idempotent()
     {
         var accepted = offered.After(it => it.AcceptSeatOffer(Id(2), end.AddTicks(-1)));
         Assert.Equal((RegistrationState.Registered, null), (accepted.Of(2).State, accepted.Of(2).OfferUntil));
@@ -24,14 +24,14 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void are_not_taken_afterwards_whether_the_clock_has_been_there_or_not()
+    public void accepting_after_the_deadline_is_refused_even_before_the_expiry_is_processed()
     {
         Assert.Equal("registration.offer_expired", Word(offered.AcceptSeatOffer(Id(2), end)));
         Assert.Equal("registration.offer_expired", Word(offered.After(it => it.ApplyDueChanges(end)).AcceptSeatOffer(Id(2), end)));
     }
 
     [Fact]
-    public void go_to_the_next_whose_time_begins_then()
+    public void an_expired_offer_passes_to_the_next_person_with_a_new_deadline()
     {
         Assert.Equal("so", Word(offered.ApplyDueChanges(end.AddTicks(-1))));
         Assert.Equal(
@@ -67,7 +67,7 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void a_restarted_deadline_is_the_whole_time_to_answer_or_the_start()
+    public void a_restarted_offer_gets_the_full_time_to_answer_but_ends_by_the_start()
     {
         Assert.Equal(end.AddHours(47), offered.RestartedOfferDeadline(Id(2), end.AddHours(-1)));
         Assert.Equal(Starts, offered.RestartedOfferDeadline(Id(2), Starts.AddHours(-1)));
@@ -88,7 +88,7 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void a_change_while_the_mail_is_sent_overrules_the_mailed_deadline()
+    public void a_mailed_deadline_is_ignored_if_the_offer_or_activity_changed_meanwhile()
     {
         Activity[] changed =
         [
@@ -102,7 +102,7 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void run_out_once()
+    public void an_offer_expires_only_once_and_cancelling_afterwards_changes_nothing()
     {
         var over = offered.After(it => it.ApplyDueChanges(end));
         Assert.Equal("so", Word(over.ApplyDueChanges(end)));
@@ -110,14 +110,14 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void are_nothing_to_those_who_wait_or_left()
+    public void a_waiting_or_cancelled_registration_has_no_offer_to_accept()
     {
         Assert.Equal("registration.nothing_offered", Word(offered.AcceptSeatOffer(Id(3), Noon)));
         Assert.Equal("registration.nothing_offered", Word(offered.AcceptSeatOffer(Id(1), Noon)));
     }
 
     [Fact]
-    public void never_outlast_the_beginning()
+    public void an_offer_expires_at_the_start_of_the_activity_at_the_latest()
     {
         var late = Starts.AddHours(-1);
         var withOffer = OpenWith(new(new(1, []), null, null))
@@ -129,7 +129,7 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void never_outlast_a_beginning_that_is_earlier_than_it_was()
+    public void an_earlier_start_shortens_an_open_offer_and_a_later_start_does_not_extend_the_offer()
     {
         var starts = Noon.AddHours(10);
         Assert.Equal(starts, offered.Reshaped(To(ActivityShape.Physical).At(starts)).Of(2).OfferUntil);
@@ -137,7 +137,7 @@ public class OffersRunningOut
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void go_back_to_the_line_when_it_is_called_off(ActivityShape shape)
+    public void postponing_or_cancelling_returns_open_offers_to_the_waiting_list(ActivityShape shape)
     {
         var halted = offered.Halted(shape);
         Assert.Equal(Those(2, 3), halted.Line());
@@ -146,7 +146,7 @@ public class OffersRunningOut
     }
 
     [Fact]
-    public void run_out_together_in_the_order_in_which_they_were_made()
+    public void offers_that_are_overdue_together_expire_in_the_order_they_were_made()
     {
         var activity = OpenWith(new(new(2, []), null, null))
             .Come([1, 2, 3, 4, 5, 6])

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Activities;
 public class ProposingAnActivity
 {
     [Fact]
-    public void is_for_the_editors_of_its_owner()
+    public void only_editors_of_the_owner_and_operators_can_propose_an_activity()
     {
         Assert.Equal(
             "activity.not_owner",
@@ -24,7 +24,7 @@ public class ProposingAnActivity
     }
 
     [Fact]
-    public void happens_once()
+    public void a_second_proposal_with_the_same_id_is_refused()
     {
         Assert.Equal(
             "activity.exists",
@@ -37,19 +37,19 @@ public class ProposingAnActivity
     }
 
     [Fact]
-    public void asks_each_of_the_others_once() =>
+    public void an_organiser_listed_twice_is_invited_once() =>
         Assert.Equal(
             [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited)],
             Propose(Conference with { Organisers = [Kbt, Varres, Kbt] }).Others.AsEnumerable()
         );
 
     [Fact]
-    public void needs_nobody_else() => Assert.Empty(Propose(Conference with { Organisers = [] }).Others);
+    public void an_activity_can_be_proposed_without_other_organisers() => Assert.Empty(Propose(Conference with { Organisers = [] }).Others);
 
     public static TheoryData<ActivityKind> Kinds => new(Enum.GetValues<ActivityKind>());
 
     [Theory, MemberData(nameof(Kinds))]
-    public void keeps_what_it_is(ActivityKind kind)
+    public void a_proposal_keeps_its_profile_for_every_kind_funding_status_and_partner_role(ActivityKind kind)
     {
         var partners = Enum.GetValues<PartnerRole>().Select(role => new ActivityPartner(new(role.ToString()), role));
         Assert.All(Enum.GetValues<FundingStatus>(), funding =>
@@ -76,7 +76,7 @@ public class ProposingAnActivity
     [InlineData("half an address", "activity.url")]
     [InlineData("its owner asked", "activity.owner_invited")]
     [InlineData("as it is", "yes")]
-    public void says_what_it_is(string with, string outcome)
+    public void an_invalid_profile_or_an_invitation_to_the_owner_is_refused(string with, string outcome)
     {
         var profile = with switch
         {
@@ -118,14 +118,14 @@ public class ProposingAnActivity
     [InlineData(null, null, "2022-2", "activity.period")]
     [InlineData(null, null, "2023-02-29", "activity.period")]
     [InlineData(null, null, "2022/2023", "activity.period")]
-    public void says_when(string? starts, string? ends, string? period, string outcome) =>
+    public void a_proposal_needs_valid_times_or_a_valid_period(string? starts, string? ends, string? period, string outcome) =>
         Assert.Equal(outcome, Decide(Conference with { Time = new(MomentOf(starts), MomentOf(ends), period) }));
 
     /// <summary>Clocks in Norway never show the one, and show the other twice.</summary>
     [Theory]
     [InlineData("2026-03-29T02:30", "time.skipped_hour", "2026-03-29T03:30")]
     [InlineData("2026-10-25T02:30", "time.doubled_hour", "2026-10-25T02:30:00+01:00")]
-    public void is_asked_back_about_an_hour_that_is_not_one(string time, string code, string instead)
+    public void a_time_skipped_or_repeated_by_daylight_saving_is_refused_with_a_suggestion(string time, string code, string instead)
     {
         var (moment, before, after) = (MomentOf(time)!, MomentOf("2026-03-02T12:00")!, MomentOf("2026-12-01T12:00")!);
         NewActivity[] tries =
@@ -164,7 +164,7 @@ public class ProposingAnActivity
     }
 
     [Fact]
-    public void keeps_instants_of_what_clocks_in_Norway_show() =>
+    public void times_without_an_offset_are_read_as_norwegian_local_time() =>
         Assert.Equal(
             new PlannedTime(Starts, Ends, null),
             Propose(
@@ -182,11 +182,11 @@ public class ProposingAnActivity
     [InlineData("2026-09-15T08:59", "2026-09-15T10:00", "Kaffe", "activity.session_outside")]
     [InlineData("2026-09-15T15:00", "2026-09-15T16:01", "Middag", "activity.session_outside")]
     [InlineData("2026-09-15T10:00", "2026-09-15T11:00", "To\nlinjer", "activity.not_one_line")]
-    public void has_a_programme_within_it(string starts, string ends, string title, string outcome) =>
+    public void a_session_must_lie_within_the_activity_and_have_a_one_line_title(string starts, string ends, string title, string outcome) =>
         Assert.Equal(outcome, Decide(Conference with { Programme = [Session(starts, ends) with { Title = title }] }));
 
     [Fact]
-    public void has_a_programme_only_when_it_is_known_when() =>
+    public void a_programme_is_refused_if_the_activity_has_only_a_period() =>
         Assert.Equal(
             "activity.needs_times",
             Decide(
@@ -211,7 +211,7 @@ public class ProposingAnActivity
     }
 
     [Fact]
-    public void names_only_what_there_is()
+    public void an_unknown_centre_organisation_or_network_is_refused()
     {
         Assert.Equal("activity.not_a_centre", Decide(Conference, new([new("trondheim")], [], true)));
         Assert.Equal("activity.not_an_organisation", Decide(Conference, new([], [new("napha")], true)));

@@ -14,7 +14,7 @@ public class RandomSeats
     private const int Steps = 150;
 
     [Fact]
-    public void are_given_as_a_naive_reading_of_the_rule_gives_them()
+    public void random_commands_give_the_same_seats_as_a_naive_reference_model()
     {
         var stories = Trials.Size(50, 1_500, 10_000);
         Dictionary<string, int> done = [];

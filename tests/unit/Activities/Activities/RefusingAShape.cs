@@ -19,7 +19,7 @@ public class RefusingAShape
     }
 
     [Fact]
-    public void is_for_those_who_do_not_arrange_it_or_have_not_read_it()
+    public void a_format_change_needs_an_editor_of_an_organiser_and_the_current_revision()
     {
         Assert.Equal(
             "activity.not_organiser",
@@ -45,7 +45,7 @@ public class RefusingAShape
         InlineData(ActivityShape.Postponed),
         InlineData(ActivityShape.Cancelled)
     ]
-    public void is_for_what_was_held(ActivityShape shape)
+    public void a_held_or_reported_activity_cannot_change_format_or_be_cancelled(ActivityShape shape)
     {
         Assert.Equal("activity.is_over", Word(Opened.Held().Reshape(To(shape))));
         Assert.Equal(
@@ -55,7 +55,7 @@ public class RefusingAShape
     }
 
     [Theory, InlineData(""), InlineData(" \n")]
-    public void is_for_what_has_no_reason(string reason) =>
+    public void a_format_change_without_a_reason_is_refused(string reason) =>
         Assert.Equal("activity.no_reason", Word(Opened.Reshape(To(ActivityShape.Digital) with { Reason = reason })));
 
     [Theory]
@@ -66,11 +66,11 @@ public class RefusingAShape
     [InlineData(ActivityShape.Hybrid, 0, 3, "seats.capacity")]
     [InlineData(ActivityShape.Hybrid, 3, 3, "yes")]
     [InlineData(ActivityShape.Hybrid, null, null, "yes")]
-    public void is_for_seats_that_do_not_fit(ActivityShape to, int? physical, int? digital, string outcome) =>
+    public void seat_pools_that_do_not_fit_the_new_format_are_refused(ActivityShape to, int? physical, int? digital, string outcome) =>
         Assert.Equal(outcome, Word(Opened.Reshape(To(to, physical, digital))));
 
     [Fact]
-    public void is_for_a_place_without_seats()
+    public void changing_a_digital_activity_to_physical_or_hybrid_needs_physical_seats()
     {
         var digital = OpenWith(new(null, PoolPlan.Unlimited, null), ActivityFormat.Digital);
         Assert.Equal("shape.no_seats", Word(digital.Reshape(To(ActivityShape.Hybrid))));
@@ -79,7 +79,7 @@ public class RefusingAShape
     }
 
     [Fact]
-    public void is_for_shares_of_strangers_and_without_a_date()
+    public void seat_shares_for_a_non_organiser_or_without_an_end_date_are_refused()
     {
         Assert.Equal(
             "seats.shares",
@@ -92,7 +92,7 @@ public class RefusingAShape
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void is_for_a_date_of_what_has_none(ActivityShape shape)
+    public void postponing_or_cancelling_with_a_new_date_is_refused(ActivityShape shape)
     {
         Assert.Equal("shape.date_of_nothing", Word(Opened.Reshape(To(shape).At(Starts.AddDays(1)))));
         Assert.Equal(
@@ -102,7 +102,7 @@ public class RefusingAShape
     }
 
     [Fact]
-    public void is_for_dates_that_are_none()
+    public void a_past_reversed_or_ambiguous_new_time_is_refused()
     {
         var moved = To(ActivityShape.Physical);
         Assert.Equal("shape.needs_date", Word(Opened.Reshape(moved.At(Noon))));
@@ -122,7 +122,7 @@ public class RefusingAShape
 
     /// <summary>Its day has come while it was postponed: it cannot be open again for a time that is past.</summary>
     [Fact]
-    public void is_for_coming_back_after_its_own_date()
+    public void resuming_a_postponed_activity_after_its_start_needs_a_new_date()
     {
         Assert.Equal("shape.needs_date", Word(Opened.Halted().Reshape(To(ActivityShape.Physical), Starts)));
         Assert.Equal("yes", Word(Opened.Halted().Reshape(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts)));

@@ -8,7 +8,7 @@ public class Registering
     private static readonly Activity two = OpenWith(new(new(2, []), null, null));
 
     [Fact]
-    public void gives_seats_in_the_order_of_arrival_and_then_places_in_the_line()
+    public void seats_and_then_waiting_list_places_are_given_in_order_of_arrival()
     {
         var come = two.Come([1, 2, 3, 4]);
         Assert.Equal(
@@ -25,14 +25,14 @@ public class Registering
     }
 
     [Fact]
-    public void is_for_people()
+    public void a_registration_without_a_person_is_refused()
     {
         Assert.Equal("registration.person_required", Word(two.Register(Editor(Sagatun), Id(1), Come(), [], Noon)));
         Assert.Equal("yes", Word(two.Register(Person(1), Id(1), Come(), [], Noon)));
     }
 
     [Fact]
-    public void of_somebody_else_is_for_organisers()
+    public void only_organisers_can_register_another_person()
     {
         var other = Come() with { Person = Person(7).Person };
         Assert.Equal("registration.for_others", Word(two.Register(Person(1), Id(1), other, [], Noon)));
@@ -43,7 +43,7 @@ public class Registering
     [Theory]
     [InlineData(true, "yes")]
     [InlineData(false, "registration.for_others")]
-    public void by_a_partner_that_co_organises_needs_the_details_of_the_person(bool hasDetails, string outcome)
+    public void a_co_organising_partner_must_give_the_details_of_the_person_to_register(bool hasDetails, string outcome)
     {
         var profile = Profile with { Partners = [new(Bikuben, PartnerRole.CoOrganiser)] };
         var shared = two with { Facts = two.Facts! with { Profile = profile } };
@@ -53,7 +53,7 @@ public class Registering
     }
 
     [Fact]
-    public void happens_once_for_a_person_until_it_is_taken_back()
+    public void a_person_can_register_again_only_after_cancelling()
     {
         var come = two.Come(1);
         Assert.Equal("registration.exists", Word(come.Register(Person(1), Id(2), Come(), [Id(1)], Noon)));
@@ -70,7 +70,7 @@ public class Registering
     [InlineData("postponed", "registration.not_open")]
     [InlineData("cancelled", "registration.not_open")]
     [InlineData("held", "registration.not_open")]
-    public void is_taken_while_it_is_open(string state, string outcome)
+    public void a_registration_is_accepted_only_while_the_activity_is_open(string state, string outcome)
     {
         var activity = state switch
         {
@@ -85,14 +85,14 @@ public class Registering
     }
 
     [Fact]
-    public void ends_when_it_begins()
+    public void registration_closes_when_the_activity_starts()
     {
         Assert.Equal("yes", Word(two.Register(Person(1), Id(1), Come(), [], Starts.AddTicks(-1))));
         Assert.Equal("registration.not_open", Word(two.Register(Person(1), Id(1), Come(), [], Starts)));
     }
 
     [Fact]
-    public void is_for_a_mode_that_there_is() =>
+    public void a_digital_registration_for_a_physical_activity_is_refused() =>
         Assert.Equal(
             "registration.no_such_mode",
             Word(two.Register(Person(1), Id(1), Come(AttendanceMode.Digital), [], Noon))
@@ -103,7 +103,7 @@ public class Registering
     [InlineData(2, 10, 3, "registration.party_too_large")]
     [InlineData(20, 10, 10, "yes")]
     [InlineData(20, 10, 11, "registration.party_too_large")]
-    public void takes_no_party_that_could_never_sit(int seats, int largest, int party, string outcome)
+    public void a_party_larger_than_the_capacity_or_the_party_limit_is_refused(int seats, int largest, int party, string outcome)
     {
         var activity = OpenWith(
             new(new(seats, []), null, null),
@@ -116,7 +116,7 @@ public class Registering
     }
 
     [Fact]
-    public void takes_as_many_as_come_where_there_is_no_end_of_seats()
+    public void an_activity_with_unlimited_seats_never_becomes_full()
     {
         var come = OpenWith(new(null, PoolPlan.Unlimited, null), ActivityFormat.Digital)
             .Come(Enumerable.Range(1, 300), AttendanceMode.Digital);
@@ -124,7 +124,7 @@ public class Registering
     }
 
     [Fact]
-    public void keeps_the_modes_apart()
+    public void physical_and_digital_attendance_have_separate_waiting_lists()
     {
         var come = OpenWith(new(new(1, []), new(1, []), null), ActivityFormat.Hybrid)
             .Come([1, 2])
@@ -136,7 +136,7 @@ public class Registering
 
     /// <summary>No event says who, and what stands in it is all that there is.</summary>
     [Fact]
-    public void says_nothing_of_whose_it_is() =>
+    public void the_registration_event_does_not_identify_the_person() =>
         Assert.Equal(
             [new Registered(Id(1), AttendanceMode.Physical, 1, null, false)],
             two.Register(Person(1), Id(1), Come(), [], Noon).Events.AsEnumerable()
@@ -156,7 +156,7 @@ public class Registering
     }
 
     [Fact]
-    public void is_not_there_for_what_was_never_registered()
+    public void cancelling_accepting_or_switching_an_unknown_registration_is_not_found()
     {
         Assert.Equal("registration.not_found", Word(two.CancelRegistration(Id(1), true, Noon)));
         Assert.Equal("registration.not_found", Word(two.AcceptSeatOffer(Id(1), Noon)));

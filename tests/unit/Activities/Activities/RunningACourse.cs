@@ -25,7 +25,7 @@ public class RunningACourse
         .After(it => it.RecordAttendance(Editor(Sagatun), Id(1), Starts));
 
     [Fact]
-    public void lets_people_leave_with_their_days_and_offers_the_seat_until_the_next_day()
+    public void leaving_mid_course_keeps_attended_days_and_offers_the_seat_until_the_next_course_day()
     {
         var left = course.After(it => it.CancelRegistration(Id(1), true, monday));
 
@@ -43,7 +43,7 @@ public class RunningACourse
         InlineData(-2, -1, "registration.not_open")
     ]
     [InlineData(6, 6, "yes"), InlineData(6, 7, "registration.not_open"), InlineData(99, 21, "registration.not_open")]
-    public void closes_public_sign_up_at_the_start_or_on_the_day_set(int? lastDay, int today, string word)
+    public void public_sign_up_closes_at_the_start_or_after_the_chosen_last_day(int? lastDay, int today, string word)
     {
         var open = Propose(plan with { SignUpUntil = lastDay is { } days ? first.AddDays(days) : null });
 
@@ -51,7 +51,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void moves_only_the_days_that_remain_also_after_a_postponement()
+    public void a_new_date_moves_only_the_remaining_days_even_after_a_postponement()
     {
         var postponed = course.Reshaped(To(ActivityShape.Postponed), monday);
 
@@ -60,7 +60,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void moves_and_drops_single_days_and_shows_feeds_the_former_dates()
+    public void single_days_can_be_moved_or_dropped_and_feeds_keep_their_former_dates()
     {
         var changed = course.Reshaped(same with { Days = [Move(7, 9), Move(21, null)] }, monday);
 
@@ -80,7 +80,7 @@ public class RunningACourse
         InlineData(10, 0, 7, 0),
         InlineData(28, 0, 21, 0)
     ]
-    public void ends_its_last_day_by_the_new_end(int day, int hours, int lastDay, int lastHours)
+    public void a_new_end_time_drops_later_days_or_adjusts_the_end_of_the_last_day(int day, int hours, int lastDay, int lastHours)
     {
         var changed = course.Reshaped(same with { Ends = new(Ends.AddDays(day).AddHours(hours), null) }, monday);
 
@@ -88,11 +88,11 @@ public class RunningACourse
     }
 
     [Fact]
-    public void cannot_end_before_now() =>
+    public void a_new_end_in_the_past_is_refused() =>
         Assert.Equal("shape.needs_date", Word(course.Reshape(same with { Ends = new(Ends, null) }, Starts.AddDays(8))));
 
     [Theory, InlineData(0), InlineData(7), InlineData(21)]
-    public void keeps_any_dropped_day_as_cancelled_and_all_ids(int day)
+    public void a_dropped_day_stays_as_cancelled_and_all_occurrence_ids_are_kept(int day)
     {
         var changed = Propose(plan).Reshaped(same with { Days = [Move(day, null)] }, Noon);
 
@@ -111,11 +111,11 @@ public class RunningACourse
         InlineData(8, 9, "shape.days"),
         InlineData(7, 2, "shape.needs_date")
     ]
-    public void refuses_an_impossible_day(int day, int to, string code) =>
+    public void an_invalid_move_of_a_single_day_is_refused(int day, int to, string code) =>
         Assert.Equal(code, Word(course.Reshape(same with { Days = [Move(day, to)] }, monday)));
 
     [Fact]
-    public void keeps_held_days_in_an_edited_programme() =>
+    public void removing_a_held_day_from_the_programme_is_refused() =>
         Assert.Equal(
             "activity.day_was_held",
             Word(
@@ -133,7 +133,7 @@ public class RunningACourse
         );
 
     [Fact]
-    public void keeps_the_place_and_the_state_of_held_days()
+    public void going_digital_or_cancelling_keeps_the_place_and_state_of_held_days()
     {
         var online = course.Reshaped(To(ActivityShape.Digital), monday);
         var days = ActivityOccurrences.Of(Placed(online.Reshaped(To(ActivityShape.Cancelled), monday)), monday).Take(2);
@@ -143,7 +143,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void takes_no_seat_from_those_who_attend() =>
+    public void reducing_the_seats_below_the_number_who_attended_is_refused() =>
         Assert.Equal(
             "shape.attended",
             Word(
@@ -154,7 +154,7 @@ public class RunningACourse
         );
 
     [Theory, InlineData(0, false), InlineData(20, false), InlineData(21, true)]
-    public void is_held_only_once_its_last_day_has_begun(int today, bool isHeld)
+    public void a_course_is_marked_as_held_only_after_its_last_day_has_begun(int today, bool isHeld)
     {
         var now = Starts.AddDays(today);
         OrganiserCommandChecks checks = new(Editor(Sagatun), ClosedCentreIds: [], NetworksCallerMayName: [], VenueLookup.None);
@@ -174,7 +174,7 @@ public class RunningACourse
     }
 
     [Theory, InlineData(8), InlineData(22)]
-    public void moves_a_named_past_day_unless_somebody_was_counted(int today)
+    public void a_past_day_can_be_moved_unless_attendance_was_counted(int today)
     {
         var now = Starts.AddDays(today);
         var change = same with { Days = [Move(7, 28)] };
@@ -190,7 +190,7 @@ public class RunningACourse
     [Theory]
     [InlineData(-3, -2, 28, 25), InlineData(-3, -20, -7, -10), InlineData(-3, -8, -7, -8)]
     [InlineData(-9, -2, 1, -9), InlineData(6, 1, 8, 6), InlineData(6, -1, 50, 56)]
-    public void moves_the_last_day_for_signing_up_until_it_has_begun(int lastDay, int today, int starts, int expected)
+    public void the_sign_up_deadline_moves_with_the_start_until_the_course_has_begun(int lastDay, int today, int starts, int expected)
     {
         var open = Propose(plan with { SignUpUntil = first.AddDays(lastDay) });
 
@@ -200,7 +200,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void moves_that_day_after_a_postponement_and_in_a_draft_but_not_with_one_day()
+    public void the_sign_up_deadline_follows_a_rescheduled_course_or_draft_but_not_a_single_moved_day()
     {
         var open = Propose(plan with { SignUpUntil = first });
         var draft = Propose(Conference with { SignUpUntil = first });
@@ -216,7 +216,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void names_only_the_changed_days_in_a_subject()
+    public void the_mail_subject_names_only_the_changed_days()
     {
         var moved = same with { Days = [Move(14, 15)] };
         var dropped = same with { Days = [Move(7, null)] };
@@ -234,7 +234,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void a_week_later_is_mailed_with_the_next_day_first() =>
+    public void the_mail_about_a_move_by_one_week_names_the_next_day_first() =>
         Assert.Equal(
             "Endret: avtale 22.9.2026 (tid). Neste gang: 29.9.2026 kl. 9.00–16.00. Utgår: 22.9.2026. "
                 + "Siste gang er nå 13.10.2026 kl. 9.00–16.00. Se hva som gjelder nå:",
@@ -275,7 +275,7 @@ public class RunningACourse
     }
 
     [Theory, InlineData(14, "shape.days"), InlineData(3, "shape.needs_date")]
-    public void an_added_day_needs_a_free_date_to_come(int day, string code) =>
+    public void an_added_day_must_be_on_a_free_future_date(int day, string code) =>
         Assert.Equal(code, Word(course.Reshape(same with { AddedDay = Session(day) }, monday)));
 
     [Theory, InlineData(1, false), InlineData(3, true)]
@@ -289,7 +289,7 @@ public class RunningACourse
     }
 
     [Fact]
-    public void logs_for_a_restore_only_what_sends_people_wrong()
+    public void only_a_moved_day_a_new_place_or_going_digital_is_logged_as_a_move_for_a_restore()
     {
         ShapeChange[] moves =
         [

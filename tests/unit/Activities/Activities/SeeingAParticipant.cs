@@ -63,7 +63,7 @@ public class SeeingAParticipant
     [InlineData("invited", NotOrganiser, ForOthers, NotOrganiser)]
     [InlineData("funder", NotOrganiser, ForOthers, NotOrganiser)]
     [InlineData("public", NotOrganiser, ForOthers, NotOrganiser)]
-    public void only_organisers_list_everybody(string caller, string? list, string? entering, string? history)
+    public void only_organisers_can_list_all_participants(string caller, string? list, string? entering, string? history)
     {
         ParticipantAccess access = new(activity, callers[caller]);
 
@@ -88,7 +88,7 @@ public class SeeingAParticipant
     [InlineData("reader", "signed up", "no seat", NotEditor)]
     [InlineData("invited", "signed up", "no seat", ForOthers)]
     [InlineData("public", "signed up", "no seat", ForOthers)]
-    public void details_follow_the_role_and_the_sender(string caller, string person, string sees, string? correcting)
+    public void visible_details_depend_on_the_callers_role_and_on_who_registered_the_person(string caller, string person, string sees, string? correcting)
     {
         ParticipantAccess access = new(activity, callers[caller]);
         var relation = relations[person];

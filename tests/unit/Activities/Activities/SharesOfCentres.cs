@@ -12,10 +12,10 @@ public class SharesOfCentres
     private static readonly DateTimeOffset release = ReleaseOfShares.Instant!.Value;
 
     [Fact]
-    public void are_not_for_others() => Assert.Equal(Those(4), shared.Come([1, 2, 3, 4]).Line());
+    public void seats_reserved_for_centres_are_not_given_to_other_people() => Assert.Equal(Those(4), shared.Come([1, 2, 3, 4]).Line());
 
     [Fact]
-    public void come_first_and_then_what_is_everybodys()
+    public void people_from_a_centre_fill_its_share_first_and_then_the_common_seats()
     {
         var come = shared.Come(1, shareOf: Kbt).Come(2, shareOf: Kbt).Come(3, shareOf: Kbt);
         Assert.Empty(come.Line());
@@ -23,7 +23,7 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void stay_free_for_their_own_while_others_wait()
+    public void a_share_stays_available_to_its_centre_while_others_are_on_the_waiting_list()
     {
         var full = shared.Come([1, 2, 3, 4]);
         Assert.Equal(ActivityState.Full, full.State);
@@ -35,7 +35,7 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void are_for_those_who_act_for_the_centre_or_whom_an_organiser_registers()
+    public void a_share_is_only_for_the_centres_own_people_or_people_registered_by_an_organiser()
     {
         var ofKbt = Come(shareOf: Kbt);
         Assert.Equal("registration.share_of_others", Word(shared.Register(Person(1), Id(1), ofKbt, [], Noon)));
@@ -48,14 +48,14 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void are_there_for_whom_they_are_kept() =>
+    public void registering_on_the_share_of_a_centre_without_a_share_is_refused() =>
         Assert.Equal(
             "registration.no_such_share",
             Word(shared.Register(Person(1, Varres), Id(1), Come(shareOf: Varres), [], Noon))
         );
 
     [Fact]
-    public void bound_the_parties_that_could_ever_sit()
+    public void a_party_larger_than_the_common_seats_plus_its_share_is_refused()
     {
         Assert.Equal("registration.party_too_large", Word(shared.Register(Person(1), Id(1), Come(party: 4), [], Noon)));
         Assert.Equal("yes", Word(shared.Register(Person(1, Kbt), Id(1), Come(party: 5, shareOf: Kbt), [], Noon)));
@@ -66,7 +66,7 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void are_everybodys_from_their_date_on()
+    public void unused_shares_are_offered_to_the_waiting_list_on_the_release_date()
     {
         var waits = shared.Come([1, 2, 3, 4, 5, 6, 7]);
         Assert.Equal(release, waits.NextAutomaticChangeAt);
@@ -84,7 +84,7 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void keep_whom_they_seated_after_their_date()
+    public void releasing_the_shares_keeps_seated_people_and_refuses_new_share_registrations()
     {
         var released = shared.Come(1, shareOf: Kbt).After(it => it.ApplyDueChanges(release));
         Assert.Equal(RegistrationState.Registered, released.Of(1).State);
@@ -96,7 +96,7 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void free_a_seat_for_their_own_when_one_of_them_leaves()
+    public void a_freed_share_seat_goes_to_the_same_centre_and_a_common_seat_to_the_first_waiting()
     {
         var full = shared.Come([1, 2, 3]).Come(4, shareOf: Kbt).Come(5, shareOf: Kbt).Come(6).Come(7, shareOf: Kbt);
         Assert.Equal(Those(4, 7), full.CancelRegistration(Id(4), true, Noon).Seated().Select(it => it.Registration));
@@ -105,7 +105,7 @@ public class SharesOfCentres
 
     /// <summary>While it is called off nothing is given; what was due meanwhile is done when it is back.</summary>
     [Fact]
-    public void wait_with_it_while_it_is_postponed()
+    public void shares_are_not_released_while_the_activity_is_postponed()
     {
         var halted = shared.Come([1, 2, 3, 4]).Halted();
         Assert.Equal("so", Word(halted.ApplyDueChanges(release)));
@@ -115,7 +115,7 @@ public class SharesOfCentres
     }
 
     [Fact]
-    public void are_one_with_all_where_a_change_of_shape_leaves_none()
+    public void a_new_seat_plan_without_shares_offers_the_reserved_seats_to_the_waiting_list()
     {
         var come = shared.Come([1, 2, 3, 4]).Come(5, shareOf: Kbt);
         Assert.Equal(RegistrationState.Offered, come.Reshaped(To(ActivityShape.Physical, 6)).Of(4).State);

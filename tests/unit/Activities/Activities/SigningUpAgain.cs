@@ -13,7 +13,7 @@ public class SigningUpAgain
     private static readonly Activity again = open.Again(2);
 
     [Fact]
-    public void takes_the_last_seat_like_anybody()
+    public void a_repeated_sign_up_takes_a_seat_or_waits_like_any_other()
     {
         var full = again.Come(3).Again(4);
 
@@ -22,7 +22,7 @@ public class SigningUpAgain
     }
 
     [Theory, InlineData(1, 2), InlineData(2, 1)]
-    public void frees_one_seat_with_either_link(int leaving, int staying)
+    public void cancelling_either_of_two_duplicate_sign_ups_frees_only_one_seat(int leaving, int staying)
     {
         var left = again.Come(3).After(it => it.CancelRegistration(Id(leaving), true, Noon));
 
@@ -31,7 +31,7 @@ public class SigningUpAgain
     }
 
     [Fact]
-    public void is_a_follow_up_while_two_entries_go_on()
+    public void a_duplicate_follow_up_stays_open_while_two_sign_ups_are_active()
     {
         ParticipantFollowUp[] stored =
         [
@@ -45,7 +45,7 @@ public class SigningUpAgain
     }
 
     [Fact]
-    public void becomes_real_at_the_upgrade_in_the_order_of_sign_up()
+    public void the_upgrade_converts_concealed_repeats_to_real_registrations_in_sign_up_order()
     {
         var stored = open.Concealed(2, party: 2)
             .Concealed(3)
@@ -66,7 +66,7 @@ public class SigningUpAgain
     }
 
     [Fact]
-    public void stays_at_the_upgrade_of_a_past_activity_until_that_gets_a_new_date()
+    public void a_concealed_repeat_in_a_past_activity_gets_a_seat_only_after_a_new_date()
     {
         var upgraded = open.Concealed(2).After(it => it.ApplyDueChanges(Ends));
 
@@ -76,7 +76,7 @@ public class SigningUpAgain
     }
 
     [Fact]
-    public void counts_nowhere_and_ends_with_the_first_if_organisers_made_it()
+    public void a_repeat_entered_by_organisers_takes_no_seat_and_is_cancelled_with_the_first()
     {
         var known = open.Again(2, isKnown: true);
         Assert.Equal(1, PoolViews.Of(known)[0].Taken);
@@ -84,7 +84,7 @@ public class SigningUpAgain
     }
 
     [Fact]
-    public void is_remembered_in_snapshots() =>
+    public void a_repeated_sign_up_survives_a_snapshot_round_trip() =>
         Assert.Equal(
             again.Of(2),
             Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).LaterSignUps(Id(1)))

@@ -12,7 +12,7 @@ public class SnapshotsOfSeats
     private const int Steps = 120;
 
     [Fact]
-    public void go_on_like_what_they_were_taken_of()
+    public void an_activity_read_from_a_snapshot_handles_random_commands_like_the_original()
     {
         Dictionary<string, int> done = [];
         for (var seed = Trials.Seed; seed < Trials.Seed + Trials.Size(20, 300, 2_000); seed++)
@@ -48,7 +48,7 @@ public class SnapshotsOfSeats
     }
 
     [Fact]
-    public void are_the_same_when_they_are_written_again()
+    public void a_snapshot_serialises_to_the_same_json_after_a_round_trip()
     {
         var activity = OpenWith(
                 new(new(4, [new(Kbt, 1)]), new(2, []), ReleaseOfShares),

@@ -46,7 +46,7 @@ public class StartingItAgain
         .Come([1, 2]);
 
     [Fact]
-    public void has_the_same_rhythm_at_the_same_time_of_the_day()
+    public void a_repeated_course_keeps_its_weekly_rhythm_and_local_hours()
     {
         var autumn = new DateTime(2027, 10, 14, 18, 0, 0); // the clocks go back after the third
         var again = Again(Sagatun, autumn);
@@ -58,7 +58,7 @@ public class StartingItAgain
     }
 
     [Fact]
-    public void takes_texts_and_seats_along_and_never_people()
+    public void a_repeated_activity_copies_texts_and_capacity_but_no_participants_or_co_organisers()
     {
         var again = Again(Sagatun, first.AddDays(70));
         Assert.Equal(
@@ -80,7 +80,7 @@ public class StartingItAgain
     }
 
     [Fact]
-    public void is_at_the_centre_of_the_organiser_who_starts_it()
+    public void the_organiser_who_repeats_an_activity_owns_the_copy_without_place_or_partners()
     {
         var again = Again(Kbt, first.AddDays(70));
         Assert.Equal((Kbt, null), (again.Owner, again.Facts!.Profile.Place));
@@ -88,7 +88,7 @@ public class StartingItAgain
     }
 
     [Fact]
-    public void is_for_organisers() =>
+    public void a_non_organiser_cannot_repeat_an_activity() =>
         Assert.Equal("activity.not_organiser", held.PlanCopy(Editor(Bikuben), At(first)).Refusal?.Code);
 
     private static ActivityAgain At(DateTime starts) => new(new(null, starts));

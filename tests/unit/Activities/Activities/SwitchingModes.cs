@@ -10,7 +10,7 @@ public class SwitchingModes
     private static readonly Activity full = hybrid.Come([1, 2, 3]);
 
     [Fact]
-    public void goes_to_a_free_seat_and_gives_the_other_away()
+    public void switching_takes_a_free_seat_and_offers_the_old_seat_to_the_waiting_list()
     {
         var seated = full.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon).Seated();
         Assert.Equal(
@@ -23,7 +23,7 @@ public class SwitchingModes
     }
 
     [Fact]
-    public void twice_changes_nothing() =>
+    public void switching_to_the_same_mode_twice_changes_nothing() =>
         Assert.Equal(
             "so",
             Word(
@@ -33,7 +33,7 @@ public class SwitchingModes
         );
 
     [Fact]
-    public void never_loses_a_seat_that_is_held()
+    public void switching_to_a_full_mode_is_refused_for_a_seated_person_but_not_for_a_waiting_one()
     {
         var both = full.Come([11, 12], AttendanceMode.Digital);
         Assert.Equal("registration.mode_full", Word(both.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)));
@@ -41,7 +41,7 @@ public class SwitchingModes
     }
 
     [Fact]
-    public void comes_last_in_the_other_line()
+    public void a_waiting_person_who_switches_goes_to_the_end_of_the_other_waiting_list()
     {
         var switched = full.Come([11, 12, 13], AttendanceMode.Digital)
             .After(it => it.ChooseAttendanceMode(Id(3), AttendanceMode.Digital, Noon));
@@ -52,7 +52,7 @@ public class SwitchingModes
     }
 
     [Fact]
-    public void from_an_offer_passes_it_on()
+    public void switching_with_an_open_offer_passes_the_offer_to_the_next_person()
     {
         var offered = full.Come(4).After(it => it.CancelRegistration(Id(1), true, Noon));
         Assert.Equal(
@@ -62,7 +62,7 @@ public class SwitchingModes
     }
 
     [Fact]
-    public void is_to_a_mode_that_there_is_and_has_room()
+    public void switching_to_a_missing_mode_or_one_too_small_for_the_party_is_refused()
     {
         Assert.Equal("registration.no_such_mode", Word(Opened.Come(1).ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon)));
         var large = OpenWith(new(new(5, []), new(2, []), null), ActivityFormat.Hybrid).Come(1, party: 3);
@@ -70,7 +70,7 @@ public class SwitchingModes
     }
 
     [Fact]
-    public void is_for_those_who_still_come_while_it_is_open()
+    public void switching_needs_an_active_registration_and_an_open_activity()
     {
         Assert.Equal(
             "registration.is_over",
@@ -81,7 +81,7 @@ public class SwitchingModes
     }
 
     [Fact]
-    public void holds_each_seat_once()
+    public void a_person_who_switches_holds_a_seat_in_the_new_mode_only()
     {
         var switched = full.After(it => it.ChooseAttendanceMode(Id(1), AttendanceMode.Digital, Noon))
             .After(it => it.ChooseAttendanceMode(Id(2), AttendanceMode.Digital, Noon));

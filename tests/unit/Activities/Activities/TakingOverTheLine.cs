@@ -11,7 +11,7 @@ public class TakingOverTheLine
         .Come([3, 4]);
 
     [Fact]
-    public void seats_who_came_first_whatever_mode_they_waited_in()
+    public void going_digital_merges_the_waiting_lists_in_order_of_arrival()
     {
         var digital = hybrid.Reshaped(To(ActivityShape.Digital, digital: 2));
         Assert.Equal(RegistrationState.Offered, digital.Of(2).State);
@@ -19,7 +19,7 @@ public class TakingOverTheLine
     }
 
     [Fact]
-    public void seats_all_where_there_are_seats_for_all()
+    public void going_digital_with_enough_seats_empties_the_waiting_lists()
     {
         var digital = hybrid.Reshaped(To(ActivityShape.Digital, digital: 4));
         Assert.Equal(
@@ -34,7 +34,7 @@ public class TakingOverTheLine
     }
 
     [Fact]
-    public void lets_nobody_who_waited_pass_who_waited_longer()
+    public void going_digital_offers_a_free_seat_to_the_person_who_waited_longest()
     {
         var left = hybrid
             .After(it => it.CancelRegistration(Id(3), true, Noon))

@@ -93,7 +93,7 @@ public class TellingOfAnActivity
     public static TheoryData<string> Steps => [.. rows.Select(it => it.Step)];
 
     [Theory, MemberData(nameof(Steps))]
-    public void says_something_else_or_not(string step)
+    public void each_step_updates_the_announcement_only_when_expected(string step)
     {
         var row = rows.Single(it => it.Step == step);
         var after = row.Before.After(row.Decide(row.Before));
@@ -103,7 +103,7 @@ public class TellingOfAnActivity
 
     /// <summary>Who keeps a copy of what everybody sees, counts of people aside, is told when it is another.</summary>
     [Theory, MemberData(nameof(Steps))]
-    public void tells_who_follows_the_changes_of_what_everybody_sees(string step)
+    public void every_publicly_visible_change_and_no_draft_change_enters_the_change_log(string step)
     {
         var row = rows.Single(it => it.Step == step);
         var (before, told) = (row.Before, false);

@@ -47,14 +47,14 @@ public class TheConferenceOf2023
     private static readonly Activity held = waited.After(Become(waited));
 
     [Fact]
-    public void was_arranged_by_five_centres_who_all_said_yes()
+    public void all_five_centres_are_organisers()
     {
         Assert.Equal(5, centres.Length);
         Assert.Equal(centres, waited.OwnerAndAcceptedCentres);
     }
 
     [Fact]
-    public void had_seats_for_those_who_came_first_and_a_line_of_all_others()
+    public void the_first_250_of_550_people_get_seats_and_the_rest_wait()
     {
         Assert.Equal((250, 550), (seats, interested));
         Assert.Equal(
@@ -65,7 +65,7 @@ public class TheConferenceOf2023
     }
 
     [Fact]
-    public void took_everybody_along_over_the_net_and_asked_each()
+    public void going_digital_seats_all_550_people_and_asks_each_to_choose()
     {
         Assert.Equal(
             (ActivityFormat.Digital, ActivityState.Open, interested),
@@ -81,11 +81,11 @@ public class TheConferenceOf2023
     }
 
     [Fact]
-    public void lost_nobody_and_nobodys_order() =>
+    public void going_digital_keeps_every_registration_and_their_order() =>
         Assert.Equal(Enumerable.Range(1, interested).Select(Id), held.Seats.All.Values.Select(it => it.Id));
 
     [Fact]
-    public void was_one_step_that_calendars_were_told_of()
+    public void going_digital_is_one_decision_and_raises_the_calendar_sequence_once()
     {
         Assert.Equal(
             [typeof(ActivityReshaped), typeof(SeatsPlanned), typeof(SeatsChanged)],
@@ -95,7 +95,7 @@ public class TheConferenceOf2023
     }
 
     [Fact]
-    public void kept_those_who_did_not_answer_and_let_those_go_who_did_not_want_that()
+    public void people_who_do_not_answer_keep_their_seats_and_people_who_cancel_leave()
     {
         var chosen = Enumerable
             .Range(1, 40)
@@ -109,7 +109,7 @@ public class TheConferenceOf2023
     }
 
     [Fact]
-    public void was_held_and_reported_and_remembers_how_many_when_it_has_forgotten_who()
+    public void the_participant_count_remains_after_the_names_are_erased()
     {
         var end = starts.AddHours(7);
         var reported = Enumerable
@@ -128,7 +128,7 @@ public class TheConferenceOf2023
 
     /// <summary>Had the money come after all: who had come first are in Gardermoen again, and all others in the line that they stood in.</summary>
     [Fact]
-    public void could_have_gone_back_to_where_it_was_planned()
+    public void going_back_to_physical_restores_the_original_seats_and_waiting_list()
     {
         var back = held.After(it =>
             it.ChangeFormatOrSchedule(Editor(centres[0]), null, To(ActivityShape.Physical, seats), "hash", noon)

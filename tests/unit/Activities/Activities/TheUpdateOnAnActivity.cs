@@ -11,7 +11,7 @@ public class TheUpdateOnAnActivity
     private static readonly string[] names = ["Sagatun", "KBT"];
 
     [Fact]
-    public void says_what_when_where_and_who() =>
+    public void the_announcement_gives_the_title_kind_time_place_and_organisers() =>
         Is(
             "nb",
             "Ingenting om oss uten oss",
@@ -20,11 +20,11 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void says_that_registration_is_open() =>
+    public void the_announcement_says_when_registration_is_open() =>
         Assert.EndsWith("\n\nPåmeldingen er åpen til det begynner.\n", Of(Opened).Body, StringComparison.Ordinal);
 
     [Fact]
-    public void ends_with_what_it_is_about_and_where_there_is_more() =>
+    public void the_announcement_ends_with_the_summary_and_the_link() =>
         Assert.EndsWith(
             "Arrangører: Sagatun og KBT.\n\nOm makt.\n\nOg om deltakelse.\n\nMer: <https://example.org/konferanse>\n",
             Of(
@@ -34,7 +34,7 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void says_first_what_has_changed_and_why() =>
+    public void the_announcement_of_a_change_begins_with_the_change_and_its_reason() =>
         Assert.StartsWith(
             $"Det er nå digitalt.\n\nGrunn: {Reason}.\n\nKonferanse.\n\nTid: 15. september 2026 kl. 09.00–16.00.\n\nSted: digitalt.\n\n",
             Of(Opened.Reshaped(To(ActivityShape.Digital)), Reason).Body,
@@ -42,7 +42,7 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void says_both_where_two_things_have_changed() =>
+    public void the_announcement_names_both_a_new_format_and_a_new_time() =>
         Assert.StartsWith(
             "Man kan nå delta både på stedet og digitalt. Tiden er endret.\n\nGrunn: Ny sal.\n\nKonferanse.\n\nTid: 20. oktober 2026 kl. 09.00–16.00.\n\nSted: Gardermoen og digitalt.\n\n",
             Of(Opened.Reshaped(To(ActivityShape.Hybrid).At(new(2026, 10, 20, 7, 0, 0, TimeSpan.Zero))), "Ny sal.").Body,
@@ -50,7 +50,7 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void says_that_there_are_other_seats() =>
+    public void the_announcement_says_when_the_number_of_seats_changed() =>
         Assert.StartsWith(
             "Antall plasser er endret.\n\n",
             Of(Opened.Reshaped(To(ActivityShape.Physical, 100)), Reason).Body,
@@ -58,7 +58,7 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void says_in_its_title_that_it_is_cancelled()
+    public void the_title_and_body_say_when_the_activity_is_cancelled()
     {
         var text = Of(Opened.Halted(ActivityShape.Cancelled), Reason);
         Assert.Equal("Avlyst: Ingenting om oss uten oss", text.Title);
@@ -71,7 +71,7 @@ public class TheUpdateOnAnActivity
     }
 
     [Fact]
-    public void says_no_time_of_what_is_postponed()
+    public void the_announcement_of_a_postponed_activity_has_no_time_or_registration()
     {
         var text = Of(Opened.Halted(), Reason);
         Assert.Equal("Utsatt: Ingenting om oss uten oss", text.Title);
@@ -80,7 +80,7 @@ public class TheUpdateOnAnActivity
     }
 
     [Fact]
-    public void says_that_it_takes_place_after_all() =>
+    public void the_announcement_of_a_resumed_activity_says_that_it_takes_place_after_all() =>
         Assert.StartsWith(
             "Det blir noe av likevel. Tiden er endret.\n\n",
             Of(Opened.Halted().Reshaped(To(ActivityShape.Physical).At(Starts.AddDays(7))), Reason).Body,
@@ -88,7 +88,7 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void does_not_say_what_it_was_before_anybody_knew_of_it() =>
+    public void the_announcement_omits_changes_made_before_publication() =>
         Assert.StartsWith(
             "Konferanse.",
             Of(
@@ -123,7 +123,7 @@ public class TheUpdateOnAnActivity
         "Dieđiheapmi lea rabas dassážii go doallu álgá.",
         "Áigi: čakčamánu 15. b. 2026 dii. 09.00–16.00."
     )]
-    public void is_in_the_language_of_the_activity(
+    public void the_announcement_is_in_the_language_of_the_activity(
         string language,
         string before,
         string different,
@@ -143,14 +143,14 @@ public class TheUpdateOnAnActivity
     }
 
     [Fact]
-    public void has_words_of_its_own_in_every_language_that_an_activity_may_have() =>
+    public void every_supported_language_has_its_own_announcement_text() =>
         Assert.Equal(
             Activity.SupportedLanguages.Length,
             Activity.SupportedLanguages.Select(it => Of(In(it, Opened)).Body).Distinct().Count()
         );
 
     [Fact]
-    public void says_both_days_of_what_takes_two() =>
+    public void the_announcement_of_a_two_day_activity_gives_both_dates() =>
         Assert.Contains(
             "Tid: 15. september 2026 kl. 09.00 – 16. september 2026 kl. 16.00.",
             Of(Confirmed.Reshaped(To(ActivityShape.Physical).At(Starts, Ends.AddDays(1)))).Body,
@@ -158,7 +158,7 @@ public class TheUpdateOnAnActivity
         );
 
     [Fact]
-    public void means_what_was_written_and_no_markup()
+    public void markdown_and_html_in_the_summary_and_place_are_escaped()
     {
         var text = Of(
             With(
@@ -177,7 +177,7 @@ public class TheUpdateOnAnActivity
     }
 
     [Fact]
-    public void never_has_a_title_that_is_too_long_for_one()
+    public void a_long_title_is_cut_to_300_characters_without_splitting_an_emoji()
     {
         var title = Of(
             With(Profile with { Title = string.Concat(Enumerable.Repeat("👩‍🚀", 60)) })

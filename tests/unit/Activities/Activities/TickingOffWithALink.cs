@@ -10,7 +10,7 @@ public class TickingOffWithALink
     private static readonly Activity come = Opened.Come(1).After(it => it.MakeDoorLink(organiser, "one", Noon));
 
     [Fact]
-    public void records_who_came_and_reverts_it()
+    public void the_check_in_link_records_attendance_and_can_undo_the_check_in()
     {
         var attended = come.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts);
         Assert.Equal(
@@ -26,7 +26,7 @@ public class TickingOffWithALink
     }
 
     [Fact]
-    public void needs_the_latest_link()
+    public void only_the_latest_check_in_link_works_and_only_organisers_manage_links()
     {
         var later = come.After(it => it.MakeDoorLink(Editor(Kbt), "two", Noon));
         Assert.Equal("activity.no_door_link", Word(later.SetAttendanceByDoorLink(come.Door!, Id(1), isHere: true, Starts)));
@@ -40,7 +40,7 @@ public class TickingOffWithALink
     }
 
     [Fact]
-    public void ends_when_another_organiser_leaves()
+    public void the_check_in_link_stops_working_when_an_organiser_leaves()
     {
         var left = come.After(it => it.DeclineOrWithdraw(Editor(Kbt), Kbt));
 
@@ -48,7 +48,7 @@ public class TickingOffWithALink
     }
 
     [Fact]
-    public void goes_on_when_an_invited_centre_declines()
+    public void the_check_in_link_keeps_working_when_an_invited_centre_declines()
     {
         var declined = come.After(it => it.Change(new(null, null, null, [Bikuben], null, null)))
             .After(it => it.DeclineOrWithdraw(Editor(Bikuben), Bikuben));
@@ -57,7 +57,7 @@ public class TickingOffWithALink
     }
 
     [Fact]
-    public void is_possible_until_the_day_after()
+    public void the_check_in_link_works_until_the_end_of_the_day_after_the_activity()
     {
         DateTimeOffset midnight = new(2026, 9, 16, 22, 0, 0, TimeSpan.Zero);
         Assert.Equal(midnight, come.DoorLinkExpiresAt);
@@ -73,7 +73,7 @@ public class TickingOffWithALink
 
     /// <summary>The code is printed, or in everybody's messages.</summary>
     [Fact]
-    public void is_possible_with_the_same_link_on_a_new_date()
+    public void the_check_in_link_pauses_during_a_postponement_and_works_on_the_new_date()
     {
         var postponed = come.Halted();
         Assert.Null(postponed.DoorLinkExpiresAt);

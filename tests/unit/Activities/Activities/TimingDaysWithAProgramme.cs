@@ -18,7 +18,7 @@ public class TimingDaysWithAProgramme
     [InlineData("2/10-4/16", "3/9-3/12", "2/10-4/16")]
     [InlineData("6/17-13/21", "6/18-6/20 13/18-13/20", "6/17-6/20 13/18-13/21")]
     [InlineData("1/8-20/20", "6/18-6/20 13/18-13/20", "6/18-6/20 13/18-13/20")]
-    public void the_days_include_the_own_start_and_end_but_no_empty_weeks(string time, string programme, string days) =>
+    public void the_days_include_the_activitys_start_and_end_but_no_weeks_without_sessions(string time, string programme, string days) =>
         Assert.Equal(days, DaysOf(Plan(time, programme)));
 
     [Theory]

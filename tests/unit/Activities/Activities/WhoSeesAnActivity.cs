@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities;
 public class WhoSeesAnActivity
 {
     [Fact]
-    public void before_it_is_confirmed_are_those_who_arrange_it_or_are_asked_to()
+    public void a_draft_is_visible_only_to_organisers_invited_centres_and_operators()
     {
         Assert.All([Reader(Sagatun), Reader(Kbt), Editor(Varres), Caller.System], it =>
             Assert.Null(Proposed.CheckVisible(it))
@@ -19,13 +19,13 @@ public class WhoSeesAnActivity
     }
 
     [Fact]
-    public void afterwards_is_everybody_whatever_becomes_of_it() =>
+    public void a_confirmed_activity_stays_public_in_every_later_state() =>
         Assert.All([Confirmed, Opened, Opened.Held(), Opened.Halted(), Opened.Halted(ActivityShape.Cancelled)], it =>
             Assert.Null(it.CheckVisible(Caller.Public))
         );
 
     [Fact]
-    public void of_what_was_called_off_before_it_was_public_are_the_same_as_before()
+    public void a_cancelled_draft_stays_hidden_from_the_public()
     {
         var cancelled = Proposed.Halted(ActivityShape.Cancelled);
         Assert.Equal(ActivityState.Cancelled, cancelled.State);
@@ -35,7 +35,7 @@ public class WhoSeesAnActivity
 
     /// <summary>Whatever outsiders try with what they may not see, they hear that there is nothing.</summary>
     [Fact]
-    public void cannot_be_found_out_by_trying() =>
+    public void every_command_by_an_outsider_on_a_draft_gets_not_found() =>
         Assert.All(
             [
                 Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Empty, Noon),
@@ -60,7 +60,7 @@ public class WhoSeesAnActivity
         );
 
     [Fact]
-    public void does_not_see_who_was_asked_in_vain()
+    public void the_public_does_not_see_invited_centres_that_have_not_accepted()
     {
         var shown = ActivityViews.Of(new("act-aaaaaaaaaaaa"), Confirmed, null, Caller.Public);
         Assert.Equal(

@@ -10,7 +10,7 @@ public class WithdrawingAndPromoting
     private static readonly Activity full = OpenWith(new(new(2, []), null, null)).Come([1, 2, 3, 4]);
 
     [Theory, InlineData(true, SeatCause.Withdrawal), InlineData(false, SeatCause.Removal)]
-    public void gives_the_seat_to_the_first_in_the_line(bool isOwn, SeatCause cause)
+    public void cancelling_offers_the_seat_to_the_first_on_the_waiting_list(bool isOwn, SeatCause cause)
     {
         var seated = full.CancelRegistration(Id(2), isOwn, Noon).Seated();
         Assert.Equal(
@@ -21,7 +21,7 @@ public class WithdrawingAndPromoting
     }
 
     [Fact]
-    public void gives_it_at_once_where_nothing_is_offered()
+    public void a_freed_seat_is_given_at_once_when_offers_are_turned_off()
     {
         var activity = OpenWith(new(new(1, []), null, null), rules: atOnce).Come([1, 2]);
         Assert.Equal(
@@ -31,11 +31,11 @@ public class WithdrawingAndPromoting
     }
 
     [Fact]
-    public void twice_changes_nothing() =>
+    public void cancelling_a_registration_twice_changes_nothing() =>
         Assert.Equal("so", Word(full.After(it => it.CancelRegistration(Id(2), true, Noon)).CancelRegistration(Id(2), false, Noon)));
 
     [Fact]
-    public void from_the_line_moves_up_those_behind_and_seats_nobody()
+    public void leaving_the_waiting_list_moves_the_others_up_and_seats_nobody()
     {
         var decision = full.CancelRegistration(Id(3), true, Noon);
         Assert.Single(decision.Seated());
@@ -43,7 +43,7 @@ public class WithdrawingAndPromoting
     }
 
     [Fact]
-    public void of_an_offer_offers_it_to_the_next()
+    public void declining_an_offer_passes_the_offer_to_the_next_person()
     {
         var offered = full.After(it => it.CancelRegistration(Id(2), true, Noon));
         Assert.Equal(
@@ -53,7 +53,7 @@ public class WithdrawingAndPromoting
     }
 
     [Fact]
-    public void and_coming_again_is_coming_last()
+    public void registering_again_after_cancelling_goes_to_the_end_of_the_waiting_list()
     {
         var again = full.After(it => it.CancelRegistration(Id(3), true, Noon))
             .After(it => it.Register(Person(3), Id(30), Come(), [Id(3)], Noon));
@@ -61,7 +61,7 @@ public class WithdrawingAndPromoting
     }
 
     [Fact]
-    public void fills_more_seats_from_the_line()
+    public void added_seats_are_offered_to_the_waiting_list()
     {
         var more = full.Change(new(null, null, null, null, new(new(3, []), null, null), null));
         Assert.Equal(
@@ -71,7 +71,7 @@ public class WithdrawingAndPromoting
     }
 
     [Fact]
-    public void seats_as_many_as_there_are_seats_for()
+    public void a_cancelled_party_of_four_frees_seats_for_four_waiting_people()
     {
         var activity = OpenWith(new(new(4, []), null, null)).Come(1, party: 4).Come([2, 3, 4, 5, 6]);
         Assert.Equal(
@@ -81,7 +81,7 @@ public class WithdrawingAndPromoting
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void of_what_was_called_off_seats_nobody_until_it_is_back(ActivityShape shape)
+    public void a_seat_freed_in_a_postponed_or_cancelled_activity_is_offered_only_after_resuming(ActivityShape shape)
     {
         var halted = full.Halted(shape);
         var left = halted.CancelRegistration(Id(2), true, Noon);
@@ -94,7 +94,7 @@ public class WithdrawingAndPromoting
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public void is_too_late_once_it_has_begun(bool isOwn)
+    public void cancelling_a_registration_after_the_start_is_refused(bool isOwn)
     {
         Assert.Equal("yes", Word(full.CancelRegistration(Id(2), isOwn, Starts.AddTicks(-1))));
         Assert.Equal("registration.has_begun", Word(full.CancelRegistration(Id(2), isOwn, Starts)));
@@ -104,6 +104,6 @@ public class WithdrawingAndPromoting
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
-    public void is_not_too_late_for_what_did_not_take_place(ActivityShape shape) =>
+    public void a_registration_for_a_postponed_or_cancelled_activity_can_be_cancelled_after_its_date(ActivityShape shape) =>
         Assert.Equal("yes", Word(full.Halted(shape).CancelRegistration(Id(2), true, Ends.AddDays(1))));
 }

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Activities;
 public class WritingToParticipants
 {
     [Fact]
-    public void is_for_organisers_of_a_public_activity()
+    public void a_message_needs_a_text_an_organiser_and_a_confirmed_activity()
     {
         Assert.Equal("yes", Word(Opened.SendMessageToParticipants(Editor(Kbt), "Ta med varme klær", "hash", Noon)));
         Assert.Equal("activity.not_organiser", Word(Opened.SendMessageToParticipants(Editor(Bikuben), "Hei", "hash", Noon)));

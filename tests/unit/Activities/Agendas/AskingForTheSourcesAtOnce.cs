@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Agendas;
 public class AskingForTheSourcesAtOnce
 {
     [Fact]
-    public async Task loads_them_once()
+    public async Task twenty_concurrent_callers_share_one_load_of_the_agenda_sources()
     {
         HeldReadModel readModel = new();
         SteppingClock clock = new(TestClock.Provider.GetUtcNow());

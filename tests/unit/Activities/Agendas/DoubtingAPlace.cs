@@ -17,7 +17,7 @@ public class DoubtingAPlace
     [InlineData("Tynset rådhus", PlaceDoubt.None)]
     [InlineData("Storgata 5, 2408 Elverum", PlaceDoubt.None)]
     [InlineData("biblioteket i hamar", PlaceDoubt.None)]
-    public void needs_a_town_elsewhere(string? line, PlaceDoubt doubt) =>
+    public void a_place_outside_the_centre_gets_a_warning_unless_a_known_town_is_named(string? line, PlaceDoubt doubt) =>
         Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.Elsewhere, line, house: null));
 
     [Theory]
@@ -29,6 +29,6 @@ public class DoubtingAPlace
     [InlineData("Studio 2", PlaceDoubt.None)]
     [InlineData("Møterom Oslo", PlaceDoubt.None)]
     [InlineData("Storgt. 12 B, Hamar", PlaceDoubt.None)]
-    public void allows_only_rooms_and_the_own_address_in_a_house(string? line, PlaceDoubt doubt) =>
+    public void a_place_in_the_centre_gets_a_warning_if_another_address_or_town_is_named(string? line, PlaceDoubt doubt) =>
         Assert.Equal(doubt, ActivityPlace.PlaceWarningFor(Location.At(Planned.Centre.Id), line, Planned.Centre));
 }

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Agendas;
 public class ListingWhatIsOn
 {
     [Fact]
-    public void leaves_out_holidays_and_doubts_eves()
+    public void the_agenda_omits_public_holidays_and_flags_christmas_eve_as_uncertain()
     {
         var daily = Cafe.With(times =>
             times with
@@ -24,7 +24,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void keeps_the_id_of_a_date_that_gets_another_time_or_is_cancelled() =>
+    public void an_occurrence_keeps_its_id_when_rescheduled_or_cancelled() =>
         Assert.All(
             new WeeklyException[] { new(Tuesday, null, []), new(Tuesday, null, [new(new(19, 0), new(21, 0))]) },
             change =>
@@ -37,7 +37,7 @@ public class ListingWhatIsOn
     [Theory]
     [InlineData(0, 0)]
     [InlineData(1, 1)]
-    public void has_a_night_on_the_next_day_too_unless_it_ends_at_midnight(int ends, int dates) =>
+    public void an_overnight_occurrence_is_listed_on_the_next_day_unless_ending_at_midnight(int ends, int dates) =>
         Assert.Equal(
             dates,
             Listed(
@@ -48,7 +48,7 @@ public class ListingWhatIsOn
         );
 
     [Fact]
-    public void has_each_day_of_a_programme()
+    public void each_day_of_a_programme_is_a_separate_occurrence()
     {
         DateOnly[] days = [Tuesday, Tuesday.AddDays(7), Tuesday.AddDays(14)];
         var course = Course with
@@ -64,7 +64,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void has_one_entry_for_many_days_without_a_programme()
+    public void a_multi_day_activity_without_a_programme_is_one_occurrence()
     {
         var exhibition = Course with { Ends = At(new(2027, 2, 2), 19) };
         var entry = Assert.Single(Listed(new(new(2027, 1, 1), new(2027, 1, 31)), Centre, [], exhibition));
@@ -72,7 +72,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void lets_no_other_centre_stand_in_for_a_date()
+    public void only_the_centres_own_activity_replaces_an_occurrence_of_its_offering()
     {
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
         Assert.Equal(["act-aaaaaaaa"], Listed(new(Tuesday, Tuesday), Centre, [Cafe], standIn).Select(it => it.Id));
@@ -83,7 +83,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void keeps_the_other_time_of_a_day_with_seats()
+    public void an_activity_replaces_only_one_of_an_offerings_two_times_on_the_same_day()
     {
         var twice = Cafe.With(it => it with { Times = it.Times.Add(new([DayOfWeek.Tuesday], new(18, 0), new(20, 0))) });
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
@@ -94,7 +94,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void doubts_the_seats_of_a_date_that_is_cancelled()
+    public void an_activity_on_a_cancelled_date_of_its_offering_is_marked_ring_first()
     {
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
         var date = Assert.Single(
@@ -112,7 +112,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void finds_the_next_date_of_what_begins_in_two_years()
+    public void the_next_date_is_found_for_an_offering_that_begins_in_two_years()
     {
         var later = Cafe.With(it => it with { From = new(2029, 1, 2) });
         Assert.Equal(
@@ -124,7 +124,7 @@ public class ListingWhatIsOn
     [Theory]
     [InlineData(null)]
     [InlineData("Prøvegata 3")]
-    public void finds_an_offering_in_the_place_of_that_name_where_its_centre_is(string? address)
+    public void an_ambiguous_town_name_of_an_offering_means_the_town_of_its_centre(string? address)
     {
         CentreWithHours north = new(
             Centre.Id,
@@ -142,7 +142,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void gives_a_calendar_an_extra_date_after_the_last_one()
+    public void the_calendar_includes_an_extra_date_after_the_offerings_last_day()
     {
         var extra = Cafe.With(times =>
             (times with { From = Monday, Until = Monday.AddDays(13) }).With(
@@ -153,7 +153,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void gives_the_same_dates_from_memory_as_the_days_pass()
+    public void cached_dates_equal_freshly_computed_dates_as_the_days_pass()
     {
         PlacedOffering offering = new(Cafe, Centre);
         foreach (var today in Enumerable.Range(0, 400).Select(Tuesday.AddDays))
@@ -168,7 +168,7 @@ public class ListingWhatIsOn
     }
 
     [Theory, InlineData(1, 30), InlineData(20, 30), InlineData(-30, -1), InlineData(-30, 30)]
-    public void has_an_activity_in_its_offerings_calendar_also_outside_the_period(int firstDay, int lastDay)
+    public void an_offerings_calendar_includes_its_activity_outside_the_offerings_period(int firstDay, int lastDay)
     {
         var cafe = Cafe.With(it => it with { From = Tuesday.AddDays(firstDay), Until = Tuesday.AddDays(lastDay) });
         var evening = Course with { Profile = Course.Profile with { Offering = cafe.Id } };
@@ -180,7 +180,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void keeps_the_first_date_of_a_calendar_until_its_sequence_grows()
+    public void a_calendars_first_date_and_modified_time_stay_stable_until_its_state_changes()
     {
         var (first, later, doubted) = (Calendar(0), Calendar(100), Calendar(200));
         Assert.Equal((first.Series[0].Starts, first.Modified), (later.Series[0].Starts, later.Modified));
@@ -191,7 +191,7 @@ public class ListingWhatIsOn
     }
 
     [Fact]
-    public void pages_through_everything_once()
+    public void paging_the_agenda_returns_every_occurrence_once_and_in_order()
     {
         AgendaSources sources = new(
             [Centre],

@@ -25,14 +25,14 @@ public class MeetingInAClosedCentre
     [InlineData("Elverum", "Storgata 12B", OccurrenceState.RingFirst)]
     [InlineData("Elverum", null, OccurrenceState.RingFirst)]
     [InlineData(null, null, OccurrenceState.RingFirst)]
-    public void cancels_what_is_in_the_house_and_doubts_the_rest(string? town, string? address, OccurrenceState state)
+    public void a_closing_cancels_offerings_on_the_premises_and_marks_the_others_ring_first(string? town, string? address, OccurrenceState state)
     {
         var date = OnTuesday(closed, Cafe with { Facts = Cafe.Facts with { Place = new(town, null, address, []) } });
         Assert.Equal((state, OccurrenceCause.CentreClosed, "Oppussing"), (date.State, date.Cause, date.Reason));
     }
 
     [Fact]
-    public void is_not_what_usual_closing_hours_mean()
+    public void an_evening_offering_outside_the_opening_hours_still_takes_place()
     {
         var evening = Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(18, 0), new(20, 0))] });
         Assert.Equal(OccurrenceState.On, OnTuesday(Centre, evening).State);
@@ -46,11 +46,11 @@ public class MeetingInAClosedCentre
     [InlineData(10, OccurrenceState.RingFirst)]
     [InlineData(12, OccurrenceState.RingFirst)]
     [InlineData(13, OccurrenceState.On)]
-    public void is_doubted_if_the_door_closes_before_it_ends(int closes, OccurrenceState state) =>
+    public void an_offering_is_marked_ring_first_if_the_centre_closes_before_the_offering_ends(int closes, OccurrenceState state) =>
         Assert.Equal(state, OnTuesday(Centre.With(new(Tuesday, null, [new(new(9, 0), new(closes, 0))])), Cafe).State);
 
     [Fact]
-    public void is_cancelled_although_staff_once_changed_or_confirmed_the_date()
+    public void a_closing_cancels_even_a_date_that_staff_changed_or_confirmed()
     {
         Assert.True(
             OnTuesday(closed, Cafe.With(it => it.With(new(Tuesday, null, [new(new(12, 0), new(14, 0))])))).IsCancelled
@@ -59,7 +59,7 @@ public class MeetingInAClosedCentre
     }
 
     [Fact]
-    public void goes_on_at_its_changed_time_if_staff_say_so()
+    public void a_date_that_staff_keep_despite_the_closing_takes_place_at_its_changed_time()
     {
         var later = Cafe.With(it =>
             it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).OverruleClosing(Tuesday, goesOn: true)
@@ -72,14 +72,14 @@ public class MeetingInAClosedCentre
     }
 
     [Fact]
-    public void brings_back_no_date_that_staff_have_cancelled()
+    public void keeping_a_date_despite_a_closing_does_not_undo_a_cancellation_by_staff()
     {
         var times = Cafe.Facts.Times.With(new(Monday, Monday.AddDays(40), []));
         Assert.Equal(times, times.OverruleClosing(Tuesday, goesOn: true));
     }
 
     [Fact]
-    public void leaves_no_trace_when_going_on_is_taken_back() =>
+    public void undoing_the_choice_to_keep_a_date_restores_the_original_times() =>
         Assert.Equal(
             Cafe.Facts.Times,
             Cafe.Facts.Times.OverruleClosing(Tuesday, goesOn: true)
@@ -96,7 +96,7 @@ public class MeetingInAClosedCentre
     [InlineData("Torggata 100, 2317 Hamar", ActivityFormat.Physical, OccurrenceState.On)]
     [InlineData("Lillehammer", ActivityFormat.Physical, OccurrenceState.On)]
     [InlineData(null, ActivityFormat.Digital, OccurrenceState.On)]
-    public void doubts_an_activity_in_the_house_and_cancels_none(
+    public void a_closing_marks_activities_on_the_premises_ring_first_and_cancels_none(
         string? place,
         ActivityFormat format,
         OccurrenceState state
@@ -120,7 +120,7 @@ public class MeetingInAClosedCentre
         );
 
     [Fact]
-    public void doubts_an_activity_in_the_daytime_if_the_hours_are_shorter()
+    public void shorter_opening_hours_mark_a_daytime_activity_ring_first()
     {
         var atNoon = Course with { Starts = At(Tuesday, 12), Ends = At(Tuesday, 14) };
         var occurrence = Assert.Single(
@@ -133,7 +133,7 @@ public class MeetingInAClosedCentre
     [InlineData(-9, OccurrenceState.On)]
     [InlineData(9, OccurrenceState.RingFirst)]
     [InlineData(30, OccurrenceState.On)]
-    public void doubts_an_activity_over_many_days_until_its_closed_days_have_passed(int closedIn, OccurrenceState state)
+    public void a_multi_day_activity_is_marked_ring_first_until_the_closed_days_have_passed(int closedIn, OccurrenceState state)
     {
         var exhibition = Course with { Starts = At(Monday.AddDays(-20), 10), Ends = At(Monday.AddDays(20), 15) };
         var house = Centre.With(new(Monday.AddDays(closedIn), Monday.AddDays(closedIn + 2), []));
@@ -141,7 +141,7 @@ public class MeetingInAClosedCentre
     }
 
     [Fact]
-    public void is_announced_to_its_last_day()
+    public void a_long_closing_is_listed_through_its_last_day()
     {
         var (first, last) = (Monday.AddDays(35), Monday.AddDays(100));
         var days = OpeningDays
@@ -151,7 +151,7 @@ public class MeetingInAClosedCentre
     }
 
     [Fact]
-    public void marks_a_group_at_another_address()
+    public void an_offering_at_another_address_is_marked_as_elsewhere()
     {
         Assert.True(
             OnTuesday(
@@ -166,7 +166,7 @@ public class MeetingInAClosedCentre
     }
 
     [Fact]
-    public void raises_the_sequence_of_its_calendar()
+    public void a_closing_updates_the_modified_time_and_cancels_dates_in_the_offerings_calendar()
     {
         var calendar = CalendarSeries.BuildCalendar(new(Cafe, closed with { LastChanged = Now.AddHours(1) }), [], Now.AddHours(2));
         Assert.Equal(Now.AddHours(1), calendar.Modified);

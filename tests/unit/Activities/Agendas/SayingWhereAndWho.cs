@@ -16,7 +16,7 @@ public class SayingWhereAndWho
         InlineData("København")
     ]
     [InlineData("Stortinget, høringssal 1"), InlineData("Scandic, Auditorium 2"), InlineData("Grupperom 3")]
-    public void gives_an_unrecognised_place_no_town_or_street_until_staff_name_the_house(string place)
+    public void an_unrecognised_place_has_no_town_or_address_until_staff_choose_the_centre(string place)
     {
         var unclear = Course.Profile with { Place = place };
 
@@ -31,11 +31,11 @@ public class SayingWhereAndWho
         InlineData("Skoleveien 9, 2. etasje", "Hamar"),
         InlineData("Storgata 12 B, Peisestua", "Hamar")
     ]
-    public void puts_a_street_in_the_owners_town_unless_it_may_name_another(string place, string? town) =>
+    public void a_street_gets_the_owners_town_unless_the_text_may_name_another_town(string place, string? town) =>
         Assert.Equal(town, Day(Course.Profile with { Place = place }).Place.Town);
 
     [Fact]
-    public void keeps_closings_from_what_is_elsewhere()
+    public void a_closing_does_not_affect_an_activity_held_elsewhere()
     {
         var away = Course with { Profile = Course.Profile with { Place = "Hamar", Location = Location.Elsewhere } };
 
@@ -51,7 +51,7 @@ public class SayingWhereAndWho
         InlineData(OfferingAccess.Referral, null, WayToJoin.Referral),
         InlineData(null, "https://kurs.example", WayToJoin.SignUp)
     ]
-    public void says_just_come_only_if_staff_chose_it(OfferingAccess? access, string? url, WayToJoin way) =>
+    public void an_activity_is_shown_as_drop_in_only_if_staff_chose_drop_in(OfferingAccess? access, string? url, WayToJoin way) =>
         Assert.Equal(way, Day(Course.Profile with { Access = access, SignUpUrl = url }).Way);
 
     [Theory]
@@ -60,7 +60,7 @@ public class SayingWhereAndWho
         InlineData("Parkgata 1", false, "Parkgata 1", "Hamar")
     ]
     [InlineData(null, true, null, "Elverum"), InlineData(null, false, null, "Hamar")]
-    public void moves_an_offering_with_its_house_and_keeps_a_hidden_address(
+    public void an_offering_on_the_premises_moves_with_the_centre_and_a_hidden_address_stays_hidden(
         string? address,
         bool isInHouse,
         string? then,
@@ -76,7 +76,7 @@ public class SayingWhereAndWho
     }
 
     [Fact]
-    public void takes_an_offering_out_of_its_house_with_another_address()
+    public void a_new_address_moves_an_offering_off_the_centres_premises()
     {
         OfferingPlace stored = new("Hamar", null, Centre.Address, [], Location.At(Centre.Id));
         var sent = stored with { Address = "Parkgata 1" };
@@ -86,7 +86,7 @@ public class SayingWhereAndWho
     }
 
     [Fact]
-    public void keeps_the_dropped_date_of_an_offering_until_it_is_back()
+    public void a_paused_offering_keeps_its_dropped_date_until_published_again()
     {
         var published = Offering.None.With([
             new OfferingWritten(Centre.Id, Cafe.Facts, Now),

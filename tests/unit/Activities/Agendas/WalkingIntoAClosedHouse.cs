@@ -32,7 +32,7 @@ public class WalkingIntoAClosedHouse
     };
 
     [Fact]
-    public void the_door_names_the_next_item_until_that_ends()
+    public void a_closed_centre_shows_its_next_drop_in_item_until_the_item_ends()
     {
         AgendaSources sources = new([house], [cafe], [course]);
         int[] hours = [-1, 8, 12, 18, 19, 24, 25];
@@ -43,7 +43,7 @@ public class WalkingIntoAClosedHouse
     }
 
     [Fact]
-    public void an_item_in_doubt_elsewhere_or_with_a_threshold_is_not_named()
+    public void an_uncertain_off_site_or_contact_first_item_is_not_shown_as_drop_in()
     {
         OfferingView[] offerings =
         [
@@ -72,7 +72,7 @@ public class WalkingIntoAClosedHouse
     }
 
     [Fact]
-    public void a_borrowed_house_names_the_item_and_comes_first()
+    public void the_host_centre_shows_another_centres_drop_in_item_and_is_listed_first()
     {
         var borrowed = course with { Owner = other.Id };
 
@@ -84,7 +84,7 @@ public class WalkingIntoAClosedHouse
     }
 
     [Fact]
-    public void remembered_hours_still_end_at_closing_time()
+    public void cached_opening_hours_still_end_at_closing_time()
     {
         var directory = new AgendaSources([house], [], []).Directory;
 
@@ -97,7 +97,7 @@ public class WalkingIntoAClosedHouse
     [InlineData(0, 14, Visits.WalkIn, true), InlineData(0, 15, Visits.WalkIn, false)]
     [InlineData(1, 8, Visits.RingFirst, false), InlineData(5, 8, Visits.WalkIn, false)]
     [InlineData(17, 8, Visits.WalkIn, false), InlineData(63, 8, Visits.WalkIn, false)]
-    public void a_day_is_open_only_by_checked_hours_that_are_not_over(int days, int hour, Visits visits, bool isOpen)
+    public void a_centre_counts_as_open_only_with_checked_hours_that_have_not_ended(int days, int hour, Visits visits, bool isOpen)
     {
         AgendaSources sources = new([house with { Hours = house.Hours! with { Visits = visits } }], [], []);
 

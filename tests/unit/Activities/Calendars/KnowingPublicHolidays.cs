@@ -12,10 +12,10 @@ public class KnowingPublicHolidays
     [InlineData("2027-03-28")]
     [InlineData("2028-04-16")]
     [InlineData("2038-04-25")]
-    public void computes_easter(string easter) => Assert.Equal(Day(easter), PublicHolidays.EasterOf(Day(easter).Year));
+    public void easter_sunday_is_computed_correctly_for_known_years(string easter) => Assert.Equal(Day(easter), PublicHolidays.EasterOf(Day(easter).Year));
 
     [Fact]
-    public void knows_the_twelve_of_a_year() =>
+    public void the_public_holidays_of_2027_fall_on_the_expected_dates() =>
         Assert.Equal(
             ["01-01", "03-25", "03-26", "03-28", "03-29", "05-01", "05-06", "05-16", "05-17", "12-25", "12-26"],
             Enumerable
@@ -26,7 +26,7 @@ public class KnowingPublicHolidays
         ); // 17 May 2027 is also 2. pinsedag
 
     [Fact]
-    public void names_them_in_all_languages() =>
+    public void a_holiday_is_named_in_bokmal_nynorsk_and_english() =>
         Assert.Equal(new("Skjærtorsdag", "Skjertorsdag", "Maundy Thursday"), PublicHolidays.On(Day("2027-03-25")));
 
     [Theory]
@@ -35,7 +35,7 @@ public class KnowingPublicHolidays
     [InlineData("2027-03-27", true)]
     [InlineData("2027-05-15", false)]
     [InlineData("2026-12-23", false)]
-    public void knows_the_days_on_which_many_close_although_they_are_none(string day, bool isOne)
+    public void holiday_eves_are_recognised_and_are_not_public_holidays(string day, bool isOne)
     {
         Assert.Equal(isOne, PublicHolidays.EveOn(Day(day)) is not null);
         Assert.Null(PublicHolidays.On(Day(day)));

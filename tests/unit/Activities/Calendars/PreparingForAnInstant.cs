@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Calendars;
 public class PreparingForAnInstant
 {
     [Fact]
-    public async Task begins_again_if_it_came_first()
+    public async Task the_timing_helper_retries_if_the_instant_comes_before_the_preparation_ends()
     {
         List<DateTimeOffset> instants = [];
 
@@ -24,7 +24,7 @@ public class PreparingForAnInstant
     }
 
     [Fact]
-    public async Task hides_no_failure_while_there_is_time()
+    public async Task the_timing_helper_does_not_retry_a_failure_before_the_instant()
     {
         var failures = 0;
 
@@ -39,7 +39,7 @@ public class PreparingForAnInstant
     }
 
     [Fact]
-    public async Task hides_no_failure_after_the_preparation()
+    public async Task the_timing_helper_does_not_retry_a_failure_after_the_preparation()
     {
         var failures = 0;
 

@@ -19,14 +19,14 @@ public class TakingATimeInNorway
     [InlineData("2026-10-25T02:30:00+02:00", "2026-10-25T00:30:00Z")]
     [InlineData("2026-10-25T02:30:00+01:00", "2026-10-25T01:30:00Z")]
     [InlineData("2026-03-29T02:30Z", "2026-03-29T02:30:00Z")]
-    public void gives_the_instant_that_is_meant(string text, string instant) =>
+    public void a_local_or_offset_time_is_converted_to_the_right_instant(string text, string instant) =>
         Assert.Equal(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture), Oslo.InstantOf(Read(text)).Instant);
 
     [Theory]
     [InlineData("2026-03-29T02:00", "2026-03-29T03:00")]
     [InlineData("2026-03-29T02:30", "2026-03-29T03:30")]
     [InlineData("2027-03-28T02:59:59", "2027-03-28T03:59")]
-    public void asks_back_what_clocks_skip(string text, string instead)
+    public void a_time_skipped_by_summer_time_is_refused_with_a_valid_alternative(string text, string instead)
     {
         var (instant, refusal) = Oslo.InstantOf(Read(text));
         Assert.Equal((null, "time.skipped_hour"), (instant, refusal?.Code));
@@ -38,7 +38,7 @@ public class TakingATimeInNorway
     [InlineData("2026-10-25T02:00", "2026-10-25T02:00:00+02:00 or 2026-10-25T02:00:00+01:00")]
     [InlineData("2026-10-25T02:30", "2026-10-25T02:30:00+02:00 or 2026-10-25T02:30:00+01:00")]
     [InlineData("2027-10-31T02:59:59", "2027-10-31T02:59:59+02:00 or 2027-10-31T02:59:59+01:00")]
-    public void asks_back_what_clocks_show_twice(string text, string both)
+    public void a_time_repeated_by_winter_time_is_refused_with_both_alternatives(string text, string both)
     {
         var (instant, refusal) = Oslo.InstantOf(Read(text));
         Assert.Equal((null, "time.doubled_hour"), (instant, refusal?.Code));
@@ -56,11 +56,11 @@ public class TakingATimeInNorway
     [InlineData("0001-01-01T00:00")]
     [InlineData("9999-12-31T23:59:59Z")]
     [InlineData("i morgen")]
-    public void refuses_what_is_none(string text) => Assert.False(Moment.TryParse(text, out _));
+    public void a_text_that_is_not_a_time_fails_to_parse(string text) => Assert.False(Moment.TryParse(text, out _));
 
     /// <summary>Every quarter of an hour of eight years, against what the zone itself says of the instants around.</summary>
     [Fact]
-    public void finds_each_instant_once_unless_it_asks_back()
+    public void only_skipped_and_repeated_local_times_are_refused_over_eight_years()
     {
         var zone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
         var shown = new Dictionary<DateTime, int>();

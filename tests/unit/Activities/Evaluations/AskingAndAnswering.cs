@@ -27,7 +27,7 @@ public class AskingAndAnswering
     private static readonly Evaluation asked = Planned(plan);
 
     [Fact]
-    public void asks_common_questions_in_the_language_of_the_activity()
+    public void common_questions_are_asked_in_the_language_of_the_activity()
     {
         Assert.Equal("Alt i alt, hvor fornøyd er du?", asked.Questions[0].Text);
         Assert.Equal(
@@ -41,7 +41,7 @@ public class AskingAndAnswering
     }
 
     [Fact]
-    public void is_planned_by_organisers_on_the_version_that_they_read()
+    public void planning_an_evaluation_needs_an_organiser_and_the_current_version()
     {
         Assert.Equal("activity.not_organiser", Word(Evaluation.None.SetQuestions(Participant, 0, plan, "nb", now)));
         Assert.Equal("precondition.failed", Word(asked.SetQuestions(Organiser, 0, plan, "nb", now)));
@@ -87,11 +87,11 @@ public class AskingAndAnswering
         };
 
     [Theory, MemberData(nameof(Misplanned))]
-    public void is_refused_where_it_makes_no_sense(string code, EvaluationPlan misplanned) =>
+    public void an_invalid_evaluation_plan_is_refused(string code, EvaluationPlan misplanned) =>
         Assert.Equal(code, Word(Evaluation.None.SetQuestions(Organiser, 0, misplanned, "nb", now)));
 
     [Fact]
-    public void keeps_what_it_asks_once_somebody_has_answered()
+    public void after_the_first_answer_the_questions_and_threshold_are_fixed_but_not_the_deadline()
     {
         var answered = asked.After(it => it.RecordAnswers(Participant, withTicket, [new("overall", 4, null)], now));
         Assert.Equal(
@@ -109,7 +109,7 @@ public class AskingAndAnswering
     }
 
     [Fact]
-    public void takes_answers_from_the_beginning_until_it_is_closed()
+    public void participants_can_answer_from_the_start_until_the_evaluation_closes()
     {
         ImmutableArray<GivenAnswer> answers = [new("overall", 4, null)];
         Assert.Equal("evaluation.not_found", Word(Evaluation.None.RecordAnswers(Participant, withTicket, answers, now)));
@@ -141,7 +141,7 @@ public class AskingAndAnswering
         };
 
     [Theory, MemberData(nameof(Answers))]
-    public void takes_what_fits_the_questions(string word, EvaluationAnswer[] answers) =>
+    public void answers_that_do_not_fit_their_questions_are_refused(string word, EvaluationAnswer[] answers) =>
         Assert.Equal(
             word,
             Word(
@@ -155,7 +155,7 @@ public class AskingAndAnswering
         );
 
     [Fact]
-    public void is_closed_once_by_organisers_or_by_the_clock()
+    public void an_evaluation_is_closed_once_by_an_organiser_or_by_its_deadline()
     {
         Assert.Equal("activity.not_organiser", Word(asked.Close(Participant)));
         Assert.Equal("evaluation.not_found", Word(Evaluation.None.Close(Organiser)));
@@ -172,7 +172,7 @@ public class AskingAndAnswering
     /// Random answers against sums made by hand: what k and more said is shown as it was, what fewer said not at all, and nothing before it is closed.
     /// </summary>
     [Fact]
-    public void shows_what_enough_said_and_nothing_else()
+    public void random_answers_are_shown_only_after_closing_and_at_or_above_the_threshold()
     {
         for (var seed = 0; seed < 500; seed++)
         {
@@ -217,7 +217,7 @@ public class AskingAndAnswering
     }
 
     [Fact]
-    public void shows_nothing_of_a_question_when_too_few_answered_at_all()
+    public void a_question_shows_no_result_with_four_answers_and_a_result_with_five()
     {
         var four = Enumerable
             .Range(0, 4)
@@ -235,7 +235,7 @@ public class AskingAndAnswering
 
     /// <summary>Somebody can add the service after the questions.</summary>
     [Fact]
-    public void shows_a_service_that_asked_for_it_nothing_below_five_answers()
+    public void a_commissioned_activity_shows_no_result_below_five_answers()
     {
         var service = Organiser with { IsCommissioned = true };
         var few = plan with { HiddenBelow = 3 };
@@ -253,7 +253,7 @@ public class AskingAndAnswering
     }
 
     [Fact]
-    public void shows_results_to_organisers_when_it_is_closed_and_to_others_when_the_activity_is_reported()
+    public void organisers_see_results_after_closing_and_others_after_the_report()
     {
         Assert.Equal("evaluation.no_results", asked.CheckResultsVisible(Organiser)?.Code);
         Assert.Equal("evaluation.no_results", asked.CheckResultsVisible(Outsider with { State = ActivityState.Reported })?.Code);
@@ -270,7 +270,7 @@ public class AskingAndAnswering
     }
 
     [Fact]
-    public void has_a_bank_of_questions_that_are_each_one_line_in_each_language() =>
+    public void every_common_question_is_found_by_its_key_and_exists_in_three_languages() =>
         Assert.All(CommonQuestions.All, question =>
         {
             Assert.Same(question, CommonQuestions.Find(question.Key));

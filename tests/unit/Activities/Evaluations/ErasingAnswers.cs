@@ -29,15 +29,15 @@ public class ErasingAnswers
     private static readonly Evaluation closed = open.With(new EvaluationClosed(default(DateTimeOffset)));
 
     [Fact]
-    public void waits_until_it_is_closed() =>
+    public void erasing_an_answer_before_the_evaluation_closes_is_refused() =>
         Assert.Equal("evaluation.not_closed", open.RedactAnswers(organiser, ["a"], "Navn").Refusal?.Code);
 
     [Theory, InlineData("hidden"), InlineData("unknown")]
-    public void does_not_tell_a_hidden_answer_from_none(string hash) =>
+    public void a_hidden_answer_and_an_unknown_answer_get_the_same_refusal(string hash) =>
         Assert.Equal("evaluation.no_such_answer", closed.RedactAnswers(organiser, [hash], "Navn").Refusal?.Code);
 
     [Theory, InlineData("b", "b"), InlineData(null, "a b hidden")]
-    public void erases_once_and_keeps_the_counts(string? hash, string expected)
+    public void erasing_answers_is_idempotent_and_keeps_the_answer_count(string? hash, string expected)
     {
         var erased = closed.With(closed.RedactAnswers(organiser, hash is null ? null : [hash], "Navn").Events);
         Assert.Equal((expected, 3), (string.Join(' ', erased.Redacted), erased.VisibleTally("best")!.Answered));
@@ -45,7 +45,7 @@ public class ErasingAnswers
     }
 
     [Fact]
-    public void keeps_what_is_left_in_its_place_until_that_is_erased_too()
+    public void a_shortened_answer_replaces_the_original_and_can_be_erased_too()
     {
         var shortened = closed.With(closed.RedactAnswers(organiser, ["b"], "Navn", replacement: "0").Events);
 
@@ -60,7 +60,7 @@ public class ErasingAnswers
     [InlineData("Åse\nØrn sa 🙂", "åse ørn|Åse", "[…] sa 🙂")]
     [InlineData("Ring +47 912 34 567 (Per)", "+47 912 34 567|Per", "Ring […] ([…])")]
     [InlineData("Det var ikke bra", "ikke", "Det var […] bra")]
-    public void removes_only_whole_words_and_shows_each_gap(string answer, string words, string expected) =>
+    public void shortening_removes_only_whole_words_and_marks_each_gap(string answer, string words, string expected) =>
         Assert.Equal(expected, ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Value);
 
     [Theory]
@@ -69,6 +69,6 @@ public class ErasingAnswers
     [InlineData("Kari var grei", "K.*")]
     [InlineData("[…] var grei", "[…]")]
     [InlineData("Kari, var grei", " ")]
-    public void refuses_words_that_the_answer_lacks(string answer, string words) =>
+    public void removing_words_that_the_answer_lacks_is_refused(string answer, string words) =>
         Assert.Equal("evaluation.no_such_words", ShortenedAnswer.RemovePhrases(answer, [.. words.Split('|')]).Refusal?.Code);
 }

@@ -19,7 +19,7 @@ public class ReadingAList
         InlineData("utf-16BE", true)
     ]
     [InlineData("windows-1252", false), InlineData("macintosh", false), InlineData("ibm850", false)]
-    public void reads_every_encoding_of_excel(string name, bool hasMark)
+    public void every_text_encoding_that_excel_exports_is_read(string name, bool hasMark)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
 
@@ -47,18 +47,18 @@ public class ReadingAList
     [InlineData(
         "| Navn | Dag | Tid | Sted |\n| Åpen kafé | mandag | 10-14 | Storgata 5 |\n| Selvhjelp på kvelden | tirsdag | 18-20 | Møterom 2 |"
     )]
-    public void finds_the_same_rows(string text) =>
+    public void different_separators_and_headings_give_the_same_rows(string text) =>
         Assert.Equal(
             ["Åpen kafé/mandag 10-14/Storgata 5", "Selvhjelp på kvelden/tirsdag 18-20/Møterom 2"],
             Rows(ListedTable.FindIn(text))
         );
 
     [Fact]
-    public void reads_letters_as_macs_write_them() =>
+    public void decomposed_unicode_letters_from_a_mac_are_normalised() =>
         Assert.Equal("Åpen kafé", ListedTable.FindIn(Plain.Normalize(NormalizationForm.FormD))!.Rows[0].Cells[0]);
 
     [Fact]
-    public void reads_texts_that_are_filled_with_zeros() =>
+    public void nul_characters_in_a_file_are_removed() =>
         Assert.Equal(
             Plain,
             ListFiles
@@ -67,18 +67,18 @@ public class ReadingAList
         );
 
     [Fact]
-    public void keeps_the_other_letters_of_a_file_with_a_broken_one() =>
+    public void an_invalid_utf8_byte_does_not_damage_the_other_letters() =>
         Assert.Equal($"\uFFFD{Plain}", ListFiles.Read([0xC3, .. Encoding.UTF8.GetBytes(Plain)]).File?.TableText);
 
     [Fact]
-    public void keeps_the_row_numbers_of_the_file() =>
+    public void rows_keep_their_line_numbers_from_the_file() =>
         Assert.Equal(
             [4, 6],
             ListedTable.FindIn("Ukeplan\n\nNavn;Dag\nKafé;mandag\n\nTur;tirsdag")!.Rows.Select(it => it.Number)
         );
 
     [Fact]
-    public void loses_no_row_after_a_stray_quotation_mark() =>
+    public void a_stray_quotation_mark_loses_no_row() =>
         Assert.Equal(2, ListedTable.FindIn("Navn\tDag\n\"Kafé\tmandag\nTur\ttirsdag")!.Rows.Length);
 
     [Theory]
@@ -88,14 +88,14 @@ public class ReadingAList
     [InlineData(
         "MAN\tTIR\tONS\tTOR\tFRE\nÅpen kafé 10–14\t10–14 Åpen kafé\t-\t\tTur (10–14)\n\t18–20: Selvhjelp\t\t\t"
     )]
-    public void reads_a_plan_with_a_column_for_each_day(string text) =>
+    public void a_timetable_with_a_column_for_each_weekday_is_read(string text) =>
         Assert.Equal(
             ["Åpen kafé/10–14", "Tur/10–14", "Selvhjelp/18–20"],
             ListedTable.FindIn(text)!.Rows.Select(it => $"{it.Cells[0]}/{it.Cells[1].Split(' ')[^1]}")
         );
 
     [Fact]
-    public void joins_the_days_of_a_plan_and_separates_the_things_in_a_cell()
+    public void a_timetable_joins_equal_items_across_days_and_splits_two_items_in_a_cell()
     {
         var rows = ListedTable.FindIn("Mandag;Tirsdag;Onsdag\n10–12 Kafé 12–14 Tur;10–12 Kafé;Kafé")!.Rows;
         Assert.Equal(
@@ -107,7 +107,7 @@ public class ReadingAList
     }
 
     [Fact]
-    public void needs_headings() => Assert.Null(ListedTable.FindIn("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
+    public void a_text_without_column_headings_is_not_a_table() => Assert.Null(ListedTable.FindIn("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
 
     [Theory]
     [
@@ -116,7 +116,7 @@ public class ReadingAList
         InlineData("89504E470D0A1A0A0000000D", "OtherFormat")
     ]
     [InlineData("504B0304140000000000", "NoTable"), InlineData("3C7461626C653E3C2F7461626C653E", "OtherFormat")]
-    public void says_why_a_file_cannot_be_read(string bytes, string error) =>
+    public void an_unreadable_file_gives_an_error_with_the_cause(string bytes, string error) =>
         Assert.Equal(error, ListFiles.Read(Convert.FromHexString(bytes)).Error?.ToString());
 
     private static IEnumerable<string> Rows(ListedTable? table) =>

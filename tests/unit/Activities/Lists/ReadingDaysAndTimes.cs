@@ -132,7 +132,7 @@ public class ReadingDaysAndTimes
     [InlineData("første mandag 18-20", "OfMonth", "")]
     [InlineData("hver tredje uke, mandag 18-20", "OtherRhythm", "hver tredje uke")]
     [InlineData("mandag 18-20 unntatt ferier", "UnknownWord", "unntatt")]
-    public void asks_instead_of_guessing(string typed, string question, string about)
+    public void an_incomplete_or_ambiguous_time_gives_a_question_instead_of_a_guess(string typed, string question, string about)
     {
         var read = ParsedSchedule.Read(typed, today);
 
@@ -150,7 +150,7 @@ public class ReadingDaysAndTimes
     [InlineData("2027-12-22", "til 29.2.", " 2028-02-29")]
     [InlineData("2026-12-22", "fra mandag 11. januar", "2027-01-11 ")]
     [InlineData("2026-12-22", "fra 11/1", "2027-01-11 ")]
-    public void gives_a_year_to_a_date_without_one_and_says_so(string day, string typed, string period)
+    public void a_date_without_a_year_gets_an_assumed_year_and_a_remark(string day, string typed, string period)
     {
         var read = ParsedSchedule.Read($"mandag 18-20 {typed}", DateOnly.Parse(day, CultureInfo.InvariantCulture));
 
@@ -167,7 +167,7 @@ public class ReadingDaysAndTimes
         InlineData("mandag fra 11. januar 2000-2200"),
         InlineData("mandag fra 11.1. 18-20")
     ]
-    public void takes_no_hour_for_a_year(string typed) =>
+    public void an_hour_after_a_date_is_not_read_as_a_year(string typed) =>
         Assert.Equal(new DateOnly(2027, 1, 11), ParsedSchedule.Read(typed, today).Times.From);
 
     /// <summary>2026 and 2032 have 53 weeks.</summary>
@@ -178,7 +178,7 @@ public class ReadingDaysAndTimes
         InlineData("like uker: mandag og fredag 10-12", 0)
     ]
     [InlineData("tysdag 18-20 oddetalsveker, torsdag 10-12", 1)]
-    public void gives_even_or_odd_weeks_for_as_long_as_it_lasts(string typed, int remainder)
+    public void even_or_odd_weeks_follow_the_iso_week_numbers_and_end_at_week_53(string typed, int remainder)
     {
         var days = Enumerable.Range(0, 150).Select(it => new DateOnly(2026, 1, 1).AddDays(it * 3));
         var read = days.Select(day => (Day: day, Read: ParsedSchedule.Read(typed, day)))

@@ -10,7 +10,7 @@ public class ReadingExcel
 
     [Theory]
     [InlineData("hidden='1'"), InlineData("hidden='true'"), InlineData("ht='0'")]
-    public void leaves_out_a_hidden_row_and_names_it(string hidden)
+    public void a_hidden_row_is_skipped_and_reported(string hidden)
     {
         var file = Excel(Data(head, Row("Kor;tirsdag;18-20", hidden), Row("Kafé;mandag;10-12", "hidden='false'")));
 
@@ -24,7 +24,7 @@ public class ReadingExcel
         InlineData("<cols><col min='4' max='4' width='0'/></cols>", 0)
     ]
     [InlineData("", 2), InlineData("", 4)]
-    public void leaves_out_a_note_that_nobody_sees(string columns, int style)
+    public void an_invisible_cell_is_skipped_and_reported(string columns, int style)
     {
         var note = $"<c t='inlineStr' s='{style}'><is><t>Hemmelig</t></is></c>";
 
@@ -38,7 +38,7 @@ public class ReadingExcel
     }
 
     [Fact]
-    public void leaves_out_what_is_struck_out()
+    public void struck_out_rows_and_text_are_skipped()
     {
         const string Changed =
             "<c t='inlineStr' s='1'><is><r><t>10-12</t></r><r><rPr><b/></rPr><t> 12-14</t></r></is></c>";
@@ -50,7 +50,7 @@ public class ReadingExcel
     }
 
     [Fact]
-    public void says_that_a_rule_may_strike_out_rows() =>
+    public void conditional_formatting_that_may_strike_out_rows_is_reported() =>
         Assert.True(
             ListFiles
                 .Read(
@@ -63,7 +63,7 @@ public class ReadingExcel
         );
 
     [Fact]
-    public void gives_no_row_the_day_before_a_hidden_one() =>
+    public void a_row_under_a_hidden_weekday_heading_does_not_get_the_previous_weekday() =>
         Assert.Equal(
             "Kafé 1 10:00-12:00; Kor NoDay",
             Previews.Times(
@@ -80,7 +80,7 @@ public class ReadingExcel
         );
 
     [Fact]
-    public void gives_a_merged_cell_to_each_row_also_from_a_hidden_one() =>
+    public void a_merged_cell_applies_to_each_row_even_if_its_first_row_is_hidden() =>
         Assert.Equal(
             "Kafé 1 10:00-12:00; Tur 1 12:00-14:00; Bading 2 18:00-20:00",
             Previews.Times(
@@ -97,7 +97,7 @@ public class ReadingExcel
         );
 
     [Fact]
-    public void gives_a_merged_cell_of_a_plan_all_its_days_and_hours() =>
+    public void a_merged_timetable_cell_covers_all_its_days_and_hours() =>
         Assert.Equal(
             "Kafé 123 10:00-12:00; Tur 4 11:00-12:00",
             Previews.Times(
@@ -113,7 +113,7 @@ public class ReadingExcel
         InlineData("Kafé;mandag;10:00;12:00", "", "C1:D1"),
         InlineData(";;Fra;Til", "Kafé;mandag;10:00;12:00", "C1:D1 A1:A2 B1:B2")
     ]
-    public void reads_a_heading_above_two_columns(string second, string third, string merged) =>
+    public void a_time_heading_merged_over_two_columns_gives_start_and_end(string second, string third, string merged) =>
         Assert.Equal(
             "Kafé 1 10:00-12:00",
             Previews.Times(Excel(Data(Row("Navn;Dag;Tid"), Row(second), Row(third)) + Merged(merged.Split(' '))))
@@ -143,11 +143,11 @@ public class ReadingExcel
     ]
     [InlineData("\"kr\"\\ #,##0.00", "1200", "kr 1 200,00"), InlineData("000\\ 00\\ 000", "91234567", "912 34 567")]
     [InlineData("", "4.791234567E9", "4791234567")]
-    public void shows_a_number_as_its_format_does(string format, string value, string shown) =>
+    public void a_number_is_read_as_its_cell_format_displays_it(string format, string value, string shown) =>
         Assert.Equal($"{shown}\n", ListFiles.Read(Excel(Data(Row($"<c s='4'><v>{value}</v></c>")), format)).File!.TableText);
 
     [Fact]
-    public void counts_dates_from_1904() =>
+    public void a_workbook_with_the_1904_date_system_gives_the_right_date() =>
         Assert.Equal(
             "12.01.2026\n",
             ListFiles.Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'")).File!.TableText
@@ -159,14 +159,14 @@ public class ReadingExcel
         InlineData("<c><f>X1</f></c>"),
         InlineData("<c><f>X1</f><v/></c>")
     ]
-    public void does_not_take_a_broken_price_for_free(string cell) =>
+    public void a_broken_price_formula_gives_a_question_instead_of_a_free_offering(string cell) =>
         Assert.Equal(
             "Kafé DamagedCell",
             Previews.Times(Excel(Data(Row("Navn;Når;Pris"), Row($"Kafé;mandag 10-12;{cell}"))))
         );
 
     [Fact]
-    public void reads_the_sheet_that_was_open_and_names_the_other()
+    public void the_active_sheet_is_read_and_the_other_sheet_is_reported()
     {
         var file = ListFiles
             .Read(
@@ -182,7 +182,7 @@ public class ReadingExcel
     }
 
     [Fact]
-    public void names_the_limit_of_rows_and_of_columns()
+    public void too_many_rows_and_too_many_columns_each_give_their_own_error()
     {
         Assert.Equal(
             ListFileError.TooManyRows,

@@ -49,7 +49,7 @@ public class ReadingRows
     )]
     [InlineData(";;Mandag;Tirsdag;Onsdag\nKafé;10-12;x;;x\nTur;;;12-14", "Kafé 13 10:00-12:00; Tur 2 12:00-14:00")]
     [InlineData("Partallsuker\n;Mandag;Tirsdag;Onsdag\n10-12;Kafé", "Kafé RhythmElsewhere")]
-    public void gives_the_times_or_asks(string list, string rows) => Assert.Equal(rows, Previews.Times(list));
+    public void each_row_gives_its_weekly_times_or_a_question(string list, string rows) => Assert.Equal(rows, Previews.Times(list));
 
     [Theory]
     [
@@ -61,7 +61,7 @@ public class ReadingRows
         InlineData("Når;Periode", "mandag 18-20;11.1.–15.3.")
     ]
     [InlineData("Når;Dato fra;Dato til", "mandag 18-20;mandag 11. jan;2027-03-15")]
-    public void finds_the_first_and_the_last_day(string headings, string cells)
+    public void the_first_and_last_day_are_read_from_date_columns(string headings, string cells)
     {
         var times = Previews.Of($"Navn;{headings}\nKurs;{cells}")[0].Facts!.Times;
 
@@ -143,7 +143,7 @@ public class ReadingRows
         InlineData("Teams-møte;;", "|Teams-møte|"),
         InlineData("Zoom, kode 123;;", "|Zoom, kode 123|")
     ]
-    public void gives_the_centres_address_only_to_what_is_in_its_house(string cells, string place)
+    public void only_a_row_on_the_centres_premises_gets_the_centres_address(string cells, string place)
     {
         var row = Previews.Of($"Navn;Når;Sted;Adresse;Kommune\nKor;mandag 18-20;{cells}")[0];
 
@@ -159,7 +159,7 @@ public class ReadingRows
     [InlineData("Sted", "", RemarkKind.AddressOfCentre), InlineData("Sted", "Storgata 5", RemarkKind.TownOfCentre)]
     [InlineData("Sted", "Storgata 5, Trondheim", RemarkKind.FarAway)]
     [InlineData("Status", "Avlyst", RemarkKind.CalledOff), InlineData("", "Ring Kari", RemarkKind.OutsideColumns)]
-    public void says_what_it_assumes_or_leaves_out(string heading, string cell, RemarkKind remark) =>
+    public void an_assumed_or_omitted_value_gives_a_remark(string heading, string cell, RemarkKind remark) =>
         Assert.Contains(Previews.Of($"Navn;Når;{heading}\nKor;mandag 18-20;{cell}")[0].Remarks, it =>
             it.Kind == remark
         );
@@ -186,7 +186,7 @@ public class ReadingRows
         InlineData("Navn;Når\nTur (avlyst);\nKor;mandag 18-20", false)
     ]
     [InlineData("Navn;Når\nAvsluttede tilbud;\nTur;mandag 10-12\nNye tilbud;\nKor;mandag 18-20", false)]
-    public void notices_what_is_called_off(string list, bool isCalledOff) =>
+    public void a_row_described_as_cancelled_or_paused_gets_a_remark(string list, bool isCalledOff) =>
         Assert.Equal(isCalledOff, Previews.Of(list)[^1].Remarks.Any(it => it.Kind == RemarkKind.CalledOff));
 
     [Theory]
@@ -208,7 +208,7 @@ public class ReadingRows
         InlineData("Alt koster kr 30\nNavn;Når\nKor;mandag 18-20", "PriceElsewhere kr 30"),
         InlineData("Navn;Når;Pris\nQuiz 50 kr;mandag 18-20;50", null)
     ]
-    public void asks_about_a_town_or_a_price_in_a_name_or_a_heading(string list, string? question) =>
+    public void a_town_or_price_in_a_name_or_heading_gives_a_question(string list, string? question) =>
         Assert.Equal(question, Previews.Of(list)[^1].Question is { } asked ? $"{asked.Kind} {asked.About[0]}" : null);
 
     [Theory]
@@ -231,11 +231,11 @@ public class ReadingRows
         InlineData("kl. 10;Kafé\nkl. 18;Kor 18-20", "Kafé NoEnd; Kor 1 18:00-20:00")
     ]
     [InlineData("10:00;Tur 10-14;Unge 16-23\n11:00", "Tur 1 10:00-14:00; Unge TwoTimes")]
-    public void takes_the_time_of_a_plan_from_the_row_or_the_cell_or_asks(string rows, string read) =>
+    public void a_timetable_item_takes_its_time_from_the_row_or_cell_or_gives_a_question(string rows, string read) =>
         Assert.Equal(read, Previews.Times($"Kl.;Mandag;Tirsdag;Onsdag\n{rows}"));
 
     [Fact]
-    public void says_that_the_next_row_of_a_plan_gave_the_end() =>
+    public void an_end_time_taken_from_the_next_timetable_row_gives_a_remark() =>
         Assert.Equal(
             [RemarkKind.EndAssumed, RemarkKind.AddressOfCentre],
             Previews.Of("Kl.;Man;Tir;Ons\n09:00;Frokost\n10:00")[0].Remarks.Select(it => it.Kind)
@@ -260,10 +260,10 @@ public class ReadingRows
         InlineData("0.00", null),
         InlineData("Gratis!", null)
     ]
-    public void writes_a_price_in_kroner(string typed, string? price) => Assert.Equal(price, CellWords.NormalisePrice(typed));
+    public void a_typed_price_is_normalised_to_kroner(string typed, string? price) => Assert.Equal(price, CellWords.NormalisePrice(typed));
 
     [Fact]
-    public void publishes_no_column_that_is_called_internal() =>
+    public void a_column_marked_as_internal_is_not_imported() =>
         Assert.Equal(
             "Info (intern)",
             Assert.Single(ListedTable.FindIn("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.UnknownHeadings)
@@ -275,7 +275,7 @@ public class ReadingRows
         InlineData("", "Våler, Innlandet", "Våler|Prøvegata 1, 2436 Våler")
     ]
     [InlineData("", "Våler", "Våler|Prøvegata 1, 2436 Våler"), InlineData("", "Våler, Østfold", "Våler, Østfold|")]
-    public void stays_in_the_centres_own_place_of_a_name(string place, string town, string read)
+    public void an_ambiguous_town_name_means_the_centres_own_town(string place, string town, string read)
     {
         var centre = Previews.Centre with { Place = "Våler", Contact = new(Address: "Prøvegata 1, 2436 Våler") };
         KnownTown both = new(["Våler, Østfold", "Våler, Innlandet"], 142) { NearestNamesake = "Våler, Innlandet" };
@@ -288,14 +288,14 @@ public class ReadingRows
     }
 
     [Fact]
-    public void keeps_the_rooms_of_a_plan() =>
+    public void the_room_column_of_a_timetable_becomes_the_venue() =>
         Assert.Equal("Møterom 2", Previews.Of("Rom;Mandag;Tirsdag;Onsdag\nMøterom 2;Kafé 10-12")[0].Facts!.Place.Venue);
 
     [Theory]
     [InlineData("annenhver mandag 18.00–20.00 fra 18.1.2027;Hamar", ImportedState.Stored)]
     [InlineData("annenhver mandag 18-20 fra 11.1.2027;Hamar", ImportedState.Ready)]
     [InlineData("annenhver mandag 18-20 fra 4.1.2027;Elverum", ImportedState.Ready)]
-    public void takes_only_the_same_weeks_in_the_same_place_for_a_repeat(string second, ImportedState state) =>
+    public void a_row_is_a_duplicate_only_with_the_same_weeks_and_place(string second, ImportedState state) =>
         Assert.Equal(
             state,
             Previews.Of($"Navn;Når;Sted\nKor;annenhver mandag 18-20 fra 4.1.2027;Hamar\nKor;{second}")[1].State

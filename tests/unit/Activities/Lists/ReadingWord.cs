@@ -19,7 +19,7 @@ public class ReadingWord
         InlineData("<w:vanish/>", "")
     ]
     [InlineData("", "<w:del w:id='1'/>"), InlineData("", "<w:hidden/>")]
-    public void leaves_out_a_row_that_is_struck_out_hidden_or_deleted(string look, string properties) =>
+    public void a_struck_out_hidden_or_deleted_row_is_skipped(string look, string properties) =>
         Assert.Equal(Cafe, Previews.Times(Word(Table(head, TableRow("Kor;tirsdag;18-20", look, properties), cafe))));
 
     [Theory]
@@ -31,7 +31,7 @@ public class ReadingWord
         "<w:sdt><w:sdtPr><w:showingPlcHdr/></w:sdtPr><w:sdtContent><w:r><w:t>Klikk her</w:t></w:r></w:sdtContent></w:sdt>"
     )]
     [InlineData("<w:r><w:instrText>PAGE</w:instrText></w:r>"), InlineData("<w:pPr><w:rPr><w:strike/></w:rPr></w:pPr>")]
-    public void reads_only_the_text_that_stands(string other) =>
+    public void deleted_text_placeholders_and_field_codes_are_skipped(string other) =>
         Assert.Equal(
             Cafe,
             Previews.Times(
@@ -40,21 +40,21 @@ public class ReadingWord
         );
 
     [Fact]
-    public void gives_a_merged_cell_to_each_row() =>
+    public void a_vertically_merged_cell_applies_to_each_row() =>
         Assert.Equal(
             $"{Cafe}; Tur 1 12:00-14:00",
             Previews.Times(Word(Table(head, cafe, TableRow("Tur;<w:tcPr><w:vMerge/></w:tcPr><w:p/>;12-14"))))
         );
 
     [Fact]
-    public void gives_a_merged_cell_of_a_plan_all_its_days() =>
+    public void a_merged_timetable_cell_covers_all_its_days() =>
         Assert.Equal(
             "Kafé 12 10:00-12:00; Tur 3 10:00-12:00",
             Previews.Times(Word(Table(TableRow(";Mandag;Tirsdag;Onsdag"), TableRow($"10-12;{Wide("Kafé", 2)};Tur"))))
         );
 
     [Fact]
-    public void keeps_the_columns_when_a_border_was_dragged() =>
+    public void cells_keep_their_columns_after_a_border_was_dragged() =>
         Assert.Equal(
             Cafe,
             Previews.Times(
@@ -63,7 +63,7 @@ public class ReadingWord
         );
 
     [Fact]
-    public void keeps_the_days_of_a_row_that_begins_further_in() =>
+    public void an_indented_timetable_row_keeps_its_weekdays() =>
         Assert.Equal(
             "Kafé 2 10:00-12:00",
             Previews.Times(
@@ -77,7 +77,7 @@ public class ReadingWord
         );
 
     [Fact]
-    public void reads_a_table_for_each_day()
+    public void separate_tables_under_weekday_headings_are_all_read()
     {
         string Day(string day, string row) =>
             $"<w:p>{Run(day)}</w:p><w:p/>{Table(TableRow("Navn;Tid"), TableRow(row))}";
@@ -89,7 +89,7 @@ public class ReadingWord
     }
 
     [Fact]
-    public void keeps_the_text_around_the_table()
+    public void paragraphs_around_the_table_are_kept_and_checked_for_a_rhythm()
     {
         static string Paragraph(string text) => $"<w:p>{Run(text)}</w:p>";
         const string Footnote = "* Bare første lørdag i måneden. Alle tilbud koster 30 kr.";
@@ -110,7 +110,7 @@ public class ReadingWord
     }
 
     [Fact]
-    public void finds_the_list_in_a_table_that_lays_out_the_page() =>
+    public void a_list_nested_in_a_layout_table_is_found() =>
         Assert.Equal(
             Cafe,
             Previews.Times(
@@ -119,7 +119,7 @@ public class ReadingWord
         );
 
     [Fact]
-    public void passes_empty_rows_and_names_the_limit_for_them()
+    public void empty_rows_are_skipped_until_the_unpacked_size_limit_gives_an_error()
     {
         static byte[] With(int empty) =>
             Word(Table(head, cafe, string.Concat(Enumerable.Repeat("<w:tr><w:tc><w:p/></w:tc></w:tr>", empty))));
@@ -129,7 +129,7 @@ public class ReadingWord
     }
 
     [Fact]
-    public void refuses_elements_within_each_other_without_end() =>
+    public void ten_thousand_nested_tables_are_refused() =>
         Assert.Equal(
             ListFileError.NoTable,
             ListFiles.Read(Word(string.Concat(Enumerable.Repeat("<w:tbl><w:tr><w:tc>", 10_000)))).Error

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Offerings;
 public class BeingInAFamilysCalendar
 {
     [Fact]
-    public void says_nothing_that_names_the_group()
+    public void calendar_entries_never_reveal_the_name_of_the_group()
     {
         DateOnly monday = new(2027, 3, 1);
         WeeklyTimes times = new(

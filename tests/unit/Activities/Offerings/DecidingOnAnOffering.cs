@@ -33,7 +33,7 @@ public class DecidingOnAnOffering
     );
 
     [Fact]
-    public void counts_writing_as_checking_but_not_changing()
+    public void creating_or_checking_sets_the_checked_date_and_editing_does_not()
     {
         Assert.Equal(new DateOnly(2026, 12, 21), published.Facts!.Checked);
         var changed = After(published, published.ReplaceFacts(editor, group with { Price = "20 kroner" }, now.AddDays(40)));
@@ -42,7 +42,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void happens_once_however_often_it_is_asked_for()
+    public void repeating_an_edit_publication_or_check_changes_nothing()
     {
         Assert.Empty(published.ReplaceFacts(editor, group, now).Events);
         Assert.Empty(published.ChangeState(editor, OfferingState.Published, now).Events);
@@ -53,11 +53,11 @@ public class DecidingOnAnOffering
     [InlineData(OfferingState.Paused, null)]
     [InlineData(OfferingState.Ended, null)]
     [InlineData(OfferingState.Draft, "offering.not_from_here")]
-    public void moves_a_published_one_only_forward(OfferingState to, string? refusal) =>
+    public void a_published_offering_can_be_paused_or_ended_but_not_become_a_draft(OfferingState to, string? refusal) =>
         Assert.Equal(refusal, published.ChangeState(editor, to, now).Refusal?.Code);
 
     [Fact]
-    public void lets_what_has_ended_rest()
+    public void an_ended_offering_cannot_be_published_or_edited()
     {
         var ended = After(published, published.ChangeState(editor, OfferingState.Ended, now));
         Assert.Equal(OfferingRefusals.Ended, ended.ChangeState(editor, OfferingState.Published, now).Refusal);
@@ -65,7 +65,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void corrects_only_the_texts_of_what_has_ended()
+    public void an_ended_offering_accepts_corrections_of_its_texts_but_not_of_its_times()
     {
         var ended = After(published, published.ChangeState(editor, OfferingState.Ended, now));
         var right = group with { Price = "1", Texts = [new("nn", "Gruppa", "")] };
@@ -90,7 +90,7 @@ public class DecidingOnAnOffering
         InlineData("Storgata 1", "50 kroner", false),
         InlineData("Sykdom", "50 kroner", true)
     ]
-    public void is_unchecked_and_not_free_after_a_restore_has_deleted_a_text(string lost, string price, bool isChecked)
+    public void a_price_or_address_lost_in_a_restore_leaves_the_offering_unchecked_and_not_free(string lost, string price, bool isChecked)
     {
         var facts = published.Facts! with
         {
@@ -110,7 +110,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void is_for_the_editors_of_its_centre()
+    public void only_editors_of_its_centre_can_create_or_change_an_offering()
     {
         Assert.Equal(OfferingRefusals.NotAnEditor, published.ReplaceFacts(stranger, group with { Price = "1" }, now).Refusal);
         Assert.Equal(
@@ -126,7 +126,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void counts_who_came_and_shows_others_only_sums_of_earlier_years()
+    public void editors_see_daily_attendance_counts_and_others_only_sums_of_earlier_years()
     {
         Offering Counted(Offering of, DateOnly day, int people) =>
             After(of, of.Count(editor, day, people, new(2027, 2, 1)));
@@ -148,7 +148,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void lets_no_other_centre_count_who_came() =>
+    public void another_centre_cannot_record_attendance() =>
         Assert.Equal(
             OfferingRefusals.NotAnEditor,
             published.Count(stranger, new(2026, 12, 21), 3, new(2026, 12, 21)).Refusal
@@ -156,7 +156,7 @@ public class DecidingOnAnOffering
 
     /// <summary>A text may name somebody, and nothing can be erased from the event log.</summary>
     [Fact]
-    public void keeps_every_written_text_out_of_the_event_log()
+    public void written_texts_are_kept_out_of_the_event_log()
     {
         const string Name = "Kari Nordmann";
         var written = group with
@@ -171,7 +171,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void forgets_a_month_later_why_a_date_was_cancelled()
+    public void a_cancelled_date_and_its_reason_are_removed_a_month_later()
     {
         var times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "hash"));
         var cancelled = After(published, published.ReplaceFacts(editor, group with { Times = times }, now));
@@ -183,7 +183,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void for_members_is_hidden_from_everybody_else()
+    public void a_members_only_offering_is_hidden_from_non_members()
     {
         var inner = After(
             Offering.None,
@@ -202,7 +202,7 @@ public class DecidingOnAnOffering
     }
 
     [Fact]
-    public void needs_a_title_a_place_that_exists_and_times_with_a_date()
+    public void an_offering_with_invalid_texts_topics_place_or_times_is_refused()
     {
         static string? Code(OfferingFacts facts) => facts.CheckValid(new(2026, 12, 21))?.Code;
         Assert.Null(Code(group));

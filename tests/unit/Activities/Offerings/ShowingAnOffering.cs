@@ -40,20 +40,20 @@ public class ShowingAnOffering
     [InlineData(OfferingState.Draft, 0)]
     [InlineData(OfferingState.Paused, 0)]
     [InlineData(OfferingState.Ended, 0)]
-    public void in_calendars_lasts_only_while_it_is_published(OfferingState state, int series)
+    public void an_offering_has_a_calendar_series_only_while_published(OfferingState state, int series)
     {
         OfferingView view = new(new(Id), Version: 1, draft.Owner, state, group, now, Years: [], Counts: []);
         Assert.Equal(series, CalendarSeries.BuildCalendar(new(view, null), [], now).Series.Length);
     }
 
     [Fact]
-    public void to_members_waits_until_it_is_published() =>
+    public void a_draft_for_members_is_hidden_from_members() =>
         Assert.False(draftForMembers.IsVisibleTo(TestCaller.Editor(new("kbt")), isMember: true));
 
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
-    public void in_the_public_search_leaves_out_one_for_members(bool isForMembers, bool isFound)
+    public void the_public_search_omits_a_members_only_offering(bool isForMembers, bool isFound)
     {
         var document = Assert.Single(RowsOfPublishing(isForMembers), it => Inserts(it, SearchDocument.Table));
         Assert.Equal(
@@ -65,7 +65,7 @@ public class ShowingAnOffering
     [Theory]
     [InlineData(false, "change")]
     [InlineData(true, "member_change")]
-    public void among_the_changes_tells_only_its_audience(bool isForMembers, string table)
+    public void publishing_an_offering_is_recorded_only_in_the_change_log_of_its_audience(bool isForMembers, string table)
     {
         var change = Assert.Single(RowsOfPublishing(isForMembers), it => it.Values.Contains("offering.published"));
         Assert.True(Inserts(change, table), change.Sql);

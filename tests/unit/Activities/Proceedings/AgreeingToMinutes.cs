@@ -11,7 +11,7 @@ public class AgreeingToMinutes
     private static readonly string hash = WithMinutes.Minutes!.Hash;
 
     [Fact]
-    public void is_for_those_who_took_part()
+    public void only_participants_can_agree_to_the_minutes()
     {
         Assert.Equal("yes", Word(WithMinutes.AgreeToMinutes(Kari, Participant, hash)));
         Assert.Equal("proceedings.not_found", Word(WithMinutes.AgreeToMinutes(Kari, Outsider, hash)));
@@ -27,18 +27,18 @@ public class AgreeingToMinutes
     }
 
     [Fact]
-    public void waits_until_it_was_held() =>
+    public void agreeing_before_the_activity_is_held_is_refused() =>
         Assert.Equal(
             "minutes.not_held",
             Word(WithMinutes.AgreeToMinutes(Kari, Participant with { State = ActivityState.Full }, hash))
         );
 
     [Fact]
-    public void needs_minutes() =>
+    public void agreeing_when_there_are_no_minutes_is_not_found() =>
         Assert.Equal("proceedings.not_found", Word(ActivityProceedings.None.AgreeToMinutes(Kari, Participant, hash)));
 
     [Fact]
-    public void is_to_what_was_read()
+    public void agreeing_needs_the_hash_of_the_current_minutes()
     {
         var revised = WithMinutes.After(it =>
             it.WritePart(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
@@ -48,11 +48,11 @@ public class AgreeingToMinutes
     }
 
     [Fact]
-    public void twice_changes_nothing() =>
+    public void agreeing_twice_changes_nothing() =>
         Assert.Equal("so", Word(Agreed(WithMinutes, 1).AgreeToMinutes(Kari, Participant, hash)));
 
     [Fact]
-    public void lapses_when_they_say_something_else_and_returns_when_they_do_not()
+    public void agreements_lapse_when_the_minutes_change_and_can_be_given_again()
     {
         var three = Agreed(WithMinutes, 1, 2, 3);
         Assert.Equal(3, three.Agreed);
@@ -65,7 +65,7 @@ public class AgreeingToMinutes
 
     /// <summary>Many agree and the minutes change, at random; who agrees to what is now there, is counted by hand.</summary>
     [Fact]
-    public void is_counted_rightly_whatever_happens()
+    public void the_agreement_count_stays_right_through_random_edits_and_a_snapshot()
     {
         Random random = new(20261123);
         var proceedings = WithMinutes;

@@ -13,26 +13,26 @@ public class ErasingEarlierVersions
         .After(it => it.WritePart(Organiser, 1, now));
 
     [Fact]
-    public void erases_the_stored_text() =>
+    public void erasing_an_earlier_version_redacts_its_stored_text() =>
         Assert.Equal([raw.Stored], Assert.IsType<PartRedacted>(Erase(corrected, 1, raw).Events[0]).Hashes.ToArray());
 
     [Fact]
-    public void twice_changes_nothing() =>
+    public void erasing_a_version_twice_changes_nothing() =>
         Assert.Equal("so", Word(Erase(corrected.After(it => Erase(it, 1, raw)), 1, raw)));
 
     [Fact]
-    public void is_for_organisers() =>
+    public void a_participant_cannot_erase_a_version() =>
         Assert.Equal(
             "activity.not_organiser",
             Word(corrected.RedactEarlierVersions(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
         );
 
     [Fact]
-    public void leaves_the_current_text() =>
+    public void erasing_the_current_version_is_refused() =>
         Assert.Equal("proceedings.text_still_stands", Word(Erase(corrected, 2, now)));
 
     [Fact]
-    public void leaves_the_current_text_when_all_earlier_ones_go()
+    public void erasing_all_earlier_versions_spares_one_with_the_current_text()
     {
         var changed = corrected
             .After(it => it.WritePart(Organiser, 2, Text(PartId.Minutes, "Referat", "Noe annet.")))
@@ -45,17 +45,17 @@ public class ErasingEarlierVersions
     }
 
     [Fact]
-    public void needs_a_reason() =>
+    public void erasing_without_a_reason_is_refused() =>
         Assert.Equal(
             "proceedings.no_reason",
             Word(corrected.RedactEarlierVersions(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
         );
 
     [Fact]
-    public void needs_such_a_version() => Assert.Equal("proceedings.no_version", Word(Erase(corrected, 9)));
+    public void erasing_an_unknown_version_is_refused() => Assert.Equal("proceedings.no_version", Word(Erase(corrected, 9)));
 
     [Fact]
-    public void prevents_that_the_text_comes_back() =>
+    public void an_erased_text_cannot_be_written_again() =>
         Assert.Equal(
             "proceedings.text_redacted",
             Word(corrected.After(it => Erase(it, 1, raw)).WritePart(Organiser, 2, raw))

@@ -16,14 +16,14 @@ public class ReadingEarlierVersions
     );
 
     [Fact]
-    public void organisers_read_all() => Assert.Equal(1, First(correctedTwice, reported));
+    public void organisers_can_read_all_versions() => Assert.Equal(1, First(correctedTwice, reported));
 
     [Fact]
-    public void participants_read_only_the_current_one_before_the_report() =>
+    public void participants_read_only_the_current_version_before_the_report() =>
         Assert.Equal(2, First(corrected, Participant));
 
     [Fact]
-    public void others_read_the_published_one_and_later_ones() =>
+    public void non_organisers_read_only_the_published_version_and_later_versions() =>
         Assert.All([Participant, Outsider], it =>
             Assert.Equal(2, First(correctedTwice, it with { State = ActivityState.Reported }))
         );

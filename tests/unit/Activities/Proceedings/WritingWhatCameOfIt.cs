@@ -15,14 +15,14 @@ public class WritingWhatCameOfIt
     );
 
     [Fact]
-    public void is_for_organisers()
+    public void only_organisers_can_write_the_proceedings()
     {
         Assert.Equal("activity.not_organiser", Word(asked.WritePart(Participant, 1, Text(question, "Hva?", ""))));
         Assert.Equal("activity.not_organiser", Word(asked.WritePart(Outsider, 7, Text(PartId.OfTable(9, 1), "Hva?", ""))));
     }
 
     [Fact]
-    public void names_the_version_that_it_is_based_on()
+    public void a_write_based_on_another_than_the_current_version_is_refused()
     {
         Assert.Equal("precondition.failed", Word(asked.WritePart(Organiser, 0, Text(question, "Hva ellers?", ""))));
         Assert.Equal("precondition.failed", Word(asked.WritePart(Organiser, 2, Text(question, "Hva ellers?", ""))));
@@ -34,46 +34,46 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void twice_the_same_changes_nothing() =>
+    public void writing_the_same_text_again_changes_nothing() =>
         Assert.Equal("so", Word(asked.WritePart(Organiser, 1, Text(question, " Hva er mulig hos oss? ", "\n"))));
 
     [Fact]
-    public void begins_with_the_question() =>
+    public void notes_of_a_group_table_are_refused_before_their_question_exists() =>
         Assert.Equal(
             "proceedings.no_question",
             Word(ActivityProceedings.None.WritePart(Organiser, 0, Text(table, "Bord 3", "Mye.")))
         );
 
     [Fact]
-    public void has_a_title_of_one_line()
+    public void a_blank_or_multi_line_title_is_refused()
     {
         Assert.Equal("proceedings.not_one_line", ProceedingsPart.NormaliseAndCreate(table, new("Bord\n3", ""), Noon).Refusal?.Code);
         Assert.Equal("proceedings.not_one_line", ProceedingsPart.NormaliseAndCreate(table, new(" ", ""), Noon).Refusal?.Code);
     }
 
     [Fact]
-    public void has_a_title_of_whole_characters()
+    public void a_title_with_an_invalid_unicode_character_is_refused()
     {
         Assert.Equal("text.unwritable", ProceedingsPart.NormaliseAndCreate(table, new("Bord \uFFFE", ""), Noon).Refusal?.Code);
         Assert.Equal("text.unwritable", ProceedingsPart.NormaliseAndCreate(table, new("Bord \uD83D", ""), Noon).Refusal?.Code);
     }
 
     [Fact]
-    public void takes_two_hundred_thousand_bytes()
+    public void a_text_above_200000_bytes_is_refused()
     {
         Assert.Null(ProceedingsPart.NormaliseAndCreate(table, new("Bord", new string('å', 99_999)), Noon).Refusal);
         Assert.Equal("proceedings.too_long", ProceedingsPart.NormaliseAndCreate(table, new("Bord", new string('å', 100_000)), Noon).Refusal?.Code);
     }
 
     [Fact]
-    public void is_hashed_so_that_anybody_can_check_it() =>
+    public void the_hash_is_the_sha256_of_the_normalised_title_and_text() =>
         Assert.Equal(
             Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes("Bord 3\n\nMye.\n"))),
             Text(table, "Bord 3", "Mye.  \r\n\r\n").Hash
         );
 
     [Fact]
-    public void keeps_questions_in_order_each_before_its_tables_and_the_minutes_last()
+    public void parts_are_ordered_by_question_then_table_with_the_minutes_last()
     {
         PartId[] order =
         [
@@ -102,7 +102,7 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void is_seen_by_organisers_and_those_who_took_part_until_it_is_reported()
+    public void outsiders_can_read_a_part_only_after_the_report()
     {
         Assert.Equal("proceedings.not_found", asked.FindVisible(question, Outsider).Refusal?.Code);
         Assert.All([Organiser, Participant, Outsider with { State = ActivityState.Reported }], it =>
@@ -114,7 +114,7 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void is_listed_for_those_who_see_it_without_the_minutes()
+    public void the_group_work_list_omits_the_minutes_and_is_empty_for_outsiders_before_the_report()
     {
         var all = asked
             .After(it => it.WritePart(Organiser, 0, Text(table, "Bord 3", "Mye.")))
@@ -126,7 +126,7 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void is_taken_over_by_organisers_until_it_is_reported_and_then_by_everybody()
+    public void only_organisers_can_quote_a_part_before_the_report_and_everybody_afterwards()
     {
         Assert.Equal(asked.FindPart(question), asked.FindQuotable(question, Organiser).Part);
         Assert.Equal((null, ActivityRefusals.NotAnOrganiser), asked.FindQuotable(question, Participant));
@@ -138,7 +138,7 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void is_reported_to_organisers_and_then_to_everybody()
+    public void only_organisers_can_read_the_report_until_the_activity_is_reported()
     {
         Assert.Null(ActivityProceedings.CheckReportVisible(Organiser));
         Assert.All([Participant, Outsider], it =>
@@ -150,7 +150,7 @@ public class WritingWhatCameOfIt
     }
 
     [Fact]
-    public void is_a_public_change_once_everybody_reads_it()
+    public void a_write_is_a_public_change_only_after_the_report()
     {
         Assert.False(
             Assert.IsType<PartWritten>(asked.WritePart(Organiser, 0, Text(table, "Bord", "x")).Events[0]).IsPublic
@@ -168,7 +168,7 @@ public class WritingWhatCameOfIt
 
     [Theory]
     [InlineData("minutes"), InlineData("groupwork/1"), InlineData("groupwork/200/tables/200")]
-    public void knows_a_text_by_the_end_of_its_address(string text) =>
+    public void a_valid_part_id_is_parsed_unchanged(string text) =>
         Assert.Equal(text, PartId.Parse(text, null).Value);
 
     [Theory]
@@ -189,5 +189,5 @@ public class WritingWhatCameOfIt
         InlineData("groupwork/1/tables/03"),
         InlineData(null)
     ]
-    public void and_by_nothing_else(string? text) => Assert.False(PartId.TryFrom(text, out _));
+    public void an_invalid_part_id_is_rejected(string? text) => Assert.False(PartId.TryFrom(text, out _));
 }

@@ -16,11 +16,11 @@ public class ListingSilos
     [InlineData(SiloStatus.ShuttingDown, null, SiloState.Stopping)]
     [InlineData(SiloStatus.Stopping, null, SiloState.Stopping)]
     [InlineData(SiloStatus.Dead, null, SiloState.Dead)]
-    public void calls_a_member_active_only_if_it_has_responded(SiloStatus status, int? grains, SiloState state) =>
+    public void a_silo_is_listed_as_active_only_if_it_responded(SiloStatus status, int? grains, SiloState state) =>
         Assert.Equal(state, SiloOverview.ToView(Member(11111, 1, status), grains).State);
 
     [Fact]
-    public void knows_version_and_start_of_a_dead_one() =>
+    public void a_dead_silo_is_listed_with_its_version_and_start_time() =>
         Assert.Equal(
             new(
                 "10.0.0.1:11111",
@@ -36,11 +36,11 @@ public class ListingSilos
     [InlineData("Silo_3f2a1")]
     [InlineData("")]
     [InlineData(null)]
-    public void guesses_nothing_from_the_name_of_an_earlier_release(string? name) =>
+    public void a_silo_name_from_an_earlier_release_gives_no_version_or_start_time(string? name) =>
         Assert.Equal((null, null), SiloLabel.Parse(name));
 
     [Fact]
-    public void leaves_out_a_dead_one_that_was_replaced_at_its_address()
+    public void a_silo_replaced_at_the_same_address_is_omitted()
     {
         ClusterMember[] latest =
         [

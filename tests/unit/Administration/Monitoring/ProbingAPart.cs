@@ -8,7 +8,7 @@ public class ProbingAPart
     private static readonly Task<string> hanging = new TaskCompletionSource<string>().Task;
 
     [Fact]
-    public async Task gives_up_on_one_that_hangs_without_cancelling_it()
+    public async Task a_hanging_probe_times_out_without_being_cancelled()
     {
         StatusProbes impatient = new(new(TimeSpan.FromMilliseconds(1)), TestClock.Provider);
 
@@ -22,19 +22,19 @@ public class ProbingAPart
     }
 
     [Fact]
-    public async Task reports_a_silo_that_is_gone() =>
+    public async Task an_unavailable_silo_is_reported_as_a_failed_probe() =>
         Assert.Equal(
             (false, null),
             await patient.Probe(_ => Task.FromException<string>(new SiloUnavailableException()), CancellationToken.None)
         );
 
     [Fact]
-    public async Task does_not_report_a_bug_as_an_outage() =>
+    public async Task a_bug_in_a_probe_throws_instead_of_being_reported_as_an_outage() =>
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
             patient.Probe(_ => Task.FromException<string>(new InvalidOperationException()), CancellationToken.None)
         );
 
     [Fact]
-    public async Task ends_when_its_caller_does() =>
+    public async Task a_probe_ends_when_its_caller_cancels() =>
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => patient.Probe(_ => hanging, new(true)));
 }

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.PersonalData;
 public class AskingAtTheDesk
 {
     [Fact]
-    public void shows_the_lines_with_findings_and_marks_them()
+    public void only_lines_with_personal_data_are_shown_and_each_finding_is_marked()
     {
         const string text =
             "Velkommen.\nRing Anne på 912 34 567 eller 913 34 567.\nHilsen oss\nEller skriv til a@mail.example.";

@@ -130,7 +130,7 @@ public class FindingNumbers(ITestOutputHelper output)
     ];
 
     [Fact]
-    public void finds_whatever_is_somebodys() =>
+    public void identity_numbers_accounts_phone_numbers_and_email_addresses_are_found() =>
         Assert.All(
             new[]
             {
@@ -144,7 +144,7 @@ public class FindingNumbers(ITestOutputHelper output)
         );
 
     [Fact]
-    public void lets_everything_else_be()
+    public void similar_looking_numbers_raise_no_false_alarm()
     {
         var wrong = Others.SelectMany(it => Sentences(it).SelectMany(text => Run(text))).ToList();
         output.WriteLine(string.Join('\n', wrong));
@@ -156,7 +156,7 @@ public class FindingNumbers(ITestOutputHelper output)
 
     /// <summary>The made-up numbers are what they are said to be.</summary>
     [Fact]
-    public void is_asked_for_real_ones()
+    public void the_made_up_identity_and_organisation_numbers_are_valid()
     {
         Assert.All(IdentityNumbers, it =>
             Assert.True(IdentityNumber.IsValid(string.Concat(it.Where(char.IsAsciiDigit))))
@@ -183,14 +183,14 @@ public class FindingNumbers(ITestOutputHelper output)
     [InlineData(1, 65, 54)]
     [InlineData(1, 78, 54)]
     [InlineData(1, 93, 54)]
-    public void takes_no_day_that_is_none_for_a_date_of_birth(int day, int month, int year)
+    public void a_number_with_an_impossible_birth_date_is_not_an_identity_number(int day, int month, int year)
     {
         Assert.Equal(FindingKind.BankAccount, Assert.Single(Run($"Se {MadeUp.Person(day, month, year)}.")).Kind);
         Assert.Empty(Run($"Se {MadeUp.Grouped(MadeUp.Person(day, month, year), " ", 6, 5)}."));
     }
 
     [Fact]
-    public void takes_the_more_specific_of_two()
+    public void a_text_matching_two_kinds_is_reported_as_the_more_specific_kind()
     {
         Assert.Equal(FindingKind.IdentityNumber, Assert.Single(Run($"Konto {MadeUp.Person(1, 1, 54)}")).Kind);
         Assert.Equal(FindingKind.EmailAddress, Assert.Single(Run("Skriv til 29998877@example.org nå.")).Kind);
@@ -203,15 +203,15 @@ public class FindingNumbers(ITestOutputHelper output)
     [Theory]
     [InlineData("Konto")]
     [InlineData("kontonummer")]
-    public void takes_what_is_called_an_account_for_one(string called) =>
+    public void a_number_labelled_as_an_account_is_reported_as_a_bank_account(string called) =>
         Assert.Equal(FindingKind.BankAccount, Assert.Single(Run($"{called} {MadeUp.HelpNumber(9)}")).Kind);
 
     [Fact]
-    public void takes_two_beside_each_other_for_two() =>
+    public void two_adjacent_phone_numbers_give_two_findings() =>
         Assert.Equal(["29 99 88 77", "20 00 12 34"], Run("Ring 29 99 88 77, 20 00 12 34.").Select(it => it.Excerpt));
 
     [Fact]
-    public void says_where_and_why()
+    public void each_finding_has_its_position_excerpt_kind_and_reason()
     {
         var text = $"👩‍👩‍👧 Født {MadeUp.Grouped(MadeUp.Person(29, 2, 96), " ", 6, 5)}, tlf. 29 99 88 77.";
         Assert.All(Run(text), it => Assert.Equal(text[it.From..it.To], it.Excerpt));
@@ -227,7 +227,7 @@ public class FindingNumbers(ITestOutputHelper output)
     [InlineData("Kari ble syk. ")]
     [InlineData("(at)")]
     [InlineData("Kari ")]
-    public void comes_to_an_end(string again)
+    public void the_scan_of_200000_repetitive_characters_finishes(string again)
     {
         var text = string.Concat(Enumerable.Repeat(again, 200_000 / again.Length));
         // work that grew with the square of the length would not end while the tests run

@@ -10,7 +10,7 @@ public class KnowingAFindingAgain
     private static readonly byte[] secret = [.. Enumerable.Range(0, 32).Select(it => (byte)it)];
 
     [Fact]
-    public void is_possible_whatever_is_written_elsewhere() =>
+    public void a_finding_keeps_its_id_when_other_text_changes() =>
         Assert.Equal(
             Ids(Text),
             Ids($"# Overskrift\n\nNoe helt annet, 20 00 12 34.\n\n{Text}\n\nSlutt.")
@@ -18,7 +18,7 @@ public class KnowingAFindingAgain
         );
 
     [Fact]
-    public void is_possible_when_a_line_is_broken_elsewhere_or_a_number_written_otherwise()
+    public void a_finding_keeps_its_id_after_a_new_line_break_or_number_format()
     {
         Assert.Equal(Ids(Text), Ids(Text.Replace("Fjellheimsen ble", "Fjellheimsen\nble", StringComparison.Ordinal)));
         Assert.Equal(
@@ -32,7 +32,7 @@ public class KnowingAFindingAgain
     [InlineData("anne@example.org", "anna@example.org")]
     [InlineData("ble innlagt", "ble tvangsinnlagt")]
     [InlineData("Nora Fjellheimsen", "Nora Fjellbergsen")]
-    public void lapses_when_what_was_found_changes(string before, string after)
+    public void a_finding_gets_a_new_id_when_its_own_text_changes(string before, string after)
     {
         var changed = Ids(Text.Replace(before, after, StringComparison.Ordinal));
         Assert.Equal(4, changed.Length);
@@ -40,18 +40,18 @@ public class KnowingAFindingAgain
     }
 
     [Fact]
-    public void tells_equal_ones_apart()
+    public void equal_findings_in_one_text_get_different_ids()
     {
         Assert.Equal(4, Ids(Text).Distinct().Count());
         Assert.Equal(Ids("20 00 12 34"), Ids("20 00 12 34, 20 00 12 34").Take(1));
     }
 
     [Fact]
-    public void needs_the_secret() =>
+    public void another_secret_gives_different_finding_ids() =>
         Assert.Empty(Ids(Text).Intersect(PersonalDataCheck.Scan(Text, [9]).Select(it => it.Id)));
 
     [Fact]
-    public void says_nothing_of_what_was_found() => Assert.All(Ids(Text), it => Assert.Matches("^[0-9a-f]{32}$", it));
+    public void a_finding_id_is_32_opaque_hex_digits() => Assert.All(Ids(Text), it => Assert.Matches("^[0-9a-f]{32}$", it));
 
     /// <summary>What somebody has looked at is all that is said there, and not only what is next to the name.</summary>
     [Theory]
@@ -59,7 +59,7 @@ public class KnowingAFindingAgain
     [InlineData("Kari Nordmann (tlf. 22 33 44 55) er edru.", "Kari Nordmann (tlf. 22 33 44 55) er schizofren.")]
     [InlineData("Vi møtte Kari Nordmann. Hun er edru.", "Vi møtte Kari Nordmann. Hun er edru, men var innlagt.")]
     [InlineData("Kari Nordmann og Ola Nordmann ble innlagt.", "Kari Nordmann og Ola Nordmann ble innlagt med tvang.")]
-    public void knows_another_statement_about_health_as_another(string before, string after)
+    public void a_health_finding_gets_a_new_id_only_when_the_statement_changes(string before, string after)
     {
         string[] Health(string text) =>
             [

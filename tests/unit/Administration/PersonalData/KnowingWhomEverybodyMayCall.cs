@@ -17,14 +17,14 @@ public class KnowingWhomEverybodyMayCall
     [InlineData("Skriv til ola@senteret.example.")]
     [InlineData("Skriv til post@kommunen.example.")]
     [InlineData("Ring 800 40 567.")]
-    public void needs_no_question(string text) => Assert.Empty(Unknown(text));
+    public void a_known_public_phone_number_or_address_raises_no_question(string text) => Assert.Empty(Unknown(text));
 
     [Theory]
     [InlineData("Ring 913 34 567.")]
     [InlineData("Skriv til ola@mail.example.")]
     [InlineData("Skriv til ola@ikkesenteret.example.")]
     [InlineData("Kari Hansen har schizofreni.")]
-    public void is_not_everybody(string text) => Assert.Single(Unknown(text));
+    public void an_unknown_phone_number_address_or_health_statement_raises_a_question(string text) => Assert.Single(Unknown(text));
 
     private static IEnumerable<string> Unknown(string text) =>
         PersonalDataCheck.FindPassages(text).Select(it => it.What).Where(it => !known.NeedsNoReview(it));

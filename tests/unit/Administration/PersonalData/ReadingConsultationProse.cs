@@ -27,7 +27,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     ];
 
     [Fact]
-    public void is_fifty_pages_of_it()
+    public void the_test_corpus_has_50_pages_of_at_least_250_words()
     {
         Assert.Equal(50, Pages.Count);
         Assert.All(Pages, it =>
@@ -36,7 +36,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     }
 
     [Fact]
-    public void raises_few_false_alarms()
+    public void false_alarms_in_the_corpus_stay_within_the_limit()
     {
         var alarms = Pages
             .SelectMany(page =>
@@ -52,7 +52,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
 
     /// <summary>Each at the beginning, in the middle and at the end of a page of its own.</summary>
     [Fact]
-    public void finds_what_is_said_of_a_persons_health()
+    public void enough_statements_about_a_named_persons_health_are_found()
     {
         var missed = Statements.OfPersons.Where((it, i) => !IsFoundIn(Pages[i % Pages.Count].Text, it)).ToList();
         Note(
@@ -66,7 +66,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     }
 
     [Fact]
-    public void takes_organisations_places_and_titles_for_no_person()
+    public void organisations_places_and_titles_are_rarely_mistaken_for_people()
     {
         var wrong = Statements.OfNobody.SelectMany(it => PersonalDataCheck.Scan(it, secret)).ToList();
         Note($"personal data, statements about nobody: {Statements.OfNobody.Count}, {wrong.Count} false alarms");
@@ -75,7 +75,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     }
 
     [Fact]
-    public void finds_numbers_in_it_too()
+    public void numbers_and_addresses_inserted_into_prose_are_all_found()
     {
         var spellings = FindingNumbers
             .IdentityNumbers.Concat(FindingNumbers.Accounts)
@@ -87,7 +87,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
 
     /// <summary>Two names and one illness are one thing to confirm.</summary>
     [Fact]
-    public void makes_one_finding_of_what_shares_a_word() =>
+    public void two_names_in_one_health_statement_give_one_finding() =>
         Assert.Equal(
             "Kari Nordmann og Ola Nordmann ble innlagt",
             Assert
@@ -97,7 +97,7 @@ public class ReadingConsultationProse(ITestOutputHelper output)
 
     /// <summary>A number between name and illness does not hide the names.</summary>
     [Fact]
-    public void finds_a_name_beside_a_number() =>
+    public void names_next_to_a_phone_number_give_separate_findings() =>
         Assert.Equal(
             ["Kari Nordmann", "Ola Nordmann", "29 99 88 77"],
             PersonalDataCheck

@@ -69,14 +69,14 @@ public class ReadingNews
     ];
 
     [Fact]
-    public void asks_nothing_about_who_holds_a_talk_or_a_course() =>
+    public void naming_the_speaker_of_a_talk_or_course_raises_no_question() =>
         Assert.DoesNotContain(announcements, it => IsAskedAbout(it));
 
     [Fact]
-    public void asks_about_somebodys_own_health() => Assert.All(statements, it => Assert.True(IsAskedAbout(it), it));
+    public void a_statement_about_a_persons_own_health_raises_a_question() => Assert.All(statements, it => Assert.True(IsAskedAbout(it), it));
 
     [Fact]
-    public void finds_most_of_what_the_check_of_responses_finds() =>
+    public void the_news_check_finds_nearly_as_many_health_statements_as_the_response_check() =>
         Assert.InRange(
             Statements.OfPersons.Count(IsAskedAbout),
             Statements.OfPersons.Count(it =>

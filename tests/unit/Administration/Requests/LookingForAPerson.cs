@@ -11,7 +11,7 @@ public class LookingForAPerson
     [InlineData("rene", "René Öberg")]
     [InlineData("øberg", "René Öberg")]
     [InlineData("kari", "Kari 🌻 Nordmann")]
-    public void finds_parts_of_a_name_in_any_order_and_letter_case(string words, string name) =>
+    public void name_parts_match_in_any_order_and_letter_case(string words, string name) =>
         Assert.True(new PersonSearchTerm(words).Matches(name, null, null));
 
     [Theory]
@@ -19,7 +19,7 @@ public class LookingForAPerson
     [InlineData("ase", "Kari Åse Nordmann")]
     [InlineData("", "Kari Nordmann")]
     [InlineData(" , ", "Kari Nordmann")]
-    public void needs_every_part_and_one_at_least(string words, string name) =>
+    public void an_empty_search_or_one_with_an_unmatched_word_finds_nobody(string words, string name) =>
         Assert.False(new PersonSearchTerm(words).Matches(name, null, null));
 
     [Theory]
@@ -28,14 +28,14 @@ public class LookingForAPerson
     [InlineData("(+47) 91234567", "912-34-567 (kona til Per)")]
     [InlineData("91234567", "41234567 / 91234567")]
     [InlineData("+46 70 123 45 67", "0046701234567")]
-    public void finds_a_telephone_number_however_it_is_written(string words, string phone) =>
+    public void a_phone_number_matches_in_any_format(string words, string phone) =>
         Assert.True(new PersonSearchTerm(words).Matches("Kari", null, phone));
 
     [Theory]
     [InlineData("9123456", "91234567")]
     [InlineData("23456789", "912345678 9")]
     [InlineData("12349123", "41234 / 91234567")]
-    public void needs_the_whole_number(string words, string phone) =>
+    public void a_partial_phone_number_does_not_match(string words, string phone) =>
         Assert.False(new PersonSearchTerm(words).Matches("Kari", null, phone));
 
     [Theory]
@@ -50,11 +50,11 @@ public class LookingForAPerson
     [InlineData("kari kari", "Kari Nordmann", false)]
     [InlineData("kari -", "Kari - Nordmann", false)]
     [InlineData("nord mann", "Kari Nordmann", false)]
-    public void among_all_centres_needs_two_whole_words_of_the_name(string words, string name, bool fits) =>
+    public void a_search_across_all_centres_needs_two_whole_words_of_the_name(string words, string name, bool fits) =>
         Assert.Equal(fits, new PersonSearchTerm(words, needsFullName: true).Matches(name, address: null, phone: null));
 
     [Fact]
-    public void needs_the_whole_address()
+    public void an_email_search_matches_only_the_whole_address()
     {
         PersonSearchTerm search = new(" Kari@Example.org ");
         Assert.True(search.Matches(null, "kari@example.org", null));

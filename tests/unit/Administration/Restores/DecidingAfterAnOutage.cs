@@ -20,11 +20,11 @@ public class DecidingAfterAnOutage
     [InlineData("Ring 99887766", "Ring 99887767", true)]
     [InlineData("Kari leder, Kari er syk", "Kari leder, en er syk", true)]
     [InlineData("[Oss](https://example.org/kari)", "[Oss](https://example.org/)", true)]
-    public void logs_a_field_only_if_it_has_lost_a_word(string before, string after, bool isLogged) =>
+    public void a_field_is_logged_as_a_removal_only_if_a_word_was_removed(string before, string after, bool isLogged) =>
         Assert.Equal(isLogged, FieldText.FieldsWithRemovedWords([new("body", before)], [new("body", after)]).Any());
 
     [Fact]
-    public void closes_the_added_days_and_keeps_the_reason_of_the_others()
+    public void a_restore_repeats_added_closed_days_and_keeps_the_reason_of_earlier_ones()
     {
         var backup = WeeklyTimes.None.With(new(today, today.AddDays(1), [], Reason: "Vannskade"));
         var longer = WeeklyTimes
@@ -43,7 +43,7 @@ public class DecidingAfterAnOutage
     }
 
     [Fact]
-    public void ignores_every_torn_line_of_a_removal()
+    public void a_truncated_line_in_the_removal_log_is_ignored()
     {
         LoggedRemoval whole = new(
             7,
@@ -59,7 +59,7 @@ public class DecidingAfterAnOutage
     }
 
     [Fact]
-    public void renews_an_offer_only_if_it_ran_out_in_the_downtime_and_never_beyond_the_start()
+    public void only_a_seat_offer_that_expired_in_the_downtime_is_renewed_and_never_beyond_the_start()
     {
         var offered = OpenWith(new(new(1, []), null, null))
             .Come([1, 2])
@@ -72,7 +72,7 @@ public class DecidingAfterAnOutage
     }
 
     [Fact]
-    public void renews_the_time_to_choose()
+    public void a_deadline_to_choose_that_passed_in_the_downtime_is_renewed()
     {
         var asked = Opened.Come(1).Reshaped(To(ActivityShape.Digital) with { Unanswered = Unanswered.Release });
         var resumed = asked.Of(1).ChooseUntil!.Value.AddDays(1);
@@ -87,6 +87,6 @@ public class DecidingAfterAnOutage
     [InlineData("FATAL", "25P03", true)]
     [InlineData("ERROR", "08P01", false)]
     [InlineData("FATAL", "XX000", false)]
-    public void takes_an_ended_connection_for_an_unknown_outcome(string severity, string code, bool isRolledBack) =>
+    public void only_known_postgres_error_codes_prove_a_rollback(string severity, string code, bool isRolledBack) =>
         Assert.Equal(isRolledBack, PostgresSession.ProvesRollback(new("message", severity, severity, code)));
 }

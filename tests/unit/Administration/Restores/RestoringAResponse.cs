@@ -9,7 +9,7 @@ public class RestoringAResponse
     private static readonly Consultation backup = Signing.Signed(Varres);
 
     [Fact]
-    public void asks_again_for_a_signature_that_was_taken_back()
+    public void a_signature_withdrawn_after_the_backup_lapses_on_every_section()
     {
         var response = Restored(backup.Judge(backup.Says(Varres, Verdict.Abstain)));
 
@@ -25,18 +25,18 @@ public class RestoringAResponse
     }
 
     [Fact]
-    public void abandons_it_again() =>
+    public void a_response_abandoned_after_the_backup_is_abandoned_again() =>
         Assert.Equal(
             ResponseState.Abandoned,
             Restored(backup.Response.Abandon(Leader(Kbt), "Vi rekker det ikke", "hash")).State
         );
 
     [Fact]
-    public void keeps_out_a_party_that_left() =>
+    public void a_party_that_left_after_the_backup_is_removed_again() =>
         Assert.DoesNotContain(Varres, Restored(backup.Response.Leave(Leader(Varres), Varres)).Centres);
 
     [Fact]
-    public void hands_the_lead_over_again() =>
+    public void a_handover_of_the_lead_after_the_backup_is_repeated() =>
         Assert.Equal(Varres, Restored(backup.Response.HandOver(Work(Leader(Kbt)), Varres, isCentre: true)).Lead);
 
     private static JointResponse Restored(Decision<ConsultationEvent> lost)

@@ -10,7 +10,7 @@ public class MergingTwoTexts
     [InlineData("En.\n\nTo.", "Ein.\n\nTo.", "En.\n\nTre.", "Ein.\n\nTre.")]
     [InlineData("En.\n\nTo.", "En.\n\nTo.", "En.\n\nTo.\n\nTre.", "En.\n\nTo.\n\nTre.")]
     [InlineData("En.\n\nTo.", "To.", "En.\n\nTo.", "To.")]
-    public void joins_changes_to_different_paragraphs(string before, string mine, string theirs, string both)
+    public void changes_to_different_paragraphs_merge_without_conflict(string before, string mine, string theirs, string both)
     {
         var merged = MergedText.FromDifferences(SectionHistory.CompareThreeWay(before, mine, theirs));
         Assert.Equal(both, merged.WithBoth);
@@ -18,7 +18,7 @@ public class MergingTwoTexts
     }
 
     [Fact]
-    public void keeps_the_whole_paragraphs_of_both_where_they_collide()
+    public void a_conflict_keeps_both_versions_of_the_whole_paragraph()
     {
         var merged = MergedText.FromDifferences(
             SectionHistory.CompareThreeWay(
@@ -35,7 +35,7 @@ public class MergingTwoTexts
     }
 
     [Fact]
-    public void shows_a_paragraph_as_each_wrote_it_and_keeps_changes_elsewhere()
+    public void a_conflict_shows_each_writers_paragraph_and_keeps_changes_elsewhere()
     {
         var merged = MergedText.FromDifferences(
             SectionHistory.CompareThreeWay(
@@ -54,7 +54,7 @@ public class MergingTwoTexts
     [InlineData("Vi vil ikke ha det.", "Vi vil ha det.", "Vi vil ikke ha noe.", 1)]
     [InlineData("Vi ber. Vi takker.", "Vi krever. Vi takker.", "Vi ber. De takker.", 0)]
     [InlineData("bolig\narbeid", "hjem\narbeid", "bolig\njobb", 0)]
-    public void collides_within_one_sentence_only(string before, string mine, string theirs, int conflicts)
+    public void changes_conflict_only_within_the_same_sentence_or_line(string before, string mine, string theirs, int conflicts)
     {
         var parts = SectionHistory.DifferencePartsOf(ThreeWayComparison.Of(before, mine, theirs).WithSentenceConflicts());
 
@@ -63,7 +63,7 @@ public class MergingTwoTexts
 
     /// <summary>Nothing of two texts that were begun at the same time may be lost.</summary>
     [Fact]
-    public void keeps_two_texts_that_have_nothing_in_common() =>
+    public void two_unrelated_texts_are_both_kept() =>
         Assert.Equal(
             "Min tekst.\n\nDeres tekst.",
             MergedText.FromDifferences(SectionHistory.CompareThreeWay("", "Min tekst.", "Deres tekst.")).WithBoth
@@ -71,7 +71,7 @@ public class MergingTwoTexts
 
     /// <summary>Whatever two people write, the form has each of their new words.</summary>
     [Fact]
-    public void loses_no_word_that_somebody_added()
+    public void a_merge_of_random_texts_loses_no_added_word()
     {
         Random random = new(7);
         string[] words = ["a", "b", "c", "\n\n", "d. ", "\n"];

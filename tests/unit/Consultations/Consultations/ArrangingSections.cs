@@ -9,7 +9,7 @@ public class ArrangingSections
         [.. consultation.Response.CurrentSections.Select(part => part.Number)];
 
     [Fact]
-    public void moves_them_and_keeps_their_numbers()
+    public void a_moved_section_keeps_its_number()
     {
         var moved = Begun.After(it => it.MoveSection(Work(Editor(Kbt)), 2, 1));
         Assert.Equal([2, 1], Numbers(moved));
@@ -19,7 +19,7 @@ public class ArrangingSections
     }
 
     [Fact]
-    public void deletes_one_until_it_is_moved_or_written_again()
+    public void a_deleted_section_returns_when_moved_or_written_again()
     {
         var deleted = Begun.After(it => it.DeleteSection(Work(Editor(Kbt)), 1));
         Assert.Equal([2], Numbers(deleted));
@@ -33,7 +33,7 @@ public class ArrangingSections
     }
 
     [Fact]
-    public void is_for_the_lead_while_the_text_is_written()
+    public void only_the_lead_can_move_or_delete_sections_and_only_in_a_draft()
     {
         Assert.Equal("response.not_lead", Word(Begun.Response.MoveSection(Work(Editor(Varres)), 2, 1)));
         Assert.Equal("response.not_lead", Word(Begun.Response.DeleteSection(Work(Editor(Varres)), 2)));
@@ -43,7 +43,7 @@ public class ArrangingSections
     }
 
     [Fact]
-    public void asks_those_again_who_had_signed_a_deleted_one()
+    public void deleting_a_signed_section_asks_its_signers_again_and_moving_does_not()
     {
         var reopened = Signing
             .Signed(Varres)
@@ -63,7 +63,7 @@ public class ArrangingSections
     }
 
     [Fact]
-    public void leaves_no_amendment_in_the_way()
+    public void an_open_amendment_to_a_deleted_section_does_not_block_signing()
     {
         var proposed = Begun.After(it => it.Propose(Work(Editor(Varres), Begun.EnforcedTimeLimits), new(0, 2, 1, 0, 0, "hash")));
         Assert.Equal(

@@ -9,7 +9,7 @@ public class BeginningAnAnswer
     private static readonly NewResponse response = new(Varres, [Kbt, Bikuben], "nb", TwoOfThree, false, []);
 
     [Fact]
-    public void is_for_every_coordinating_centre_until_one_has_begun()
+    public void any_coordinating_centre_can_begin_the_response_and_becomes_the_owner()
     {
         Assert.Equal("consultation.not_owner", Word(Discovered.Open(Editor(Varres), Noon, NothingMissing)));
         var opened = Discovered.After(
@@ -38,7 +38,7 @@ public class BeginningAnAnswer
     }
 
     [Fact]
-    public void is_refused_by_each_centre_for_itself()
+    public void each_centre_can_decline_or_reconsider_a_consultation_only_for_itself()
     {
         Assert.Equal("consultation.not_found", Word(Consultation.None.DeclineToRespond(Editor(Kbt), Kbt)));
         Assert.Equal("verdict.not_your_centre", Word(Discovered.DeclineToRespond(Editor(Varres), Kbt)));
@@ -51,7 +51,7 @@ public class BeginningAnAnswer
     }
 
     [Fact]
-    public void is_possible_again_after_somebody_closed_it_without_an_answer()
+    public void a_consultation_closed_without_a_response_can_be_reopened_before_the_deadline()
     {
         var closed = Discovered.After(Discovered.Close(Editor(Kbt)));
         Assert.Equal("consultation.is_closed", Word(closed.DeclineToRespond(Editor(Kbt), Kbt)));
@@ -69,7 +69,7 @@ public class BeginningAnAnswer
     [InlineData(null, "26/47", false)]
     [InlineData(null, " ", false)]
     [InlineData("tull", null, false)]
-    public void of_a_hearing_that_is_there_already_is_noticed(string? url, string? reference, bool isSame) =>
+    public void a_duplicate_consultation_is_detected_by_its_url_or_reference(string? url, string? reference, bool isSame) =>
         Assert.Equal(
             isSame,
             HearingMatcher.IsSameHearing(
@@ -90,7 +90,7 @@ public class BeginningAnAnswer
     [InlineData(3, 2, 2, 1)]
     [InlineData(2, 1, 1, 0)]
     [InlineData(1, 0, 0, 0)]
-    public void leaves_time_for_every_step(int days, int freeze, int comments, int signOff)
+    public void the_plan_is_compressed_in_order_when_the_deadline_is_near(int days, int freeze, int comments, int signOff)
     {
         var rule = Planning.FitRuleToTimeLeft(Deadline, PlanRule.Usual, Deadline.AddDays(-days).AddHours(-1));
         Assert.Equal((freeze, comments, signOff), (rule.DraftFreezeDays, rule.CommentStopDays, rule.SignOffStopDays));
@@ -98,7 +98,7 @@ public class BeginningAnAnswer
     }
 
     [Fact]
-    public void three_days_before_the_deadline_lets_others_comment_and_sign()
+    public void a_response_begun_three_days_before_the_deadline_leaves_time_to_comment_and_sign()
     {
         var now = Deadline.AddDays(-3).AddHours(-1);
         var begun = Opened.After(it =>
@@ -124,7 +124,7 @@ public class WaitingForSignatures
             .Select(step => step.Type);
 
     [Fact]
-    public void goes_on_when_the_deadline_moves_to_tomorrow()
+    public void signing_continues_when_the_deadline_moves_to_tomorrow()
     {
         var now = Signing.EnforcedTimeLimits.SignOffStop.AddDays(-10);
         var moved = Signing.After(
@@ -141,7 +141,7 @@ public class WaitingForSignatures
     }
 
     [Fact]
-    public void ends_with_the_sign_off_for_those_who_did_not_answer()
+    public void an_unanswered_signature_task_ends_with_the_sign_off()
     {
         var signed = Signing.Signed(Kbt, Varres);
         Assert.Contains(WaitingTypes.Signature, TasksOf(Bikuben, signed));
@@ -152,7 +152,7 @@ public class WaitingForSignatures
     }
 
     [Fact]
-    public void ends_when_the_lead_has_enough()
+    public void only_the_lead_can_end_signing_early_and_only_with_a_quorum()
     {
         Assert.Equal("response.not_ready", Word(Begun.Response.EndSigning(Work(Editor(Kbt)))));
         Assert.Equal("response.not_ready", Word(Signing.Signed(Kbt).Response.EndSigning(Work(Editor(Kbt)))));

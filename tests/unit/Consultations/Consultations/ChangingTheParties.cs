@@ -13,7 +13,7 @@ public class ChangingTheParties
         .After(it => it.EndSigning(Work(Editor(Kbt))));
 
     [Fact]
-    public void lets_a_new_party_write_what_all_write()
+    public void a_new_party_can_write_open_sections_but_not_assigned_sections()
     {
         var divided = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(2, "Vår del.", Varres)));
         var joined = divided.After(Add(divided, Sagatun));
@@ -24,11 +24,11 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void lets_a_new_party_sign_after_the_lead_ended_the_sign_off() =>
+    public void a_new_party_can_sign_after_the_lead_ended_the_sign_off() =>
         Assert.Equal(3, ended.After(Add(ended, Sagatun)).Signed(Sagatun).Response.ValidSignatures.Count());
 
     [Fact]
-    public void is_refused_to_the_wrong_caller_and_after_submission()
+    public void a_party_change_is_refused_for_the_wrong_caller_and_after_submission()
     {
         var submitted = ended.After(ended.Submit());
         var full = Begun with { Response = Begun.Response with { Centres = [.. Enumerable.Repeat(Kbt, 201)] } };
@@ -58,7 +58,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void applies_the_quorum_rule_again_when_a_needed_signer_leaves()
+    public void the_quorum_is_checked_again_when_a_needed_signer_leaves()
     {
         var left = ended.After(ended.Leave(Leader(Varres), Varres));
 
@@ -68,7 +68,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void leaves_a_former_owner_no_say()
+    public void a_former_owner_that_left_cannot_change_the_consultation()
     {
         var handed = Begun.After(it => it.HandOver(Work(Editor(Kbt)), Varres, isCentre: true));
         var left = handed.After(handed.Leave(Leader(Kbt), Kbt));
@@ -80,7 +80,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void keeps_a_change_new_that_came_while_the_others_were_read()
+    public void a_party_change_made_after_the_ones_marked_as_seen_stays_unseen()
     {
         var twice = Begun
             .After(Add(Begun, Sagatun))
@@ -92,7 +92,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void reopens_what_the_quorum_rule_abandoned_with_time_to_sign()
+    public void a_response_abandoned_for_a_missed_quorum_can_be_reopened_before_the_deadline()
     {
         var now = Deadline.AddDays(-1);
         var abandoned = Signing.After(Signing.ApplyDueSteps(now));
@@ -107,7 +107,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void a_party_that_is_taken_off_leaves_no_notice_behind()
+    public void removing_a_party_leaves_no_notice_behind()
     {
         var joined = Begun.After(Add(Begun, Sagatun));
 
@@ -119,7 +119,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void a_restore_takes_the_party_off_again_without_a_notice()
+    public void a_restore_removes_a_removed_party_again_without_a_notice()
     {
         var restored = Begun.After(
             new ResponseRemovals().RepeatRemoval(Begun, new("party-taken-off", Varres.Value), context: null!)
@@ -130,7 +130,7 @@ public class ChangingTheParties
     }
 
     [Fact]
-    public void a_party_that_writes_at_the_same_moment_is_not_taken_off()
+    public void removing_a_party_that_contributed_meanwhile_is_refused()
     {
         var written = Begun.After(Begun.Write(Varres, 1, "Nei."));
 

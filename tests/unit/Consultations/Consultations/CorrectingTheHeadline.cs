@@ -11,7 +11,7 @@ public class CorrectingTheHeadline
     [Theory]
     [InlineData(null, "26/2", true), InlineData("", "26/2", true), InlineData(null, "", true)]
     [InlineData("26/1", "26/2", false), InlineData("26/1", "", false)]
-    public void only_an_empty_reference_changes_without_new_signatures(string? read, string printed, bool staysSigned)
+    public void changing_the_reference_keeps_signatures_only_if_the_old_reference_was_empty(string? read, string printed, bool staysSigned)
     {
         GivenVerdict fromOldPage = new(Verdict.Sign, Except: [], Text: null, Hashes: []) { Reference = read ?? "" };
         Assert.All([false, true], leadFinishes =>
@@ -28,7 +28,7 @@ public class CorrectingTheHeadline
     }
 
     [Fact]
-    public void a_new_title_in_a_stored_history_keeps_its_signatures()
+    public void a_title_change_stored_by_an_earlier_release_keeps_the_signatures()
     {
         ConsultationChanged stored = new(Profile with { Title = "Mer tvang" }, Deadline, PlanRule.Usual);
 
@@ -36,7 +36,7 @@ public class CorrectingTheHeadline
     }
 
     [Fact]
-    public void a_late_correction_asks_again_and_leaves_the_consultation_closed()
+    public void a_correction_after_the_deadline_clears_signatures_and_leaves_the_consultation_closed()
     {
         var late = Late(leadFinishes: true);
 
@@ -47,7 +47,7 @@ public class CorrectingTheHeadline
     }
 
     [Fact]
-    public void a_late_correction_is_refused_where_the_text_takes_none()
+    public void a_correction_after_the_deadline_is_refused_if_the_text_cannot_be_corrected()
     {
         var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
         var handedOver = Late(leadFinishes: true).After(it => it.HandOver(Work(Editor(Kbt)), Varres, isCentre: true));

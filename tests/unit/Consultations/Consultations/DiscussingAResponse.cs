@@ -25,7 +25,7 @@ public class DiscussingAResponse
     [InlineData("contributor", "yes", "yes")]
     [InlineData("lead", "yes", "yes")]
     [InlineData("operator", "yes", "yes")]
-    public void is_for_these(string who, string says, string decides) =>
+    public void editors_of_parties_can_discuss_and_only_contributors_lead_or_operator_decide_amendments(string who, string says, string decides) =>
         Assert.Equal(
             [("propose", says), ("comment", says), ("resolve", says), ("accept", decides), ("reject", decides)],
             steps.Select(it => (it, Word(Step(discussed, it, Who(who), Noon))))
@@ -39,7 +39,7 @@ public class DiscussingAResponse
     [InlineData(ResponseState.Ready, "response.not_discussed", "yes")]
     [InlineData(ResponseState.Submitted, "response.not_discussed", "response.not_under_way")]
     [InlineData(ResponseState.Abandoned, "response.not_discussed", "response.not_under_way")]
-    public void happens_while_it_is(ResponseState state, string says, string resolves)
+    public void discussion_ends_when_signing_begins_but_comments_can_be_resolved_until_submission(ResponseState state, string says, string resolves)
     {
         var consultation = discussed with { Response = discussed.Response with { State = state } };
         foreach (var who in new[] { "lead", "operator" })
@@ -57,7 +57,7 @@ public class DiscussingAResponse
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
     [InlineData(ConsultationState.Open, "yes")]
     [InlineData(ConsultationState.Closed, "consultation.is_closed")]
-    public void happens_while_the_hearing_is(ConsultationState state, string outcome)
+    public void discussion_needs_an_open_consultation_except_for_the_operator(ConsultationState state, string outcome)
     {
         var consultation = discussed with { State = state };
         Assert.All(steps, step =>
@@ -76,7 +76,7 @@ public class DiscussingAResponse
     [InlineData("lead", "response.comments_over")]
     [InlineData("contributor", "response.comments_over")]
     [InlineData("operator", "yes")]
-    public void stops_after_the_very_last_instant(string who, string says)
+    public void after_the_comment_stop_parties_can_resolve_and_decide_but_not_propose_or_comment(string who, string says)
     {
         Assert.All(steps, step => Assert.Equal((step, "yes"), (step, Word(Step(discussed, step, Who(who), stop)))));
         Assert.Equal(
@@ -91,7 +91,7 @@ public class DiscussingAResponse
     [InlineData(1, 0, "section.no_version")]
     [InlineData(1, 3, "section.no_version")]
     [InlineData(1, 2, "yes")]
-    public void suggests_something_in_a_version(int section, int version, string outcome) =>
+    public void an_amendment_needs_an_existing_section_and_version(int section, int version, string outcome) =>
         Assert.Equal(
             outcome,
             Word(
@@ -108,7 +108,7 @@ public class DiscussingAResponse
     [InlineData(3, null, "Ja.", "section.not_found")]
     [InlineData(1, null, " \n", "comment.no_text")]
     [InlineData(1, 2, "Ja.", "comment.not_found")]
-    public void says_something_about_a_section(int section, int? thread, string text, string outcome) =>
+    public void a_comment_needs_a_text_and_an_existing_section_and_thread(int section, int? thread, string text, string outcome) =>
         Assert.Equal(
             outcome,
             Word(discussed.Response.Comment(Work(Editor(Varres), discussed.EnforcedTimeLimits), section, thread, text, "stored"))
@@ -118,13 +118,13 @@ public class DiscussingAResponse
     [InlineData(0, "comment.not_found")]
     [InlineData(1, "yes")]
     [InlineData(2, "comment.not_found")]
-    public void settles_what_somebody_said(int comment, string outcome) =>
+    public void only_an_existing_comment_can_be_resolved(int comment, string outcome) =>
         Assert.Equal(outcome, Word(discussed.Response.ResolveThread(Work(Editor(Varres)), comment)));
 
     [Theory]
     [InlineData("accept")]
     [InlineData("reject")]
-    public void decides_once(string first)
+    public void an_amendment_can_be_accepted_or_rejected_only_once(string first)
     {
         var decided = discussed.After(Step(discussed, first, Editor(Varres), Noon));
         Assert.Empty(decided.Response.OpenAmendments);
@@ -149,11 +149,11 @@ public class DiscussingAResponse
     }
 
     [Fact]
-    public void rejects_with_a_reason() =>
+    public void rejecting_an_amendment_without_a_reason_is_refused() =>
         Assert.Equal("response.no_reason", Word(discussed.Response.RejectAmendment(Work(Editor(Varres)), 1, " ", "hash")));
 
     [Fact]
-    public void accepts_into_the_version_that_it_was_carried_to()
+    public void accepting_an_amendment_writes_a_new_version_unless_the_section_changed_meanwhile()
     {
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
         Assert.Equal("section.written_meanwhile", Word(discussed.Response.AcceptAmendment(Work(Editor(Varres)), 1, 1, carried)));

@@ -9,7 +9,7 @@ public class ExtendingTheSignOff
     private static readonly ConsultationChange laterStop = ConsultationChange.None with { Rule = new(21, 10, 0, [1]) };
 
     [Theory, InlineData(0), InlineData(1), InlineData(2)]
-    public void a_later_stop_lets_a_late_party_sign(int signers)
+    public void a_later_sign_off_stop_resumes_signing_for_a_late_party(int signers)
     {
         var resumed = Changed(Signing.Signed(new[] { Kbt, Varres }[..signers]), laterStop, lastEvening);
 
@@ -18,7 +18,7 @@ public class ExtendingTheSignOff
     }
 
     [Theory, InlineData(2, ResponseState.Abandoned), InlineData(14, ResponseState.Signing)]
-    public void a_later_deadline_resumes_only_if_its_stop_is_ahead(int days, ResponseState state)
+    public void a_later_deadline_resumes_signing_only_if_the_new_sign_off_stop_is_in_the_future(int days, ResponseState state)
     {
         var later = ConsultationChange.None with { Deadline = new(Deadline.AddDays(days), null) };
 
@@ -38,7 +38,7 @@ public class ExtendingTheSignOff
     }
 
     [Fact]
-    public void a_text_that_the_lead_gave_up_after_the_stop_stays_abandoned()
+    public void a_text_that_the_lead_abandoned_after_the_stop_stays_abandoned()
     {
         var signed = Signing.Signed(Kbt, Varres);
         var givenUp = signed.After(signed.ApplyDueSteps(lastEvening)).After(it => it.Abandon(Editor(Kbt), "Nei", "hash"));

@@ -12,7 +12,7 @@ public class FinishingByTheLead
     private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
 
     [Fact]
-    public void each_reminder_is_a_new_task_for_the_silent_only()
+    public void each_reminder_is_a_new_task_only_for_parties_that_have_not_answered()
     {
         var text = asked.Signed(Varres);
         List<ResponseStep> tasks = [];
@@ -28,7 +28,7 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void the_deadline_closes_the_hearing_and_leaves_only_the_leads_task()
+    public void the_deadline_closes_the_consultation_and_leaves_only_the_leads_task()
     {
         var late = asked.After(asked.ApplyDueSteps(dayAfter));
 
@@ -41,7 +41,7 @@ public class FinishingByTheLead
     [Theory]
     [InlineData(Verdict.Sign, null, false), InlineData(Verdict.SignExcept, "Ikke alt.", false)]
     [InlineData(Verdict.Dissent, "Nei.", true), InlineData(Verdict.Abstain, null, true)]
-    public void a_correction_asks_again_and_leaves_only_a_no_named(Verdict verdict, string? words, bool isNamed)
+    public void a_correction_asks_all_parties_again_and_keeps_only_dissents_and_abstentions_named(Verdict verdict, string? words, bool isNamed)
     {
         var ready = asked.After(asked.Judge(asked.Says(Varres, verdict), words)).Signed(Kbt, Bikuben);
 
@@ -54,7 +54,7 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_programs_no_without_hashes_is_current()
+    public void an_abstention_without_section_hashes_counts_as_an_answer()
     {
         var answered = asked.After(asked.Judge(asked.Says(Varres, Verdict.Abstain) with { Read = [] }));
 
@@ -62,10 +62,10 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_party_cannot_correct() => Assert.Equal("response.not_drafting", Word(asked.Write(Varres, 1, "Nei.")));
+    public void a_party_other_than_the_lead_cannot_correct_the_text_during_signing() => Assert.Equal("response.not_drafting", Word(asked.Write(Varres, 1, "Nei.")));
 
     [Fact]
-    public void a_sign_off_that_a_program_ended_takes_no_correction()
+    public void the_text_cannot_be_corrected_after_the_sign_off_was_ended()
     {
         var ended = asked.Signed(Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
 
@@ -87,11 +87,11 @@ public class FinishingByTheLead
     }
 
     [Theory, InlineData(IfMissed.DoNotSubmit, "response.not_ready"), InlineData(IfMissed.SubmitForSigners, "yes")]
-    public void a_chosen_quorum_decides_about_too_few_signatures(IfMissed rule, string result) =>
+    public void the_chosen_quorum_rule_decides_whether_too_few_signatures_allow_submission(IfMissed rule, string result) =>
         Assert.Equal(result, Word(Asked(new(2, [], rule)).Signed(Varres).Submit()));
 
     [Theory, InlineData(1, "Høringssvar: NOU 2026: 1"), InlineData(2, "Felles høringssvar: NOU 2026: 1")]
-    public void only_several_signers_are_announced_as_joint(int signers, string title)
+    public void a_submission_is_announced_as_joint_only_with_several_signers(int signers, string title)
     {
         var signed = asked.Signed(new[] { Varres, Bikuben }[..signers]);
 
@@ -99,13 +99,13 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_draft_with_a_plan_gives_the_parties_a_task_too() =>
+    public void a_draft_with_a_plan_gives_the_parties_a_reading_task() =>
         Assert.All([Begun, Begun.Frozen()], it =>
             Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, it).Single().Type)
         );
 
     [Theory, InlineData("reservation", false), InlineData("earlier words", true)]
-    public void resumed_work_keeps_no_signature_whose_reservation_was_erased(string erased, bool isSigned)
+    public void reopening_drops_a_signature_whose_reservation_was_erased(string erased, bool isSigned)
     {
         var verdict = asked.Says(Varres, Verdict.SignExcept) with { TextHash = "reservation" };
         ResponseRedaction redaction = new(ResponsePart.Verdict, Number: null, Version: null, Varres, "Et navn");
@@ -120,7 +120,7 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void resumed_work_keeps_no_signature_on_an_erased_section()
+    public void reopening_drops_a_signature_on_an_erased_section()
     {
         var section = asked.Response.Sections[0];
         ResponseRedaction redaction = new(ResponsePart.Section, section.Number, section.Version, null, "Et navn");
@@ -136,7 +136,7 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void reading_discussing_and_asking_are_due_with_the_written_notes()
+    public void the_tasks_of_an_oral_hearing_are_due_with_the_written_notes()
     {
         var due = Deadline.AddDays(-7);
         var draft = Begin(TwoOfThree, leadFinishes: true) with
@@ -150,7 +150,7 @@ public class FinishingByTheLead
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public void a_new_title_issuer_or_reference_asks_again_and_a_later_deadline_does_not(bool isLate)
+    public void a_new_title_issuer_or_reference_clears_signatures_and_a_later_deadline_does_not(bool isLate)
     {
         var now = isLate ? dayAfter : Noon;
         var signed = asked.Signed(Varres);
@@ -167,7 +167,7 @@ public class FinishingByTheLead
     }
 
     [Theory, InlineData(Verdict.Dissent, "Nei."), InlineData(Verdict.Abstain, null)]
-    public void a_missed_quorum_leaves_a_no_named(Verdict verdict, string? words)
+    public void a_dissent_or_abstention_stays_named_when_the_quorum_is_missed(Verdict verdict, string? words)
     {
         var signed = Asked(new(3, [], IfMissed.SubmitForSigners)).Signed(Kbt);
 
@@ -178,7 +178,7 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_correction_after_a_new_title_is_a_new_task()
+    public void a_new_title_and_a_later_correction_each_give_the_party_a_new_task()
     {
         var signed = asked.Signed(Varres);
         var change = ConsultationChange.None with { Title = "Mer tvang" };
@@ -190,7 +190,7 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_late_correction_asks_only_the_parties_whose_answer_it_sets_aside()
+    public void a_correction_after_the_deadline_asks_only_the_parties_whose_answer_lapses()
     {
         var text = Corrected(asked.Signed(Bikuben), "Vi avviser forslaget.").Signed(Varres);
         var late = text.After(text.ApplyDueSteps(dayAfter));

@@ -19,7 +19,7 @@ public class FixingTheFile
     private static readonly Consultation finished = signed.After(signed.FixFile());
 
     [Fact]
-    public void the_lead_keeps_its_role_and_sections_while_it_cannot_write()
+    public void the_lead_keeps_its_role_and_own_sections_but_cannot_write_once_the_file_is_fixed()
     {
         AllowedActions ofLead = new(finished, lead, Noon);
         AllowedActions ofReader = new(finished, lead with { Role = Role.Reader }, Noon);
@@ -33,7 +33,7 @@ public class FixingTheFile
     }
 
     [Fact]
-    public void nobody_can_change_the_letter()
+    public void nobody_can_change_the_response_once_the_file_is_fixed()
     {
         Assert.Equal(
             [ResponseAction.Reopen, ResponseAction.Abandon, ResponseAction.Redact],
@@ -51,7 +51,7 @@ public class FixingTheFile
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public void a_year_later_the_lead_still_has_the_task_and_can_confirm(bool leadFinishes)
+    public void a_year_later_the_lead_still_has_the_sending_task_and_can_confirm_sending(bool leadFinishes)
     {
         var ready = leadFinishes ? signed : Signing.Signed(Kbt, Varres, Bikuben);
         var text = ready.After(ready.FixFile());
@@ -68,7 +68,7 @@ public class FixingTheFile
     }
 
     [Fact]
-    public void only_the_lead_confirms_and_only_the_current_file()
+    public void only_the_lead_can_confirm_sending_and_only_of_the_current_file()
     {
         Assert.Equal("response.not_lead", Word(finished.ConfirmFileWasSent(Leader(Varres), sentFile: null, Noon)));
         Assert.Equal("response.not_lead", Word(finished.Response.DiscardFile(Leader(Varres), Noon)));
@@ -80,7 +80,7 @@ public class FixingTheFile
     }
 
     [Fact]
-    public void opening_again_gives_no_party_a_new_task_or_a_missed_reminder()
+    public void discarding_the_file_gives_no_party_a_new_task_or_a_missed_reminder()
     {
         var lastHour = Deadline.AddHours(-1);
         var waiting = finished.After(finished.ApplyDueSteps(lastHour));
@@ -122,7 +122,7 @@ public class FixingTheFile
     }
 
     [Fact]
-    public void the_successor_of_a_closed_lead_makes_its_own_file() =>
+    public void the_fixed_file_is_discarded_when_a_successor_inherits_the_lead() =>
         Assert.False(StaysFixed(finished.Response.InheritLead(Kbt, Varres)));
 
     private static bool StaysFixed(Decision<ConsultationEvent> decision) =>

@@ -13,7 +13,7 @@ public class LookingForPersonalData
     private static readonly FindingId finding = found.Response.Sections[0].Findings.Single().Id;
 
     [Fact]
-    public void finds_it_where_it_is_written()
+    public void a_finding_names_its_section_and_keeps_its_id_only_within_that_section()
     {
         var (placedFinding, at) = (
             found.Response.PersonalDataFindings.Single(),
@@ -28,7 +28,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void keeps_a_response_from_being_ready_until_a_person_has_looked()
+    public void an_open_finding_blocks_submission_until_a_person_confirms_the_finding()
     {
         var signed = Sign(found).Signed(Kbt, Varres, Bikuben);
         Assert.Equal(ResponseState.Signing, signed.Response.State);
@@ -42,7 +42,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void is_for_those_who_write_it()
+    public void only_the_sections_contributors_and_the_lead_can_confirm_a_finding()
     {
         var narrow = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, Called, Bikuben)));
         var id = narrow.Response.PersonalDataFindings.Single().Finding.Id;
@@ -52,7 +52,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void looks_at_a_centres_own_words_which_it_confirms_itself()
+    public void a_finding_in_a_dissent_must_be_confirmed_by_the_dissenting_centre()
     {
         var signing = Signing.Signed(Kbt, Varres);
         var dissent = signing.Says(Bikuben, Verdict.Dissent) with
@@ -67,7 +67,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void hides_it_with_the_words_that_it_is_in()
+    public void a_finding_in_a_hidden_verdict_is_visible_only_to_its_centre()
     {
         var signing = Sign(Begin(TwoOfThree, hides: true));
         var dissent = signing.Says(Bikuben, Verdict.Dissent) with
@@ -82,7 +82,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void holds_up_what_the_sign_off_decided()
+    public void an_open_finding_blocks_submission_even_after_the_quorum_is_met()
     {
         var signed = Sign(found).Signed(Kbt, Varres);
         var over = signed.After(signed.ApplyDueSteps(signed.EnforcedTimeLimits.SignOffStop.AddDays(1)));
@@ -95,7 +95,7 @@ public class LookingForPersonalData
     [Theory]
     [InlineData(IfMissed.DoNotSubmit, 2, true)]
     [InlineData(IfMissed.SubmitForSigners, 3, false)]
-    public void is_not_held_up_for_ever_by_words_that_their_centre_does_not_look_at(
+    public void after_the_sign_off_stop_the_lead_can_confirm_a_finding_in_another_centres_dissent(
         IfMissed ifMissed,
         int atLeast,
         bool names
@@ -121,7 +121,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void takes_no_list_of_people()
+    public void a_section_with_more_than_500_findings_is_refused()
     {
         var many = string.Join('\n', Enumerable.Range(0, 501).Select(it => $"kari{it}@example.org"));
         Assert.Equal("finding.too_many", Word(Begun.Write(Kbt, 1, many)));
@@ -129,7 +129,7 @@ public class LookingForPersonalData
 
     [Theory]
     [InlineData(LockingStep.Freeze, ResponseState.Frozen), InlineData(LockingStep.BeginSigning, ResponseState.Signing)]
-    public void confirms_and_takes_the_step_in_one_decision(LockingStep step, ResponseState reached)
+    public void the_lead_can_confirm_findings_and_freeze_or_begin_signing_in_one_decision(LockingStep step, ResponseState reached)
     {
         var before = step == LockingStep.Freeze ? found : found.Frozen();
         Assert.Equal("response.findings_open", Word(Advance(before, Person(Kbt), step)));
@@ -143,7 +143,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void keeps_confirmations_and_waits_for_what_was_written_meanwhile()
+    public void a_finding_written_meanwhile_stops_the_freeze_but_confirmations_are_kept()
     {
         var written = found.After(found.Write(Kbt, 2, Called));
         var after = written.After(Advance(written, Person(Kbt), LockingStep.Freeze, finding));
@@ -152,7 +152,7 @@ public class LookingForPersonalData
     }
 
     [Fact]
-    public void freezes_again_without_waiting_for_the_words_of_another_centre()
+    public void a_finding_in_another_centres_dissent_does_not_block_freezing_again()
     {
         var dissent = Signing.Says(Bikuben, Verdict.Dissent) with
         {

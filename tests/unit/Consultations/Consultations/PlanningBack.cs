@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Consultations;
 public class PlanningBack
 {
     [Fact]
-    public void counts_days_at_the_same_hour_in_norway()
+    public void planned_steps_keep_the_deadlines_local_hour_across_a_clock_change()
     {
         // From summer time back into winter time: the same hour there is another one in UTC.
         var plan = Planning.CalculatePlan(new(2026, 4, 2, 10, 0, 0, TimeSpan.Zero), new(21, 10, 3, []));
@@ -16,21 +16,21 @@ public class PlanningBack
     }
 
     [Fact]
-    public void takes_an_hour_that_the_clock_leaves_out_when_it_would_have_come() =>
+    public void a_step_in_the_hour_skipped_by_summer_time_uses_the_winter_offset() =>
         Assert.Equal(
             new DateTimeOffset(2026, 3, 29, 1, 30, 0, TimeSpan.Zero),
             Planning.CalculatePlan(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
         );
 
     [Fact]
-    public void takes_the_first_of_an_hour_that_the_clock_shows_twice() =>
+    public void a_step_in_the_hour_repeated_by_winter_time_uses_the_first_occurrence() =>
         Assert.Equal(
             new DateTimeOffset(2026, 10, 25, 0, 30, 0, TimeSpan.Zero),
             Planning.CalculatePlan(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
         );
 
     [Fact]
-    public void moves_with_the_deadline()
+    public void the_plan_moves_with_the_deadline()
     {
         var moved = Begun.After(
             Begun.ChangeAndResumeSignOff(
@@ -51,7 +51,7 @@ public class PlanningBack
     [Theory]
     [InlineData(10, 21, 3)]
     [InlineData(21, 3, 10)]
-    public void is_refused_out_of_order(int freeze, int comments, int signOff) =>
+    public void a_plan_with_steps_out_of_order_is_refused(int freeze, int comments, int signOff) =>
         Assert.Equal(
             "consultation.plan_out_of_order",
             Word(
@@ -71,14 +71,14 @@ public class PlanningBack
 public class WhatTheClockDoes
 {
     [Fact]
-    public void freezes_the_draft_when_planned()
+    public void the_draft_is_frozen_at_the_planned_time()
     {
         Assert.Equal("so", Word(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze.AddMicroseconds(-1))));
         Assert.Equal(ResponseState.Frozen, Begun.After(Begun.ApplyDueSteps(Begun.EnforcedTimeLimits.DraftFreeze)).Response.State);
     }
 
     [Fact]
-    public void does_not_freeze_again_what_was_reopened_after_that()
+    public void a_draft_reopened_after_the_planned_freeze_is_not_frozen_again()
     {
         var later = Begun.EnforcedTimeLimits.DraftFreeze.AddDays(1);
         var frozen = Begun.After(Begun.ApplyDueSteps(later));
@@ -88,7 +88,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void takes_verdicts_at_the_very_last_instant_and_none_after()
+    public void verdicts_are_accepted_at_the_sign_off_stop_and_refused_after()
     {
         var stop = Signing.EnforcedTimeLimits.SignOffStop;
         Assert.Equal("yes", Word(Signing.Judge(Signing.Says(Varres), now: stop)));
@@ -98,7 +98,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void reminds_only_those_who_have_not_answered_once_for_each_time()
+    public void each_reminder_goes_once_and_only_to_parties_that_have_not_answered()
     {
         var asked = Signing.Signed(Varres);
         var first = Planning.ReminderTimes(asked.Deadline, asked.Rule)[0];
@@ -111,7 +111,7 @@ public class WhatTheClockDoes
 
     /// <summary>Nobody is reminded of what was asked just now, nor twice at once of what passed while nothing ran.</summary>
     [Fact]
-    public void reminds_of_nothing_that_passed_before_the_signing_and_once_of_what_passed_since()
+    public void reminders_due_before_signing_are_skipped_and_missed_reminders_are_sent_as_one()
     {
         var reminders = Planning.ReminderTimes(Deadline, PlanRule.Usual);
         var late = Begun.Frozen().After(it => it.BeginSigning(Work(Editor(Kbt), Begun.EnforcedTimeLimits, reminders[0].AddHours(1))));
@@ -121,7 +121,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void opens_again_what_the_deadline_closed_when_that_is_moved()
+    public void a_later_deadline_reopens_an_expired_consultation_but_not_one_closed_by_hand()
     {
         var closed = Opened.After(Opened.ApplyDueSteps(Deadline.AddDays(1)));
         var moved = closed.After(
@@ -150,7 +150,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void decides_when_the_stop_is_moved_to_before_the_drafting_began()
+    public void a_reopened_draft_is_abandoned_when_the_sign_off_stop_moves_into_the_past()
     {
         var later = Noon.AddDays(50);
         var reopened = Signing.After(it => it.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits, later), "Nytt", "hash"));
@@ -167,7 +167,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void leaves_a_hearing_of_the_past_to_the_operator_until_its_deadline_is_moved()
+    public void an_imported_past_consultation_is_not_closed_automatically_until_its_deadline_is_moved()
     {
         var by = NetworkBackend.Callers.Caller.System;
         var brought = Consultation.None.After(
@@ -190,7 +190,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void leaves_to_the_operator_what_is_brought_in_after_its_time()
+    public void only_the_operator_can_begin_a_response_after_the_deadline_and_the_draft_does_not_expire()
     {
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         Assert.Equal(
@@ -208,7 +208,7 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void reminds_whose_signature_has_lapsed()
+    public void a_party_whose_signature_lapsed_is_reminded()
     {
         var reopened = Signing
             .Signed(Varres, Bikuben)
@@ -225,14 +225,14 @@ public class WhatTheClockDoes
     }
 
     [Fact]
-    public void closes_the_hearing_after_its_last_instant()
+    public void the_consultation_closes_just_after_its_deadline()
     {
         Assert.Equal("so", Word(Opened.ApplyDueSteps(Deadline)));
         Assert.Equal(ConsultationState.Closed, Opened.After(Opened.ApplyDueSteps(Deadline.AddMicroseconds(1))).State);
     }
 
     [Fact]
-    public void comes_to_the_same_whether_somebody_was_there_or_not()
+    public void catching_up_at_once_gives_the_same_state_as_running_each_due_step()
     {
         var late = Begun.After(Begun.ApplyDueSteps(Deadline.AddDays(1)));
         var step = Begun;

@@ -18,7 +18,7 @@ public class RandomHistories
     private static readonly int stories = Trials.Size(60, 100, 300);
 
     [Theory, InlineData(false), InlineData(true)]
-    public void leave_no_signature_on_what_was_not_read_and_lose_no_edit(bool leadFinishes)
+    public void random_commands_never_leave_a_signature_on_unread_text_or_lose_an_edit(bool leadFinishes)
     {
         var done = new Dictionary<string, int>();
         for (var seed = 0; seed < stories; seed++)

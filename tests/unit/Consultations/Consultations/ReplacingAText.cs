@@ -15,20 +15,20 @@ public class ReplacingAText
         of.Response.PendingStepsFor(Varres, of.EnforcedTimeLimits, of.Deadline, false).Where(it => it.Type == WaitingTypes.Replaced);
 
     [Fact]
-    public void is_a_task_for_the_other_organisation() =>
+    public void replacing_another_organisations_text_gives_that_organisation_a_task() =>
         Assert.Equal(
             (1, Kbt),
             Assert.Single(Steps(replaced)) is { Section: { } section, By: { } by } ? (section, by) : default
         );
 
     [Fact]
-    public void tells_nobody_about_their_own_text() =>
+    public void an_organisation_replacing_its_own_text_gets_no_task() =>
         Assert.Empty(
             Begun.After(it => it.WriteSection(Work(Editor(Varres)), 1, Section(1, "Vi sier ja."), Varres)).Response.Replaced
         );
 
     [Fact]
-    public void is_done_when_somebody_there_has_seen_it_and_not_before()
+    public void the_task_ends_only_when_an_editor_of_the_replaced_organisation_marks_it_as_seen()
     {
         Assert.Equal("role.editor_required", Word(replaced.Response.SeeReplaced(Editor(Kbt), Varres, 1)));
         var seen = replaced.After(it => it.SeeReplaced(Editor(Varres), Varres, 1));
@@ -37,11 +37,11 @@ public class ReplacingAText
     }
 
     [Fact]
-    public void is_done_when_the_organisation_writes_the_section_again() =>
+    public void the_task_ends_when_the_organisation_writes_the_section_again() =>
         Assert.Empty(Steps(replaced.After(it => it.WriteSection(Work(Editor(Varres)), 3, Section(1, "Vi sier kanskje.")))));
 
     [Fact]
-    public void remains_one_task_when_it_happens_again() =>
+    public void a_second_replacement_adds_no_second_task() =>
         Assert.Single(
             Steps(replaced.After(it => it.WriteSection(Work(Editor(Kbt)), 3, Section(1, "Vi sier aldri."), Varres)))
         );

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Consultations;
 public class SigningAResponse
 {
     [Fact]
-    public void is_for_the_leaders_of_each_centre()
+    public void only_a_leader_of_a_party_can_sign_for_that_party()
     {
         var verdict = Signing.Says(Varres);
         Assert.Equal(
@@ -30,7 +30,7 @@ public class SigningAResponse
     }
 
     [Fact]
-    public void names_every_section_that_it_stands_for_as_it_is()
+    public void a_signature_must_name_the_current_hash_of_every_signed_section()
     {
         var verdict = Signing.Says(Varres);
         Assert.Equal("verdict.not_read", Word(Signing.Judge(verdict with { Read = [verdict.Read[0]] })));
@@ -53,19 +53,19 @@ public class SigningAResponse
     [InlineData(Verdict.Dissent, new int[0], "Vi er uenige.", "yes")]
     [InlineData(Verdict.Abstain, new int[0], "Vi står utenfor.", "verdict.words_of_nothing")]
     [InlineData(Verdict.NoComment, new int[0], null, "yes")]
-    public void has_a_shape(Verdict verdict, int[] except, string? text, string outcome) =>
+    public void the_exceptions_and_text_of_a_verdict_must_fit_its_kind(Verdict verdict, int[] except, string? text, string outcome) =>
         Assert.Equal(outcome, Word(Signing.Judge(Signing.Says(Varres, verdict, [.. except]), text)));
 
     [Fact]
-    public void happens_while_it_is_asked_for() =>
+    public void a_verdict_before_signing_begins_is_refused() =>
         Assert.Equal("response.not_signing", Word(Begun.Judge(Begun.Says(Varres))));
 
     [Fact]
-    public void the_same_again_changes_nothing() =>
+    public void repeating_the_same_verdict_changes_nothing() =>
         Assert.Equal("so", Word(Signing.Signed(Varres).Judge(Signing.Says(Varres))));
 
     [Fact]
-    public void lapses_on_just_the_section_that_changed()
+    public void a_signature_lapses_only_on_the_section_that_changed()
     {
         var signed = Signing.Signed(Varres).After(Signing.Judge(Signing.Says(Bikuben, Verdict.SignExcept, 2)));
         var reopened = signed.After(it => it.Reopen(Work(Editor(Kbt), signed.EnforcedTimeLimits), "Feil tall", "hash"));
@@ -89,14 +89,14 @@ public class SigningAResponse
     [InlineData("En\u0085To")]
     [InlineData("En\tTo")]
     [InlineData(" ")]
-    public void has_titles_of_one_line(string title)
+    public void a_section_title_that_is_not_one_line_is_refused(string title)
     {
         var (section, _, _) = ResponseTexts.PrepareSection(1, new(title, "Tekst.", null));
         Assert.Equal("section.no_title", Word(Begun.Response.WriteSection(Work(Editor(Kbt)), 1, section!)));
     }
 
     [Fact]
-    public void is_bound_to_a_hash_that_anybody_can_compute()
+    public void the_section_hash_is_the_sha256_of_the_normalised_title_and_text()
     {
         var (section, _, _) = ResponseTexts.PrepareSection(1, new(" Innledning ", "Vi støtter det. \r\n", null));
         var bytes = System.Text.Encoding.UTF8.GetBytes("Innledning\n\nVi støtter det.\n");
@@ -104,7 +104,7 @@ public class SigningAResponse
     }
 
     [Fact]
-    public void ends_with_the_sign_off_for_everybody()
+    public void even_the_operator_cannot_give_a_verdict_after_the_sign_off()
     {
         var over = Signing
             .Signed(Kbt, Varres)
@@ -117,7 +117,7 @@ public class SigningAResponse
     }
 
     [Fact]
-    public void lapses_on_a_section_with_another_title()
+    public void a_signature_lapses_on_a_section_with_a_new_title()
     {
         var reopened = Signing
             .Signed(Varres)
@@ -128,7 +128,7 @@ public class SigningAResponse
     }
 
     [Fact]
-    public void stands_again_when_the_text_is_what_it_was()
+    public void a_lapsed_signature_is_valid_again_when_the_text_is_reverted()
     {
         var reopened = Signing
             .Signed(Varres)
@@ -141,7 +141,7 @@ public class SigningAResponse
     }
 
     [Fact]
-    public void lapses_on_a_section_that_is_new()
+    public void a_signature_does_not_cover_a_section_added_later()
     {
         var reopened = Signing
             .Signed(Varres)
@@ -154,14 +154,14 @@ public class SigningAResponse
 public class TheQuorum
 {
     [Fact]
-    public void makes_it_ready_when_all_have_answered_and_enough_have_signed()
+    public void a_response_is_ready_when_all_have_answered_and_enough_have_signed()
     {
         Assert.Equal(ResponseState.Signing, Signing.Signed(Kbt, Varres).Response.State);
         Assert.Equal(ResponseState.Ready, Signing.Signed(Kbt, Varres, Bikuben).Response.State);
     }
 
     [Fact]
-    public void goes_on_collecting_after_a_no()
+    public void signing_continues_after_a_dissent()
     {
         var no = Signing.After(Signing.Judge(Signing.Says(Bikuben, Verdict.Dissent), "Vi er uenige."));
         Assert.Equal(ResponseState.Signing, no.Response.State);
@@ -169,7 +169,7 @@ public class TheQuorum
     }
 
     [Fact]
-    public void is_lost_with_a_signature_that_it_needs()
+    public void withdrawing_a_needed_signature_returns_a_ready_response_to_signing()
     {
         var ready = Signing.After(Signing.Judge(Signing.Says(Bikuben, Verdict.Abstain))).Signed(Kbt, Varres);
         Assert.Equal(ResponseState.Ready, ready.Response.State);
@@ -184,7 +184,7 @@ public class TheQuorum
     [InlineData(IfMissed.DoNotSubmit, new[] { "kbt" }, nameof(SignOffOutcome.NotSubmitted), ResponseState.Abandoned)]
     [InlineData(IfMissed.SubmitForSigners, new[] { "kbt" }, nameof(SignOffOutcome.SignersOnly), ResponseState.Ready)]
     [InlineData(IfMissed.SubmitForSigners, new string[0], nameof(SignOffOutcome.NotSubmitted), ResponseState.Abandoned)]
-    public void decides_by_itself_when_the_sign_off_stops(
+    public void the_quorum_rule_decides_the_outcome_at_the_sign_off_stop(
         IfMissed ifMissed,
         string[] signers,
         string outcome,
@@ -200,7 +200,7 @@ public class TheQuorum
     }
 
     [Fact]
-    public void may_ask_for_some_above_all()
+    public void the_quorum_is_missed_without_a_required_signer()
     {
         var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit))
             .Frozen()
@@ -219,7 +219,7 @@ public class TheQuorum
     [InlineData(4, new string[0], IfMissed.DoNotSubmit, "response.quorum_out_of_reach")]
     [InlineData(1, new[] { "sagatun" }, IfMissed.DoNotSubmit, "response.must_sign_not_there")]
     [InlineData(1, new string[0], IfMissed.None, "response.no_if_missed")]
-    public void can_be_reached(int atLeast, string[] mustSign, IfMissed ifMissed, string code)
+    public void an_unreachable_or_incomplete_quorum_rule_is_refused(int atLeast, string[] mustSign, IfMissed ifMissed, string code)
     {
         NewResponse response = new(
             Kbt,

@@ -9,7 +9,7 @@ public class SubmittingAResponse
     private static readonly Consultation submitted = ready.After(ready.Submit());
 
     [Fact]
-    public void waits_until_it_is_ready()
+    public void a_response_can_be_submitted_only_when_ready()
     {
         Assert.Equal("response.not_ready", Word(Begun.Submit()));
         Assert.Equal("response.not_ready", Word(Signing.Signed(Kbt, Varres).Submit()));
@@ -18,7 +18,7 @@ public class SubmittingAResponse
     }
 
     [Fact]
-    public void is_for_the_lead_before_the_deadline()
+    public void only_the_lead_can_submit_and_only_until_the_deadline()
     {
         Assert.Equal("response.not_lead", Word(ready.Submit(Editor(Varres), Sent, ready, ready.Made(), Noon)));
         Assert.Equal("response.not_found", Word(ready.Submit(Editor(Sagatun), Sent, ready, ready.Made(), Noon)));
@@ -28,7 +28,7 @@ public class SubmittingAResponse
     }
 
     [Fact]
-    public void happens_once()
+    public void a_submitted_response_cannot_be_submitted_again_reopened_or_changed()
     {
         Assert.Equal("response.is_submitted", Word(submitted.Submit()));
         Assert.Equal(
@@ -54,7 +54,7 @@ public class SubmittingAResponse
 
     /// <summary>What the file says and what is recorded are of one state.</summary>
     [Fact]
-    public void takes_no_file_that_was_made_of_something_else()
+    public void submitting_is_refused_if_the_consultation_changed_after_the_file_was_made()
     {
         Assert.Equal(
             "consultation.being_signed",
@@ -87,7 +87,7 @@ public class SubmittingAResponse
     [InlineData("E-post", "regjeringen.no", "submission.published_url")]
     [InlineData("E-post", "javascript:alert(1)", "submission.published_url")]
     [InlineData("E-post", "https://regjeringen.no/svar", "yes")]
-    public void says_how_it_was_sent(string channel, string? url, string outcome)
+    public void a_submission_needs_a_one_line_channel_and_a_valid_published_url(string channel, string? url, string outcome)
     {
         Assert.Equal(
             outcome,
@@ -120,7 +120,7 @@ public class SubmittingAResponse
     }
 
     [Fact]
-    public void is_added_to_by_the_lead_on_what_it_has_read()
+    public void only_the_lead_can_add_a_receipt_and_only_on_the_current_revision()
     {
         SubmissionChange receipt = new(null, "Mottatt", null, null);
         Assert.Equal(
@@ -157,7 +157,7 @@ public class SubmittingAResponse
     }
 
     [Fact]
-    public void has_an_outcome_point_for_point()
+    public void the_lead_records_an_outcome_for_each_point_on_the_current_revision()
     {
         StoredOutcomePoint point = new("asked", OutcomeOfPoint.Partly, null);
         Assert.Equal(
@@ -185,7 +185,7 @@ public class SubmittingAResponse
     }
 
     [Fact]
-    public void names_everybody_whose_word_stands_or_those_who_signed_alone()
+    public void dissenters_are_named_unless_the_response_is_submitted_for_the_signers_only()
     {
         var all = Signing
             .Signed(Kbt)

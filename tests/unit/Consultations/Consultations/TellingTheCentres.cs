@@ -206,14 +206,14 @@ public partial class TellingTheCentres
     public static TheoryData<string> Steps => [.. rows.Select(it => it.Step)];
 
     [Theory, MemberData(nameof(Steps))]
-    public void tells_just_those(string step)
+    public void each_step_notifies_exactly_the_expected_centres(string step)
     {
         var row = rows.Single(it => it.Step == step);
         Assert.Equal(row.Tells, Told(row.Before, row.Decide(row.Before)));
     }
 
     [Fact]
-    public void has_a_row_for_everything_that_is_told()
+    public void every_consultation_notice_type_has_a_test_case_and_api_documentation()
     {
         var source = File.ReadAllText(
             Path.Combine(Repository.Root, "grains", "Consultations", "Consultations", "Notices.cs")

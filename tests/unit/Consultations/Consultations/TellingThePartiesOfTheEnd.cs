@@ -16,7 +16,7 @@ public class TellingThePartiesOfTheEnd
     [Theory]
     [InlineData(WaitingTypes.Sent, false), InlineData(WaitingTypes.Sent, true)]
     [InlineData(WaitingTypes.GivenUp, false), InlineData(WaitingTypes.GivenUp, true)]
-    public void each_other_party_has_one_notice_until_it_is_noted(string type, bool isLate)
+    public void each_other_party_has_one_notice_of_the_submission_or_abandonment_until_marked_as_seen(string type, bool isLate)
     {
         var now = isLate ? dayAfter : Noon;
         var text = asked.After(asked.ApplyDueSteps(now));
@@ -30,14 +30,14 @@ public class TellingThePartiesOfTheEnd
     }
 
     [Fact]
-    public void an_ending_of_an_earlier_release_tells_nobody()
+    public void a_submission_or_abandonment_stored_by_an_earlier_release_notifies_nobody()
     {
         Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseSubmitted(asked.Made()))));
         Assert.Empty(TasksOf(Bikuben, asked.With(new ResponseAbandoned("hash"))));
     }
 
     [Theory, InlineData(true, 1), InlineData(false, 0)]
-    public void an_unsent_submission_tells_nobody_before_the_confirmation(bool tellsParties, int notices)
+    public void an_unsent_submission_notifies_nobody_until_sending_is_confirmed(bool tellsParties, int notices)
     {
         var file = asked.Made();
         var unsent = file.Facts with { IsUnsent = true };
@@ -54,11 +54,11 @@ public class TellingThePartiesOfTheEnd
     }
 
     [Fact]
-    public void a_missed_quorum_tells_the_lead_too() =>
+    public void a_missed_quorum_notifies_the_lead_too() =>
         Assert.Equal(WaitingTypes.GivenUp, TasksOf(Kbt, Signing.After(Signing.ApplyDueSteps(dayAfter))).Single().Type);
 
     [Fact]
-    public void resumed_work_takes_the_notice_back()
+    public void reopening_replaces_the_abandonment_notice_with_a_resumed_notice()
     {
         var ended = GivenUp(asked);
 
@@ -68,7 +68,7 @@ public class TellingThePartiesOfTheEnd
     }
 
     [Theory, InlineData("sagatun"), InlineData("bikuben")]
-    public void a_new_or_returning_party_is_asked_after_the_deadline(string id)
+    public void a_party_added_after_the_deadline_is_asked_to_sign(string id)
     {
         OrganisationId party = new(id);
         var late = asked.After(asked.ApplyDueSteps(dayAfter)).After(it => it.Leave(Leader(Bikuben), Bikuben));

@@ -22,7 +22,7 @@ public class WritingAHearingDown
         };
 
     [Theory, MemberData(nameof(Wrong))]
-    public void says_what_it_is_and_until_when(string what, string outcome)
+    public void an_invalid_title_issuer_document_reminder_or_deadline_is_refused(string what, string outcome)
     {
         var consultation = what switch
         {
@@ -67,14 +67,14 @@ public class WritingAHearingDown
     }
 
     [Fact]
-    public void is_of_the_past_for_the_operator_alone() =>
+    public void the_operator_can_record_a_consultation_whose_deadline_has_passed() =>
         Assert.Equal(
             "yes",
             Word(Consultation.None.Register(Caller.System, Found, NothingMissing, Deadline.AddYears(1)))
         );
 
     [Fact]
-    public void happens_once_by_a_centre()
+    public void a_duplicate_consultation_or_an_owner_that_is_not_a_centre_is_refused()
     {
         Assert.Equal("consultation.exists", Word(Discovered.Register(Editor(Kbt), Found, NothingMissing, Noon)));
         Assert.Equal(
@@ -84,7 +84,7 @@ public class WritingAHearingDown
     }
 
     [Fact]
-    public void comes_before_everything_else()
+    public void commands_on_an_unrecorded_consultation_get_not_found()
     {
         Assert.All(
             [
@@ -112,7 +112,7 @@ public class WritingAHearingDown
     [InlineData(ResponseState.Ready, "consultation.response_under_way")]
     [InlineData(ResponseState.Submitted, "yes")]
     [InlineData(ResponseState.Abandoned, "yes")]
-    public void is_closed_when_its_response_has_come_to_an_end(ResponseState state, string outcome) =>
+    public void a_consultation_cannot_be_closed_while_its_response_is_under_way(ResponseState state, string outcome) =>
         Assert.Equal(
             outcome,
             Word((Begun with { Response = Begun.Response with { State = state } }).Close(Editor(Kbt)))
@@ -124,11 +124,11 @@ public class WritingAHearingDown
     [InlineData("en", "yes")]
     [InlineData("se", "response.unknown_language")]
     [InlineData("", "response.unknown_language")]
-    public void is_answered_in_a_language_that_it_can_be_sent_in(string language, string outcome) =>
+    public void a_response_must_be_in_bokmal_nynorsk_or_english(string language, string outcome) =>
         Assert.Equal(outcome, Answered(Opened, language));
 
     [Fact]
-    public void is_answered_once_by_centres()
+    public void a_second_response_or_a_party_that_is_not_a_centre_is_refused()
     {
         Assert.Equal("response.exists", Answered(Begun, "nb"));
         Assert.Equal(
@@ -143,7 +143,7 @@ public class WritingAHearingDown
     }
 
     [Fact]
-    public void is_answered_in_words()
+    public void an_empty_response_cannot_be_frozen_by_hand_or_sent_for_signing()
     {
         NewResponse response = new(Kbt, [Varres, Bikuben], "nb", TwoOfThree, false, []);
         var empty = Opened.After(it => it.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon));
@@ -153,7 +153,7 @@ public class WritingAHearingDown
     }
 
     [Fact]
-    public void is_answered_with_a_verdict() =>
+    public void a_verdict_of_none_is_refused() =>
         Assert.Equal("verdict.none", Word(Signing.Judge(Signing.Says(Varres, Verdict.None))));
 
     private static string Answered(Consultation consultation, string language)

@@ -16,7 +16,7 @@ public class WritingOtherKinds
     };
 
     [Fact]
-    public void lets_nothing_happen_at_the_deadline_of_an_op_ed()
+    public void an_op_ed_can_be_signed_and_submitted_after_its_deadline()
     {
         var late = Deadline.AddYears(1);
         var signing = SigningOf(opEd);
@@ -27,7 +27,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void prints_an_op_ed_for_its_signers_without_naming_the_owner()
+    public void a_printed_op_ed_passes_to_a_signer_when_the_owner_did_not_sign()
     {
         var ready = SigningOf(opEd).Signed(Varres).After(it => it.EndSigning(Work(Editor(Kbt))));
         var printed = ready.After(ready.Submit());
@@ -40,7 +40,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void counts_the_characters_that_readers_see() =>
+    public void an_op_eds_length_counts_visible_characters_without_markup() =>
         Assert.Equal(
             "Gi håp.".Length + "Les mer".Length + "Nå".Length + 1,
             OpEdDocumentModel.CountCharacters([
@@ -50,7 +50,7 @@ public class WritingOtherKinds
         );
 
     [Fact]
-    public void works_on_notes_until_the_hearing_and_follows_it_afterwards()
+    public void oral_hearing_notes_stay_open_after_the_deadline_and_only_the_date_changes_after_submission()
     {
         var late = Deadline.AddDays(5);
         var signing = SigningOf(oral);
@@ -70,7 +70,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void moves_a_finished_hearing_that_has_no_deadline_of_its_own()
+    public void a_submitted_oral_hearing_whose_deadline_is_its_date_can_still_be_moved()
     {
         var ready = SigningOf(oral with { HeldAt = oral.Deadline }).Signed(Kbt, Varres);
         var moved = ConsultationChange.None with { HeldAt = oral.HeldAt, Deadline = oral.HeldAt };
@@ -79,7 +79,7 @@ public class WritingOtherKinds
     }
 
     [Theory, InlineData(0, 9, 9), InlineData(0, -2, -2), InlineData(30, 9, 0), InlineData(30, -2, -2)]
-    public void moves_the_deadline_only_if_it_is_the_hearings_or_would_come_after_it(int from, int to, int deadline)
+    public void the_deadline_follows_a_moved_hearing_only_if_equal_to_the_old_date_or_after_the_new(int from, int to, int deadline)
     {
         var moved = Moved(SigningOf(oral with { HeldAt = new(Deadline.AddDays(from), null) }), to);
 
@@ -87,7 +87,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void reminders_count_from_the_day_of_the_notes_and_signing_goes_on()
+    public void reminders_count_back_from_the_notes_deadline_and_signing_continues_afterwards()
     {
         var signing = SigningOf(oral with { NotesDue = new(Deadline.AddDays(10), null) });
         var late = Deadline.AddDays(11);
@@ -99,7 +99,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void publishes_agreed_notes_after_the_hearing()
+    public void signed_notes_can_be_submitted_after_the_oral_hearing()
     {
         var late = Deadline.AddDays(31);
         var ready = SigningOf(oral).Signed(Kbt, Varres);
@@ -108,7 +108,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void lets_the_lead_speak_when_the_speaker_leaves()
+    public void the_lead_becomes_the_speaker_when_the_chosen_speaker_leaves()
     {
         var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres]));
 
@@ -117,7 +117,7 @@ public class WritingOtherKinds
     }
 
     [Theory, InlineData("Ny", null, 2), InlineData(null, "Ny avis", 2), InlineData(null, null, 0)]
-    public void asks_everybody_again_after_a_new_headline_or_newspaper(string? title, string? issuer, int asked)
+    public void a_new_op_ed_headline_or_newspaper_asks_all_parties_again(string? title, string? issuer, int asked)
     {
         var signed = SigningOf(opEd).Signed(Kbt);
         var reopened = Reopened(signed.After(signed.Judge(signed.Says(Varres, Verdict.Abstain))));
@@ -131,7 +131,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void keeps_signatures_over_a_stored_change_but_not_over_a_new_title_of_a_hearing()
+    public void a_new_consultation_title_clears_signatures_but_a_change_stored_by_an_earlier_release_does_not()
     {
         var stored = Reopened(SigningOf(opEd).Signed(Kbt));
         var hearing = Reopened(SigningOf(Found).Signed(Kbt));
@@ -152,7 +152,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void erases_only_a_printed_headline_and_repeats_that_after_a_restore()
+    public void only_a_printed_op_eds_headline_can_be_erased_and_a_restore_repeats_the_erasure()
     {
         ResponseRedaction title = new(ResponsePart.Title, Number: null, Version: null, Centre: null, "Bedt om det");
         var ready = SigningOf(opEd).Signed(Kbt, Varres);
@@ -176,7 +176,7 @@ public class WritingOtherKinds
     [InlineData(Verdict.Abstain, false)]
     [InlineData(Verdict.NoComment, false)]
     [InlineData(Verdict.Dissent, false)]
-    public void names_a_speaker_only_after_it_signed(Verdict verdict, bool isNamed)
+    public void a_speaker_is_named_only_after_signing(Verdict verdict, bool isNamed)
     {
         var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres])).Signed(Kbt);
         var answered = chosen.After(
@@ -188,7 +188,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void pauses_the_schedule_while_the_hearing_is_cancelled()
+    public void the_schedule_pauses_while_the_oral_hearing_is_cancelled()
     {
         var signing = SigningOf(oral);
         var cancelled = signing.After(signing.SetCancelled(Editor(Kbt), isCancelled: true));
@@ -201,7 +201,7 @@ public class WritingOtherKinds
     }
 
     [Fact]
-    public void refuses_what_does_not_fit()
+    public void fields_that_do_not_fit_the_kind_of_joint_text_and_unknown_topics_are_refused()
     {
         Assert.Equal("consultation.not_oral", Word(Discover(Found with { HeldAt = oral.HeldAt })));
         Assert.Equal("consultation.not_oral", Word(Begun.Response.ChooseSpeakers(Editor(Kbt), [Kbt])));

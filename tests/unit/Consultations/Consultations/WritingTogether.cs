@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Consultations;
 public class WritingTogether
 {
     [Fact]
-    public void is_based_on_a_version()
+    public void a_write_needs_the_sections_current_version_or_the_next_section_number()
     {
         var once = Begun.After(Begun.Write(Varres, 1, "Vi støtter det meste."));
         Assert.Equal(2, once.Response.Sections[0].Version);
@@ -20,11 +20,11 @@ public class WritingTogether
     }
 
     [Fact]
-    public void the_same_again_changes_nothing() =>
+    public void writing_the_same_text_again_changes_nothing() =>
         Assert.Equal("so", Word(Begun.Write(Varres, 1, "Vi støtter forslaget.\r\n")));
 
     [Fact]
-    public void is_for_those_who_contribute_to_the_section()
+    public void only_contributors_write_a_section_and_only_the_lead_adds_sections_or_contributors()
     {
         var mine = Begun.After(it => it.WriteSection(Work(Editor(Kbt)), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres)));
         Assert.Equal("yes", Word(mine.Write(Varres, 1, "Ja.")));
@@ -46,7 +46,7 @@ public class WritingTogether
     [InlineData("reader", "role.editor_required")]
     [InlineData("editor", "yes")]
     [InlineData("operator", "yes")]
-    public void is_for_editors_of_those_who_take_part(string who, string outcome)
+    public void only_editors_of_the_parties_and_the_operator_can_write(string who, string outcome)
     {
         var by = who switch
         {
@@ -60,14 +60,14 @@ public class WritingTogether
     }
 
     [Fact]
-    public void ends_when_it_is_frozen()
+    public void writing_is_refused_once_the_draft_is_frozen()
     {
         Assert.Equal("response.not_drafting", Word(Begun.Frozen().Write(Kbt, 1, "For sent.")));
         Assert.Equal("response.not_drafting", Word(Signing.Write(Kbt, 1, "For sent.")));
     }
 
     [Fact]
-    public void has_limits()
+    public void a_section_above_the_size_limit_or_the_section_count_limit_is_refused()
     {
         Assert.Equal("yes", Word(Begun.Write(Kbt, 1, new string('a', JointResponse.MostBytes - 1))));
         Assert.Equal("section.too_long", Word(Begun.Write(Kbt, 1, new string('å', JointResponse.MostBytes / 2))));
@@ -107,7 +107,7 @@ public class TheStatesOfAResponse
     [InlineData("abandoned", "sign", "response.not_frozen")]
     [InlineData("abandoned", "reopen", "yes")]
     [InlineData("abandoned", "abandon", "so")]
-    public void allow_these_steps(string state, string step, string outcome)
+    public void each_state_allows_only_its_listed_steps_and_only_for_the_lead(string state, string step, string outcome)
     {
         var consultation = state switch
         {
@@ -123,14 +123,14 @@ public class TheStatesOfAResponse
     }
 
     [Fact]
-    public void go_back_only_with_a_reason() =>
+    public void reopening_without_a_reason_is_refused() =>
         Assert.Equal("response.no_reason", Word(Signing.Response.Reopen(Work(Editor(Kbt), Signing.EnforcedTimeLimits), " ", "hash")));
 
     [Theory]
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
     [InlineData(ConsultationState.Open, "yes")]
     [InlineData(ConsultationState.Closed, "consultation.is_closed")]
-    public void begin_in_an_open_hearing(ConsultationState state, string outcome)
+    public void a_response_begins_only_in_an_open_consultation_except_by_the_operator(ConsultationState state, string outcome)
     {
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         var consultation = Opened with { State = state };
@@ -155,7 +155,7 @@ public class TheStatesOfAResponse
 
     /// <summary>Nobody takes another's hearing over by answering it first.</summary>
     [Fact]
-    public void begin_by_staff_of_the_owner_whoever_leads()
+    public void only_the_owners_staff_can_begin_a_response_even_with_another_lead()
     {
         NewResponse response = new(Varres, [Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         Assert.Equal(
@@ -170,7 +170,7 @@ public class TheStatesOfAResponse
     }
 
     [Fact]
-    public void take_nothing_after_the_very_last_instant()
+    public void work_is_accepted_at_the_deadline_and_refused_just_after()
     {
         Assert.Null(Opened.CheckOpenForWork(Editor(Kbt), Deadline));
         Assert.Equal("consultation.deadline_passed", Opened.CheckOpenForWork(Editor(Kbt), Deadline.AddMicroseconds(1))?.Code);

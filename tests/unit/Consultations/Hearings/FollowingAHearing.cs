@@ -26,14 +26,14 @@ public class FollowingAHearing
     [Theory]
     [InlineData(Issuer, true), InlineData("stortinget", true), InlineData("Helse- og omsorgskomiteen", true)]
     [InlineData("Stortinget, Justiskomiteen", false), InlineData("Finansdepartementet", false)]
-    public void a_reference_counts_for_the_same_issuer(string issuer, bool isSame) =>
+    public void a_reference_matches_a_hearing_only_with_the_same_issuer(string issuer, bool isSame) =>
         Assert.Equal(isSame, Matches(written, Entry(issuer)));
 
     [Fact]
-    public void a_reference_does_not_join_another_kind() => Assert.False(Matches(oral, Entry(Issuer)));
+    public void a_reference_does_not_match_a_hearing_of_another_kind() => Assert.False(Matches(oral, Entry(Issuer)));
 
     [Fact]
-    public void a_reference_does_not_cancel_a_consultation() =>
+    public void a_cancelled_hearing_is_not_matched_by_its_reference_alone() =>
         Assert.False(Matches(written with { IsCancelled = true }, Entry(Issuer)));
 
     [Fact]
@@ -48,7 +48,7 @@ public class FollowingAHearing
     }
 
     [Fact]
-    public void the_kind_decides_between_two_links()
+    public void a_consultation_with_links_to_two_hearings_matches_the_one_of_its_kind()
     {
         var entry = Entry(Issuer, Page(2), Page(1));
         Assert.True(Matches(written, entry));
@@ -67,7 +67,7 @@ public class FollowingAHearing
         Assert.Equal(new(oral.NotesDeadline), HearingDates.Of(oral, JointTextKind.Response));
 
     [Fact]
-    public void only_the_moved_date_is_changed()
+    public void a_moved_hearing_changes_only_the_date_that_moved()
     {
         var before = HearingDates.Of(oral, JointTextKind.OralHearing);
         var change = (before with { NotesDue = now.AddDays(9) }).ChangeForMovedDates(before, now);

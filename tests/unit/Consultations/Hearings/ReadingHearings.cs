@@ -12,16 +12,16 @@ public class ReadingHearings
     [InlineData("<p><strong>Status:</strong>På høring</p><p><strong>Høringsfrist:</strong>06.02.2027</p>", 2, 6)]
     [InlineData("<p>Høringsfristen er 1. mars 2027.</p>", 3, 1)]
     [InlineData("<p>Høyringsfrist:&nbsp;15. april 2027</p>", 4, 15)]
-    public void finds_the_deadline_of_a_page(string html, int month, int day) =>
+    public void the_deadline_is_read_from_a_consultation_page(string html, int month, int day) =>
         Assert.Equal(new DateTime(2027, month, day, 23, 59, 0), HearingReader.DeadlineOf(html));
 
     [Theory]
     [InlineData("<p>Publisert 06.02.2027</p>")]
     [InlineData("<p>Høringsfrist: 31.02.2027</p>")]
-    public void finds_none_where_there_is_none(string html) => Assert.Null(HearingReader.DeadlineOf(html));
+    public void a_page_without_a_valid_deadline_gives_no_deadline(string html) => Assert.Null(HearingReader.DeadlineOf(html));
 
     [Fact]
-    public void finds_the_case_number() =>
+    public void the_case_number_is_read_from_a_consultation_page() =>
         Assert.Equal("26/4711", HearingReader.CaseNumberOf("<b>Vår ref.:</b> 26/4711"));
 
     [Theory]
@@ -35,11 +35,11 @@ public class ReadingHearings
     [InlineData("Revidert nasjonalbudsjett 2027 Helse- og omsorgskomiteen", true)]
     [InlineData("Statsbudsjettet 2027 (kapitler fordelt til transport- og kommunikasjonskomiteen)", false)]
     [InlineData("Representantforslag om fastleger i distriktene Helse- og omsorgskomiteen", false)]
-    public void knows_what_concerns_recovery(string title, bool does) =>
+    public void a_title_is_classified_by_its_relevance_to_recovery(string title, bool does) =>
         Assert.Equal(does, HearingTopics.IsRelevant(title));
 
     [Fact]
-    public void reads_the_list_of_the_parliament()
+    public void the_parliaments_list_gives_title_issuer_reference_deadline_and_cancellation()
     {
         var found = List(
             Content(
@@ -69,11 +69,11 @@ public class ReadingHearings
         """{ "sak_korttittel": "Representantforslag 12 S (2026–2027)", "sak_tittel": "Representantforslag om ettervern" }"""
     )]
     [InlineData("""{ "sak_korttittel": "Legemidler" }, { "sak_korttittel": "Psykisk helse i skolen" }""")]
-    public void knows_the_subject_of_a_hearing_by_its_committee_and_all_its_cases(string cases) =>
+    public void a_hearings_relevance_is_judged_by_its_committee_and_all_its_cases(string cases) =>
         Assert.True(HearingTopics.IsRelevant(Oral(cases).SubjectText));
 
     [Fact]
-    public void tells_the_deadline_for_taking_part_from_the_one_for_notes()
+    public void an_oral_hearing_has_separate_deadlines_for_taking_part_and_for_notes()
     {
         var hearing = Oral("""{ "sak_korttittel": "Statsbudsjettet 2027" }""");
         Assert.Equal(
@@ -94,7 +94,7 @@ public class ReadingHearings
         "https://data.stortinget.no/eksport/horinger",
         "https://data.stortinget.no/eksport/horinger?sesjonid=2027-2028"
     )]
-    public void reads_the_next_session_of_the_parliament_in_september(string list, string next)
+    public void the_parliaments_next_session_is_also_read_in_september(string list, string next)
     {
         HearingLists lists = new([new(list)]);
         Assert.Equal([new(list), new(next)], lists.AddressesToRead(new(2027, 8, 31, 22, 0, 0, TimeSpan.Zero)));
@@ -105,11 +105,11 @@ public class ReadingHearings
     [Theory]
     [InlineData("https://data.stortinget.no/eksport/horinger?sesjonid=2026-2027")]
     [InlineData("https://www.regjeringen.no/no/rss/Rss/2581966/")]
-    public void reads_other_lists_as_they_are_configured(string list) =>
+    public void a_list_with_a_fixed_session_or_from_another_source_is_read_as_configured(string list) =>
         Assert.Equal([new(list)], new HearingLists([new(list)]).AddressesToRead(new(2027, 9, 15, 12, 0, 0, TimeSpan.Zero)));
 
     [Fact]
-    public void knows_a_hearing_by_its_address_without_marks()
+    public void tracking_parameters_are_removed_from_a_hearings_url()
     {
         var hearing = List(
                 Content(
@@ -127,7 +127,7 @@ public class ReadingHearings
     }
 
     [Fact]
-    public void reads_the_feed_of_the_government()
+    public void the_governments_rss_feed_gives_title_and_url()
     {
         var found = List(
             Content(
@@ -149,7 +149,7 @@ public class ReadingHearings
     [InlineData("{}")]
     [InlineData("""{ "horinger_liste": [ {}, { "id": 1 }, 3 ] }""")]
     [InlineData("<html><body>Nede</body></html>")]
-    public void reads_nothing_out_of_what_is_no_list(string text) =>
+    public void a_response_that_is_not_a_list_gives_no_hearings(string text) =>
         Assert.Empty(List(Content(text, "text/plain"), now));
 
     private static FoundHearing[] List(FetchResult.Content content, DateTimeOffset at) =>

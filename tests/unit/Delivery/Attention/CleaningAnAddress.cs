@@ -21,7 +21,7 @@ public class CleaningAnAddress
     [InlineData("'kari@senteret.example'")]
     [InlineData("«kari@senteret.example»")]
     [InlineData("(kari@senteret.example).")]
-    public void finds_the_address_in_what_is_pasted(string typed) =>
+    public void the_email_address_is_extracted_from_pasted_text(string typed) =>
         Assert.Equal("kari@senteret.example", EmailAddress.Clean(typed));
 
     [Theory]
@@ -30,7 +30,7 @@ public class CleaningAnAddress
     [InlineData("<a@senteret.example> <b@senteret.example>")]
     [InlineData("o'brien@senteret.example")]
     [InlineData("")]
-    public void guesses_nothing(string typed) => Assert.Equal(typed, EmailAddress.Clean(typed));
+    public void an_ambiguous_or_already_clean_address_is_left_unchanged(string typed) => Assert.Equal(typed, EmailAddress.Clean(typed));
 
     [Theory]
     [
@@ -46,7 +46,7 @@ public class CleaningAnAddress
         InlineData("kari @example.no")
     ]
     [InlineData("kari@example.no\nBcc: a@example.no"), InlineData("e-post:kari@example.no")]
-    public void knows_what_no_address_can_be(string typed) => Assert.False(EmailAddress.IsPossible(typed));
+    public void a_malformed_email_address_is_rejected(string typed) => Assert.False(EmailAddress.IsPossible(typed));
 
     [Theory]
     [
@@ -55,10 +55,10 @@ public class CleaningAnAddress
         InlineData("k@a.b.kommune.no"),
         InlineData("kari@xn--p1ai.xn--p1ai")
     ]
-    public void takes_unusual_ones(string typed) => Assert.True(EmailAddress.IsPossible(typed));
+    public void an_unusual_but_valid_email_address_is_accepted(string typed) => Assert.True(EmailAddress.IsPossible(typed));
 
     [Theory, InlineData("kari@example.c"), InlineData("mailto:kari%20n@example.no")]
-    public void refuses_nothing_new_in_the_API(string sent) =>
+    public void the_api_still_accepts_doubtful_addresses_in_a_registration(string sent) =>
         Assert.Null(
             new RegistrationRequest
             {

@@ -39,7 +39,7 @@ public class DecidingOnSignInMail
     [InlineData("", "mail.no_address")]
     [InlineData("a@fyret.example, b@fyret.example", "mail.no_address")]
     [InlineData("a@fyret.example\nBcc: b@fyret.example", "mail.no_address")]
-    public void only_a_mailbox_of_her_own_is_accepted(string typed, string? refusal)
+    public void a_public_shared_taken_or_invalid_sign_in_address_is_refused(string typed, string? refusal)
     {
         var own = mailbox with { State = SignInAddressState.Confirmed };
         var colleagues = own with { Person = new("per-ola"), Address = "ola@fyret.example" };
@@ -54,7 +54,7 @@ public class DecidingOnSignInMail
     }
 
     [Theory, InlineData(14, null), InlineData(15, "mail.link_ended")]
-    public void a_confirmation_has_15_minutes(int minutes, string? refusal) =>
+    public void an_address_confirmation_expires_after_15_minutes(int minutes, string? refusal) =>
         Assert.Equal(refusal, mailbox.CheckPendingAddress(kari, [], new([], []), noon.AddMinutes(minutes))?.Code);
 
     [Theory]
@@ -66,7 +66,7 @@ public class DecidingOnSignInMail
     ]
     [InlineData("/desk/fyret/\\other.example", false), InlineData("/desk/fyret/?gjort=lagret", false)]
     [InlineData("https://other.example/desk/fyret", false), InlineData("/drift", false), InlineData(null, false)]
-    public void a_repeated_request_keeps_the_link_and_takes_only_a_page_of_her_desk(string? page, bool isTaken)
+    public void a_repeated_request_keeps_the_link_and_accepts_only_a_return_page_on_the_persons_desk(string? page, bool isTaken)
     {
         var first = Request(mailbox, new("/desk/fyret/meg", IsFromSession: true, noon)).Value!;
 
@@ -109,7 +109,7 @@ public class DecidingOnSignInMail
         InlineData("per-ola", "fyret", Role.Editor, false, false)
     ]
     [InlineData("per-kari", "varden", Role.Leader, false, false)]
-    public void only_she_and_her_recent_leaders_can_revoke(
+    public void only_the_person_and_recently_signed_in_leaders_of_her_centre_can_revoke_the_address(
         string caller,
         string centre,
         Role role,

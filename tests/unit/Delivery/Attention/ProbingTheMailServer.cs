@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Attention;
 public class ProbingTheMailServer
 {
     [Fact]
-    public void retries_with_backoff_and_stops_after_a_success()
+    public void the_probe_retries_with_backoff_and_stops_after_a_success()
     {
         RecordingPost post = new() { IsDown = true };
         SetClock clock = new(TestClock.Now);

@@ -49,7 +49,7 @@ public class SendingMail
     }
 
     [Fact]
-    public async Task hands_over_a_message_with_norwegian_letters()
+    public async Task a_subject_with_norwegian_letters_and_a_line_break_injects_no_bcc_header()
     {
         using MockMailServer server = new();
         await Send(server, mail with { Subject = "Bålkveld\r\nBcc: all@other.example" });
@@ -60,7 +60,7 @@ public class SendingMail
     }
 
     [Fact]
-    public async Task names_the_public_host_and_the_same_message_alike()
+    public async Task ehlo_and_message_id_use_the_public_host_and_a_resent_mail_keeps_its_id()
     {
         using MockMailServer server = new();
         await Send(
@@ -93,14 +93,14 @@ public class SendingMail
         InlineData("https://10.0.0.7/", "senteret.example"),
         InlineData("https://møteplass.example/", "xn--mteplass-54a.example")
     ]
-    public void has_a_whole_name_also_without_a_public_one(string address, string name) =>
+    public void the_ehlo_name_falls_back_to_the_senders_domain_without_a_public_host(string address, string name) =>
         Assert.Equal(
             name,
             new MailServer(new("smtp://localhost"), new("", "nettverk@senteret.example"), new(address)).ClientHostName
         );
 
     [Fact]
-    public async Task goes_on_over_a_new_connection_when_the_server_ends_one()
+    public async Task sending_continues_on_a_new_connection_after_the_server_closes_one()
     {
         var accepted = 0;
         using MockMailServer server = new()
@@ -117,7 +117,7 @@ public class SendingMail
 
     /// <summary>RFC 5321, section 4.5.3.2: a server may check a message for ten minutes.</summary>
     [Fact]
-    public async Task waits_longer_for_the_answer_to_a_whole_message()
+    public async Task the_timeout_is_ten_minutes_for_message_data_and_five_for_other_commands()
     {
         MailClient? client = null;
         List<(string Line, int Minutes)> waits = [];
@@ -280,7 +280,7 @@ public class SendingMail
         MailFault.Server,
         "the mail server wants a user and password in --smtp: 5.7.0 sign in first"
     )]
-    public async Task says_what_a_refusal_means_and_never_whom_it_concerns(
+    public async Task an_smtp_refusal_is_classified_and_its_message_omits_the_recipient(
         string command,
         string answer,
         object fault,
@@ -297,7 +297,7 @@ public class SendingMail
 
     /// <summary>What Microsoft 365 says to a user name with a password.</summary>
     [Fact]
-    public async Task says_that_the_server_refused_the_sign_in()
+    public async Task a_refused_smtp_sign_in_is_reported_as_a_server_fault()
     {
         using MockMailServer server = new()
         {
@@ -316,7 +316,7 @@ public class SendingMail
     }
 
     [Fact]
-    public async Task says_that_there_is_no_server()
+    public async Task an_unreachable_mail_server_is_reported_as_a_server_fault()
     {
         MockMailServer server = new();
         server.Dispose();
@@ -329,18 +329,18 @@ public class SendingMail
     [InlineData("smtp.example.org")]
     [InlineData("http://smtp.example.org")]
     [InlineData("smtp://smtp.example.org")]
-    public void is_refused_at_the_start_without_all_that_it_needs(string setting) =>
+    public void an_incomplete_mail_setting_is_refused_at_startup(string setting) =>
         Assert.Throws<SiloRefusedException>(() => MailServer.CreateSender(setting, site));
 
     [Fact]
-    public void needs_an_address_for_its_links() =>
+    public void a_mail_setting_without_a_public_url_is_refused_at_startup() =>
         Assert.Throws<SiloRefusedException>(() => MailServer.CreateSender("smtp://a%40b.example:c@smtp.example.org", null));
 
     [Theory]
     [InlineData("post@example.org:hemmelig", "hemmelig"), InlineData("post%40example.org:a%23b%2F%25", "a#b/%")]
     [InlineData("post@example.org:p@ss:ord", "p@ss:ord"), InlineData("post@example.org:abcd efgh", "abcd efgh")]
     [InlineData(@"post@example.org:blå\[bær]100%", @"blå\[bær]100%")]
-    public void an_account_can_be_an_address(string account, string password)
+    public void the_smtp_user_name_can_be_an_email_address(string account, string password)
     {
         var server = (MailServer)MailServer.CreateSender($"smtps://{account}@smtp.example.org:465?from=fra@example.org", site);
 
@@ -359,5 +359,5 @@ public class SendingMail
     }
 
     [Fact]
-    public void is_left_out_without_a_setting() => Assert.False(MailServer.CreateSender(null, null).IsConfigured);
+    public void mail_is_off_without_a_mail_setting() => Assert.False(MailServer.CreateSender(null, null).IsConfigured);
 }

@@ -15,17 +15,17 @@ public class TryingMailAgain
     ];
 
     [Fact]
-    public void takes_longer_each_time() => Assert.Equal(waits.Order(), waits);
+    public void the_retry_delays_never_decrease() => Assert.Equal(waits.Order(), waits);
 
     [Fact]
-    public void leaves_half_an_hour_after_the_first_attempts() =>
+    public void retries_after_the_second_are_at_least_30_minutes_apart() =>
         Assert.All(waits[2..], it => Assert.True(it >= TimeSpan.FromMinutes(30)));
 
     [Fact]
-    public void ends_after_five_days() =>
+    public void retries_end_after_four_to_five_days() =>
         Assert.InRange(waits.Aggregate(TimeSpan.Zero, (all, it) => all + it).TotalDays, 4, 5);
 
     [Fact]
-    public void asks_a_server_that_is_down_twice_an_hour() =>
+    public void a_server_that_stays_down_is_retried_every_30_minutes() =>
         Assert.Equal(TimeSpan.FromMinutes(30), MailRetrySchedule.PauseAfterServerFailures(1_000));
 }

@@ -58,7 +58,7 @@ public class WritingMail
         InlineData("registration.cancelled", "Avsluttet: avtale"),
         InlineData("registration.new_link", "Ny lenke: avtale")
     ]
-    public void tells_participants_of_an_appointment_with_its_time_and_place_only(string type, string what)
+    public void a_participant_mail_gives_time_place_and_link_but_not_the_activitys_topic(string type, string what)
     {
         var (subject, text) = Of(type);
         Assert.Equal($"{what} 15.9.2026 kl. 9.00", subject);
@@ -70,12 +70,12 @@ public class WritingMail
     [Theory]
     [InlineData("activity.tomorrow", "I morgen: avtale 15.9.2026"), InlineData("activity.thanks", "Takk: avtale")]
     [InlineData("activity.message x", "Beskjed: avtale")]
-    public void says_what_it_is_about(string type, string subject) =>
+    public void the_subject_begins_with_the_kind_of_mail(string type, string subject) =>
         Assert.StartsWith(subject, Of(type).Subject, StringComparison.Ordinal);
 
     /// <summary>The organisers' own words can name the activity, so they are not among the first lines.</summary>
     [Fact]
-    public void has_the_organisers_message_last()
+    public void the_organisers_message_comes_after_the_place()
     {
         var text = SignUpMail
             .Compose(
@@ -95,7 +95,7 @@ public class WritingMail
 
     /// <summary>It can name the centre, so it is not among the first lines, either.</summary>
     [Fact]
-    public void says_on_the_day_before_who_meets_people_at_the_door()
+    public void only_the_reminder_for_physical_attendance_has_the_welcome_text()
     {
         var met = activity with { Welcome = "Anne fra Sagatun tar imot deg." };
         var text = Of(ParticipantMail.Tomorrow, activity: met).Text;
@@ -117,7 +117,7 @@ public class WritingMail
         InlineData(ActivityState.Cancelled, "nb", "Avlyst: avtale 15.9.2026"),
         InlineData(ActivityState.Postponed, "nn", "Utsett: avtale 15.9.2026")
     ]
-    public void says_first_that_the_activity_is_off_and_last_why(ActivityState state, string language, string subject)
+    public void a_cancellation_or_postponement_is_in_the_subject_and_its_reason_after_the_place(ActivityState state, string language, string subject)
     {
         var off = activity with
         {
@@ -152,18 +152,18 @@ public class WritingMail
         InlineData("activity.message x", RegistrationState.Registered, 400, true),
         InlineData("activity.message x", RegistrationState.Waitlisted, 0, false)
     ]
-    public void says_nothing_that_no_longer_holds(string type, RegistrationState state, int daysLater, bool isTrue) =>
+    public void a_queued_mail_is_outdated_once_the_registration_or_date_no_longer_fits(string type, RegistrationState state, int daysLater, bool isTrue) =>
         Assert.Equal(
             isTrue,
             SignUpMail.IsStillRelevant(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })
         );
 
     [Fact]
-    public void tells_with_the_new_date_when_the_name_is_erased() =>
+    public void the_mail_about_a_change_says_when_the_name_is_erased() =>
         Assert.Contains("slettes 22.9.2026", Of("activity.reshaped").Text, StringComparison.Ordinal);
 
     [Fact]
-    public void says_after_a_change_who_waits_and_who_has_to_choose()
+    public void the_mail_about_a_change_gives_the_waiting_list_status_and_the_deadline_to_choose()
     {
         var text = Of(
             "activity.reshaped",
@@ -178,7 +178,7 @@ public class WritingMail
     }
 
     [Fact]
-    public void says_until_when_a_seat_is_held() =>
+    public void the_mail_about_a_seat_offer_gives_the_deadline_to_answer() =>
         Assert.Contains(
             "Svar innen 3.3.2026 kl. 13.00",
             Of("registration.offered", registration with { OfferExpires = Noon.AddDays(2) }).Text,
@@ -191,7 +191,7 @@ public class WritingMail
         InlineData("registration.offered", "A seat is free: appointment"),
         InlineData("activity.tomorrow", "Tomorrow: appointment")
     ]
-    public void is_as_discreet_in_english(string type, string what)
+    public void an_english_mail_also_gives_time_and_place_but_not_the_activitys_topic(string type, string what)
     {
         var (subject, text) = SignUpMail.Compose(
             type,
@@ -208,7 +208,7 @@ public class WritingMail
     }
 
     [Theory, InlineData(20, "I morgen"), InlineData(2, "I dag")]
-    public void names_the_day_on_which_a_reminder_is_sent(int hoursBefore, string word)
+    public void a_reminders_subject_says_today_or_tomorrow_by_the_time_of_sending(int hoursBefore, string word)
     {
         var schedule = On(activity, Starts.AddHours(-hoursBefore));
 

@@ -21,7 +21,7 @@ public class WritingMailAboutTasks
         };
 
     [Theory, InlineData("nb", "fra"), InlineData("nn", "frå"), InlineData("en", "from")]
-    public void every_type_has_the_desks_heading_and_the_sender_and_no_title_in_the_subject(
+    public void every_task_subject_has_the_desks_heading_and_the_sender_but_no_title(
         string language,
         string from
     )
@@ -40,7 +40,7 @@ public class WritingMailAboutTasks
     }
 
     [Theory, InlineData("nb", "slår på varsler"), InlineData("nn", "slår på varsel"), InlineData("en", "turns on")]
-    public void a_public_address_gets_no_title_and_hears_of_notifications(string language, string advice)
+    public void mail_to_a_public_address_omits_titles_and_recommends_notifications(string language, string advice)
     {
         var (subject, text) = Write(leader with { Language = language, IsPublicAddress = true }, [.. EveryTask]);
 
@@ -74,7 +74,7 @@ public class WritingMailAboutTasks
     }
 
     [Fact]
-    public void the_text_names_every_sender_and_the_subject_the_first()
+    public void the_body_names_every_sender_and_the_subject_only_the_first()
     {
         MailText writer = new(leader, it => it.Value, _ => [new("varden"), new("brua")], "", TestClock.OrdinaryDay);
 

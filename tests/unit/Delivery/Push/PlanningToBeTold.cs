@@ -12,7 +12,7 @@ public class PlanningToBeTold
     private static readonly PushPlan plan = Plan(new("https://us.example.org/"));
 
     [Fact]
-    public void asks_nobody_where_there_is_no_hub_or_no_way_back()
+    public void no_websub_subscription_is_requested_without_a_hub_or_a_callback_url()
     {
         Assert.Null(plan.RecordForNextRequest(null, null, source, now));
         Assert.Null(plan.RecordForNextRequest(Asked(), null, source, now));
@@ -20,7 +20,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void asks_with_a_secret_and_an_address_that_nobody_can_guess()
+    public void a_subscription_has_an_unguessable_secret_and_callback_url()
     {
         var (one, two) = (Asked(), Asked());
         Assert.Equal((offer, now), (one.Offer, one.Asked));
@@ -38,7 +38,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void asks_again_by_another_address_where_the_source_has_another_hub_or_topic()
+    public void a_new_hub_or_topic_gets_a_new_subscription_with_a_new_callback_url()
     {
         var asked = Asked();
         foreach (
@@ -62,7 +62,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void asks_again_after_four_fifths_of_a_lease_and_not_before()
+    public void a_subscription_is_renewed_after_four_fifths_of_its_lease()
     {
         var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
         Assert.Equal(told, plan.RecordForNextRequest(told, offer, source, now.AddDays(8).AddSeconds(-1)));
@@ -75,7 +75,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void asks_again_where_nobody_answered_or_the_answer_was_no()
+    public void a_subscription_is_retried_an_hour_after_no_answer_and_a_day_after_a_denial()
     {
         Assert.Equal(now, plan.RecordForNextRequest(Asked(), offer, source, now.AddMinutes(59))!.Asked);
         Assert.Equal(now.AddHours(1), plan.RecordForNextRequest(Asked(), offer, source, now.AddHours(1))!.Asked);
@@ -86,7 +86,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void agrees_on_another_secret_where_the_one_cannot_be_opened()
+    public void a_secret_that_cannot_be_decrypted_is_replaced_in_a_new_subscription()
     {
         var asked = Asked() with { Secret = "AAAA" };
         Assert.Null(plan.DecryptSecret(source, asked));
@@ -96,7 +96,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void takes_an_answer_to_what_was_asked_alone()
+    public void a_hub_verification_is_accepted_only_for_the_requested_token_topic_and_mode()
     {
         var asked = Asked();
         HubQuestion question = new(TokenOf(asked), "subscribe", offer.Topic, TimeSpan.FromDays(1));
@@ -131,7 +131,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void reads_seldom_only_where_the_hub_has_told()
+    public void polling_slows_down_only_after_a_confirmed_hub_has_pushed()
     {
         var usual = now.AddMinutes(20);
         var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromDays(10), now);
@@ -144,7 +144,7 @@ public class PlanningToBeTold
     }
 
     [Fact]
-    public void reads_in_time_to_ask_again()
+    public void the_next_poll_comes_in_time_to_renew_the_lease()
     {
         var told = PushPlan.RecordAfterConfirmation(Asked(), TimeSpan.FromHours(2), now) with { IsProven = true };
         Assert.Equal(now.AddHours(1.6), PushPlan.NextPollTime(now.AddMinutes(20), told, now));

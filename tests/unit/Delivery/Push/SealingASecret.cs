@@ -8,7 +8,7 @@ public class SealingASecret
     private readonly SealedSecrets _secrets = new(new Key(1));
 
     [Theory, InlineData(""), InlineData("hemmelig"), InlineData("æøå 🎶")]
-    public void gives_it_again_for_what_it_is_for(string secret)
+    public void a_sealed_secret_opens_for_the_same_purpose_and_each_sealing_differs(string secret)
     {
         var kept = _secrets.Encrypt(secret, "this");
         Assert.Equal(secret, _secrets.Decrypt(kept, "this"));
@@ -16,7 +16,7 @@ public class SealingASecret
     }
 
     [Fact]
-    public void gives_it_for_nothing_else_and_to_nobody_else()
+    public void opening_fails_with_another_purpose_another_key_or_altered_data()
     {
         var kept = _secrets.Encrypt("hemmelig", "this");
         Assert.ThrowsAny<CryptographicException>(() => _secrets.Decrypt(kept, "that"));

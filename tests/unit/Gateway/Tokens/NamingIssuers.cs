@@ -10,7 +10,7 @@ public sealed class NamingIssuers : IDisposable
     public void Dispose() => File.Delete(file);
 
     [Fact]
-    public void takes_those_of_the_file()
+    public void issuers_are_read_from_the_file_with_their_metadata_urls()
     {
         File.WriteAllText(
             file,
@@ -70,7 +70,7 @@ public sealed class NamingIssuers : IDisposable
         "is unreadable or invalid"
     )]
     [InlineData("""{ "name": "a", "about": "persons", "audience": "x" }""", "is unreadable or invalid")]
-    public void says_what_is_wrong_with_one(string issuer, string says)
+    public void an_invalid_issuer_is_refused_with_the_cause(string issuer, string says)
     {
         File.WriteAllText(file, $"[{issuer}]");
         Assert.Contains(
@@ -81,7 +81,7 @@ public sealed class NamingIssuers : IDisposable
     }
 
     [Fact]
-    public void says_that_two_are_the_same()
+    public void two_entries_with_the_same_issuer_are_refused()
     {
         const string one = """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x" }""";
         File.WriteAllText(file, $"[{one}, {one.Replace("\"a\"", "\"b\"", StringComparison.Ordinal)}]");
@@ -93,7 +93,7 @@ public sealed class NamingIssuers : IDisposable
     }
 
     [Fact]
-    public void says_that_there_is_no_such_file() =>
+    public void a_missing_issuers_file_is_refused() =>
         Assert.Contains(
             "is unreadable or invalid",
             Assert.Throws<SiloRefusedException>(() => IssuersFile.Read("/nowhere/issuers.json")).Message,

@@ -24,21 +24,21 @@ public class DecidingOnAFile
     private static readonly FileDraft replacement = report with { Replaces = earlier.FirstVersionId };
 
     [Fact]
-    public void refuses_to_store_it_for_a_reader() =>
+    public void a_reader_cannot_store_a_file() =>
         Assert.Equal(
             FileRefusals.NotAnEditor,
             StoredFile.None.Store(id, editor with { Role = Role.Reader }, report, mayOwn: true, replaced: null).Refusal
         );
 
     [Fact]
-    public void stores_a_replacement_as_the_next_version_at_the_same_address() =>
+    public void a_replacement_is_stored_as_the_next_version_at_the_same_url() =>
         Assert.Equal(
             new FileStored(report.Owner, report.Hash, earlier.FirstVersionId, Number: 3),
             Assert.Single(StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier).Events)
         );
 
     [Fact]
-    public void refuses_to_replace_the_file_of_another_centre() =>
+    public void replacing_another_centres_file_is_refused() =>
         Assert.Equal(
             FileRefusals.NothingToReplace,
             StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier with { Owner = new("kbt") }).Refusal
@@ -56,7 +56,7 @@ public class DecidingOnAFile
         Assert.Equal(FileRefusals.Exists, stored.Store(id, editor, report, mayOwn: true, replaced: null).Refusal);
 
     [Fact]
-    public void refuses_to_remove_the_file_of_another_centre() =>
+    public void removing_another_centres_file_is_refused() =>
         Assert.Equal(
             FileRefusals.NotAnEditor,
             stored.Remove(editor with { Organisation = new("kbt") }, isShown: false, wasPublic: false).Refusal
@@ -65,13 +65,13 @@ public class DecidingOnAFile
     [Theory]
     [InlineData(true, "file.is_shown")]
     [InlineData(false, null)]
-    public void lets_an_editor_remove_it_only_if_nothing_shows_it(bool isShown, string? refusal) =>
+    public void an_editor_can_remove_a_file_only_if_the_file_is_not_in_use(bool isShown, string? refusal) =>
         Assert.Equal(refusal, stored.Remove(editor, isShown, wasPublic: true).Refusal?.Code);
 
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 0)]
-    public void lists_its_removal_as_a_public_change_only_if_it_was_public(bool wasPublic, int changes)
+    public void a_removal_enters_the_change_log_only_if_the_file_was_public(bool wasPublic, int changes)
     {
         FileRemoved removed = new(wasPublic);
         var rows = new FileDefinition().ReadModelRows(

@@ -8,7 +8,7 @@ public class EncryptingAFile
 
     /// <summary>AES-GCM keeps nothing secret if one key is used twice with the same nonce.</summary>
     [Fact]
-    public void uses_another_nonce_for_each_part() =>
+    public void equal_parts_with_different_numbers_encrypt_differently() =>
         Assert.NotEqual(
             FileCipher.Encrypt(key, number: 0, "Rapport"u8),
             FileCipher.Encrypt(key, number: 1, "Rapport"u8)

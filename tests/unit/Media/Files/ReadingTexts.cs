@@ -10,7 +10,7 @@ public class ReadingTexts
     private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
     [Fact]
-    public void joins_words_that_a_line_divides() =>
+    public void a_word_hyphenated_at_a_line_end_is_joined() =>
         Assert.Contains(
             "erfaringskompetanse",
             Text(Pdf, Papers.Pdf("Vi trenger erfarings-\nkompetanse.")),
@@ -30,7 +30,7 @@ public class ReadingTexts
     [InlineData("peer-support er peer-\nsupport", "peer-support er peer-support")]
     [InlineData("BRUKER-\nSTYRT", "BRUKERSTYRT")]
     [InlineData("bru-\nker-\nstyrt", "brukerstyrt")]
-    public void keeps_the_words_beside_a_hyphen_at_the_end_of_a_line(string printed, string read) =>
+    public void a_real_hyphen_at_a_line_end_is_kept(string printed, string read) =>
         Assert.Equal(read, Text(Pdf, Papers.Pdf(printed)).Trim());
 
     [Theory]
@@ -43,14 +43,14 @@ public class ReadingTexts
     )]
     [InlineData("1.xhtml", "<p>bruker&shy;styrt&nbsp;senter</p>", "brukerstyrt senter")]
     [InlineData("1.xhtml", "<dl><dt>Håp</dt><dd>Tro<ul><li>Mot</li></ul></dd></dl>", "Håp Tro Mot")]
-    public void divides_words_where_readers_see_it(string part, string xml, string words) =>
+    public void words_are_split_only_at_visible_boundaries(string part, string xml, string words) =>
         Assert.Equal(
             words.Split(' '),
             Text(Word, Papers.Zip(part, xml)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
         );
 
     [Fact]
-    public void reads_every_page_and_paragraph()
+    public void every_pdf_page_and_word_paragraph_is_read()
     {
         Assert.Equal(
             ["Én", "To"],
@@ -61,7 +61,7 @@ public class ReadingTexts
     }
 
     [Fact]
-    public void keeps_what_comes_before_the_damage()
+    public void a_damaged_document_gives_the_text_before_the_damage()
     {
         var damaged = Papers.Zip("word/document.xml", "<w:p xmlns:w='w'><w:t>Hele</w:t><w:t>setni");
         using StringWriter text = new();
@@ -70,7 +70,7 @@ public class ReadingTexts
     }
 
     [Fact]
-    public void stops_after_the_longest_text()
+    public void reading_stops_at_the_maximum_text_length()
     {
         using StringWriter text = new();
         Assert.False(FileTextProgram.WriteText(Word, Papers.Word(new string('a', FileText.Longest), "slutt"), text));
@@ -83,7 +83,7 @@ public class ReadingTexts
     [InlineData("rapport.pdf", "<!doctype html>%PDF-", false)]
     [InlineData("rapport.docx", "%PDF-1.7", false)]
     [InlineData("rapport.docx", "PK\u0003\u0004", true)]
-    public void knows_a_file_by_its_beginning(string name, string beginning, bool fits) =>
+    public void a_files_first_bytes_must_match_its_extension(string name, string beginning, bool fits) =>
         Assert.Equal(fits, FileKind.Of(name)!.Fits(Encoding.UTF8.GetBytes(beginning)));
 
     private static string Text(string mediaType, byte[] file)

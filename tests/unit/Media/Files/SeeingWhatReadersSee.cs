@@ -58,7 +58,7 @@ public class SeeingWhatReadersSee
         };
 
     [Theory, MemberData(nameof(Places))]
-    public void checks_every_place_in_a_document_and_searches_only_the_text(string part, string xml, bool isSearched) =>
+    public void every_part_of_an_office_document_is_checked_for_personal_data_but_only_the_text_is_indexed(string part, string xml, bool isSearched) =>
         AssertChecked(Read(Office, Papers.Zip(part, $"<root>{xml}</root>")), isSearched);
 
     [Theory]
@@ -66,7 +66,7 @@ public class SeeingWhatReadersSee
     [InlineData("", $"/Subtype /Widget /V ({Number})", true)]
     [InlineData("", $"/Subtype /FreeText /Contents ({Number})", false)]
     [InlineData($"/Title (Min historie {Number})", "", false)]
-    public void checks_fields_comments_and_properties_of_a_PDF(
+    public void pdf_fields_comments_and_properties_are_checked_for_personal_data(
         string information,
         string annotation,
         bool isSearched
@@ -79,7 +79,7 @@ public class SeeingWhatReadersSee
         InlineData("25000000", false),
         InlineData("0.91234567", false)
     ]
-    public void tells_telephone_numbers_in_cells_from_amounts(string value, bool isFound) =>
+    public void a_phone_number_in_a_spreadsheet_cell_is_found_but_an_amount_is_not(string value, bool isFound) =>
         Assert.Equal(
             isFound,
             PersonalDataCheck
@@ -88,7 +88,7 @@ public class SeeingWhatReadersSee
         );
 
     [Fact]
-    public void names_everybody_who_wrote_in_a_document_once()
+    public void each_author_and_reviser_of_a_document_is_listed_once()
     {
         var text = Read(
             Office,
@@ -104,14 +104,14 @@ public class SeeingWhatReadersSee
     }
 
     [Fact]
-    public void names_the_authors_of_a_PDF_and_of_its_comments() =>
+    public void the_authors_of_a_pdf_and_of_its_comments_are_listed() =>
         Assert.Equal(
             "Kari, Ola",
             Read(Pdf, Papers.PdfWith("/Author (Kari)", "/Subtype /Text /T (Ola) /Contents (Bra)", "Tekst")).Authors
         );
 
     [Fact]
-    public void keeps_the_blank_between_two_styles() =>
+    public void the_space_between_two_styled_spans_is_kept() =>
         Assert.Equal(
             "Kari Lund\n",
             Read(Office, Papers.Zip("content.xml", "<p><span>Kari</span> <span>Lund</span></p>")).Text
@@ -122,7 +122,7 @@ public class SeeingWhatReadersSee
     [InlineData(FileReading.Beginning, "Referat", Papers.Scan)]
     [InlineData(FileReading.Beginning, $"{Papers.Scan}\nSkannet med en app")]
     [InlineData(FileReading.Nothing, Papers.Scan, Papers.Scan)]
-    public void says_that_scanned_pages_were_not_read(FileReading reading, params string[] pages) =>
+    public void a_pdf_with_scanned_pages_is_marked_as_not_fully_read(FileReading reading, params string[] pages) =>
         Assert.Equal(reading, Read(Pdf, Papers.PdfWith("/Title (Referat)", "", pages)).Reading);
 
     [Theory]
@@ -158,11 +158,11 @@ public class SeeingWhatReadersSee
         FileReading.Nothing
     )]
     [InlineData("word/embeddings/oleObject1.bin", "", FileReading.Nothing)]
-    public void says_the_same_of_pictures_in_documents(string part, string xml, FileReading reading) =>
+    public void a_document_with_a_page_sized_picture_is_marked_as_not_fully_read(string part, string xml, FileReading reading) =>
         Assert.Equal(reading, Read(Office, Papers.Zip(part, $"<root>{xml}</root>")).Reading);
 
     [Fact]
-    public void says_that_too_many_comments_were_not_all_read()
+    public void a_document_with_too_many_comments_is_marked_as_partly_read()
     {
         var comments = string.Concat(Enumerable.Repeat("<p><t>En lang kommentar</t></p>", FileText.Longest / 10));
         var text = Read(

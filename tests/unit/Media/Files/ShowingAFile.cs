@@ -16,18 +16,18 @@ public class ShowingAFile
     [Theory]
     [InlineData(Audience.Public, PictureAudience.Everybody)]
     [InlineData(Audience.Members, PictureAudience.Members)]
-    public void in_a_published_update_gives_it_the_audience_of_the_update(Audience ofUpdate, PictureAudience ofFile) =>
+    public void a_file_in_a_published_update_gets_the_updates_audience(Audience ofUpdate, PictureAudience ofFile) =>
         Assert.Equal(ofFile, AudienceOfFile(UpdateState.Published, ofUpdate));
 
     [Theory]
     [InlineData(UpdateState.Draft)]
     [InlineData(UpdateState.Inviting)]
     [InlineData(UpdateState.Withdrawn)]
-    public void in_an_update_that_is_not_published_keeps_it_for_the_staff(UpdateState state) =>
+    public void a_file_in_an_unpublished_update_is_visible_only_to_staff(UpdateState state) =>
         Assert.Equal(PictureAudience.Staff, AudienceOfFile(state, Audience.Public));
 
     [Fact]
-    public void on_a_page_is_for_the_staff_once_the_page_drops_it()
+    public void a_file_removed_from_a_page_becomes_visible_only_to_staff()
     {
         EditablePage before = new() { Files = [report] };
         PageWritten written = new([], now);

@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Pictures;
 public class EncodingPictures
 {
     [Fact]
-    public void makes_the_sizes_that_pages_show()
+    public void a_large_picture_is_encoded_480_960_and_1600_pixels_wide()
     {
         var (files, problem) = PictureEncoder.EncodeJpegsInAllSizes(Drawings.Jpeg(3000, 2000));
         Assert.Null(problem);
@@ -13,14 +13,14 @@ public class EncodingPictures
     }
 
     [Fact]
-    public void makes_no_picture_larger_than_it_is() =>
+    public void a_small_picture_is_never_enlarged() =>
         Assert.Equal(
             [(480, 240), (600, 300)],
             PictureEncoder.EncodeJpegsInAllSizes(Drawings.Png(600, 300)).Files.Select(it => (it.Width, it.Height))
         );
 
     [Fact]
-    public void turns_a_picture_upright_and_forgets_what_the_camera_wrote()
+    public void a_rotated_picture_is_turned_upright_and_loses_its_exif_data()
     {
         var file = Assert.Single(PictureEncoder.EncodeJpegsInAllSizes(Drawings.Turned(80, 40)).Files);
 
@@ -35,12 +35,12 @@ public class EncodingPictures
     [InlineData("")]
     [InlineData("<svg xmlns='http://www.w3.org/2000/svg'/>")]
     [InlineData("\u0089PNG\r\n\u001a\n and then nothing")]
-    public void refuses_what_is_no_picture(string text) =>
+    public void a_file_that_is_not_a_picture_is_refused(string text) =>
         Assert.Equal("picture.unreadable", PictureEncoder.EncodeJpegsInAllSizes([.. text.Select(it => (byte)it)]).Problem?.Code);
 
     [Theory]
     [InlineData(30), InlineData(255)]
-    public void refuses_a_small_file_that_claims_to_be_huge(byte side256)
+    public void a_small_png_that_declares_huge_dimensions_is_refused(byte side256)
     {
         var png = Drawings.Png(8, 8);
         byte[] side = [0, 0, side256, 0];
@@ -63,7 +63,7 @@ public class EncodingPictures
         InlineData(0xC2, 3, "picture.too_many_pixels"),
         InlineData(0xC0, 1, "picture.too_many_pixels")
     ]
-    public void refuses_a_jpeg_that_needs_more_memory_than_its_size_says(
+    public void a_huge_progressive_or_multi_scan_jpeg_is_refused(
         byte frame,
         byte componentsInScan,
         string? problem
@@ -74,7 +74,7 @@ public class EncodingPictures
         );
 
     [Fact]
-    public async Task encodes_one_picture_after_the_other()
+    public async Task queued_pictures_are_all_encoded_even_if_one_waiting_caller_cancels()
     {
         var picture = Drawings.Jpeg(1200, 800);
         using CancellationTokenSource gone = new();

@@ -19,35 +19,35 @@ public class ChangingWithAnUpdate
         ];
 
     [Fact]
-    public void is_nothing_for_a_draft() => Assert.Empty(Of(Update.None, Inviting));
+    public void creating_a_draft_changes_no_feed() => Assert.Empty(Of(Update.None, Inviting));
 
     [Fact]
-    public void is_nothing_for_an_edited_draft() =>
+    public void editing_a_draft_changes_no_feed() =>
         Assert.Empty(Of(Draft, Draft.After(Draft.Revise(Editor(Kbt), NoChange with { Tags = ["nytt"] }))));
 
     [Fact]
-    public void is_nothing_for_an_answer_before_it_is_out() =>
+    public void accepting_an_invitation_before_publication_changes_no_feed() =>
         Assert.Empty(Of(Inviting, Inviting.After(Inviting.Answer(Editor(Varres), Varres, ConsentAnswer.Accept))));
 
     [Fact]
-    public void is_nothing_for_a_draft_that_is_withdrawn() => Assert.Empty(Of(Inviting, Dropped));
+    public void withdrawing_a_draft_changes_no_feed() => Assert.Empty(Of(Inviting, Dropped));
 
     [Fact]
-    public void is_nothing_when_nothing_public_changes()
+    public void a_declined_invitation_changes_no_feed()
     {
         var two = Accepted.After(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Bikuben] }));
         Assert.Empty(Of(two, two.After(two.Answer(Editor(Bikuben), Bikuben, ConsentAnswer.Decline))));
     }
 
     [Fact]
-    public void joins_every_feed_when_it_comes_out() =>
+    public void a_published_update_joins_all_its_feeds() =>
         Assert.Equal(
             ["Joined all", "Joined centres/kbt", "Joined networks/knutepunkt", "Joined topics/hope"],
             Of(Inviting, Published)
         );
 
     [Fact]
-    public void changes_every_feed_when_it_is_revised()
+    public void a_revision_changes_the_entry_in_every_feed()
     {
         var changes = FeedChanges.DeriveEvents(
             id,
@@ -61,7 +61,7 @@ public class ChangingWithAnUpdate
     }
 
     [Fact]
-    public void joins_the_feed_of_a_centre_that_accepts_and_shows_its_name_in_the_others() =>
+    public void an_acceptance_adds_the_update_to_the_centres_and_joint_feeds_and_changes_the_others() =>
         Assert.Equal(
             [
                 "Changed all",
@@ -75,7 +75,7 @@ public class ChangingWithAnUpdate
         );
 
     [Fact]
-    public void changes_the_members_feed_that_shows_a_name_which_is_taken_away()
+    public void a_withdrawn_consent_changes_the_entry_in_the_members_feed()
     {
         var accepted = Accepted with { Hashes = Accepted.Hashes with { Audience = Audience.Members } };
         Assert.Equal(
@@ -85,7 +85,7 @@ public class ChangingWithAnUpdate
     }
 
     [Fact]
-    public void leaves_the_feeds_that_it_no_longer_belongs_in() =>
+    public void a_withdrawn_consent_removes_the_update_from_the_centres_and_joint_feeds() =>
         Assert.Equal(
             ["Left centres/varres", "Left joint"],
             Of(Accepted, Accepted.After(Accepted.Answer(Editor(Varres), Varres, ConsentAnswer.Withdraw)))
@@ -93,7 +93,7 @@ public class ChangingWithAnUpdate
         );
 
     [Fact]
-    public void leaves_every_feed_when_it_is_withdrawn() =>
+    public void a_withdrawn_update_leaves_every_feed() =>
         Assert.Equal(
             [
                 "Left all",
@@ -107,7 +107,7 @@ public class ChangingWithAnUpdate
         );
 
     [Fact]
-    public void leaves_one_topic_and_joins_the_other()
+    public void a_changed_topic_moves_the_update_between_topic_feeds()
     {
         var changes = Of(
             Published,
@@ -120,7 +120,7 @@ public class ChangingWithAnUpdate
     }
 
     [Fact]
-    public void puts_what_is_old_where_it_would_stand()
+    public void a_backdated_update_joins_each_feed_at_the_given_position()
     {
         var stands = Published.Feeds.ToDictionary(feed => feed, feed => (long)feed.Value.Length);
         Assert.All(FeedChanges.DeriveEvents(id, Inviting, Published, Version, Noon, stands), it =>
@@ -129,7 +129,7 @@ public class ChangingWithAnUpdate
     }
 
     [Fact]
-    public void is_recorded_with_the_decision_that_it_follows_from()
+    public void feed_events_are_recorded_together_with_the_publishing_decision()
     {
         var decision = FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Kbt), NothingMissing, Noon));
         var shared = decision.SharedEvents!(Version, Noon);
@@ -143,7 +143,7 @@ public class ChangingWithAnUpdate
     }
 
     [Fact]
-    public void is_nothing_where_the_decision_is_a_refusal_or_changes_nothing()
+    public void a_refused_or_repeated_publication_records_no_feed_events()
     {
         Assert.Null(FeedChanges.AddToDecision(id, Published, Published.Publish(Editor(Kbt), NothingMissing, Noon)).SharedEvents);
         Assert.Null(FeedChanges.AddToDecision(id, Inviting, Inviting.Publish(Editor(Varres), NothingMissing, Noon)).SharedEvents);

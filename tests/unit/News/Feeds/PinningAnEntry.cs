@@ -31,14 +31,14 @@ public class PinningAnEntry
     private static Refusal? Pin(PinContext who) => Feed.Empty.Pin(who, update, there, tomorrow, noon).Refusal;
 
     [Fact]
-    public void lasts_until_the_time_that_was_given() =>
+    public void a_pin_lasts_until_the_given_time() =>
         Assert.Equal(
             [new EntryPinned(update, noon.AddDays(1))],
             Feed.Empty.Pin(editor, update, there, tomorrow, noon).Events.AsEnumerable()
         );
 
     [Fact]
-    public void takes_a_time_as_clocks_in_norway_show_it() =>
+    public void an_end_time_without_an_offset_is_read_as_norwegian_time() =>
         Assert.Equal(
             [new EntryPinned(update, new(2026, 12, 1, 8, 0, 0, TimeSpan.Zero))],
             Feed.Empty.Pin(editor, update, there, new(null, new DateTime(2026, 12, 1, 9, 0, 0)), noon)
@@ -46,18 +46,18 @@ public class PinningAnEntry
         );
 
     [Fact]
-    public void asks_back_what_clocks_never_show() =>
+    public void an_end_time_skipped_by_summer_time_is_refused() =>
         Assert.Equal(
             "time.skipped_hour",
             Feed.Empty.Pin(editor, update, there, new(null, new DateTime(2026, 3, 29, 2, 30, 0)), noon).Refusal?.Code
         );
 
     [Fact]
-    public void ends_before_it_began_for_nobody() =>
+    public void an_end_time_that_is_not_in_the_future_is_refused() =>
         Assert.Equal(FeedRefusals.PinPast, Feed.Empty.Pin(editor, update, there, new(noon, null), noon).Refusal);
 
     [Fact]
-    public void again_changes_nothing()
+    public void repeating_the_same_pin_changes_nothing()
     {
         var again = pinned.Pin(editor, update, there, tomorrow, noon);
         Assert.Empty(again.Events);
@@ -65,7 +65,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void again_with_another_end_replaces_it() =>
+    public void pinning_again_with_another_end_replaces_the_pin() =>
         Assert.Equal(
             [new Pin(update, noon.AddDays(2))],
             pinned
@@ -76,7 +76,7 @@ public class PinningAnEntry
     [Theory]
     [InlineData(false)]
     [InlineData(null)]
-    public void needs_something_that_stands_there(bool? present) =>
+    public void pinning_an_update_that_is_not_in_the_feed_is_refused(bool? present) =>
         Assert.Equal(
             FeedRefusals.NoEntry,
             Feed.Empty.Pin(
@@ -89,7 +89,7 @@ public class PinningAnEntry
         );
 
     [Fact]
-    public void is_possible_ten_times_at_once()
+    public void a_feed_holds_at_most_ten_pins()
     {
         var full = Enumerable
             .Range(0, 10)
@@ -102,13 +102,13 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void ends_when_the_entry_leaves() => Assert.Empty(pinned.With(new EntryLeft(update, 4)).Pins);
+    public void a_pin_ends_when_its_entry_leaves_the_feed() => Assert.Empty(pinned.With(new EntryLeft(update, 4)).Pins);
 
     [Fact]
-    public void stays_when_the_entry_is_revised() => Assert.Single(pinned.With(new EntryChanged(update, 4, 2)).Pins);
+    public void a_pin_stays_when_its_entry_is_revised() => Assert.Single(pinned.With(new EntryChanged(update, 4, 2)).Pins);
 
     [Fact]
-    public void ends_on_time_and_no_earlier()
+    public void a_pin_expires_exactly_at_its_end_time()
     {
         Assert.Empty(pinned.RemoveExpiredPins(noon.AddDays(1).AddTicks(-1)).Events);
         Assert.Equal([new EntryUnpinned(update)], pinned.RemoveExpiredPins(noon.AddDays(1)).Events.AsEnumerable());
@@ -117,7 +117,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void can_be_taken_off_twice()
+    public void unpinning_removes_the_pin_and_is_idempotent()
     {
         Assert.Equal([new EntryUnpinned(update)], pinned.Unpin(editor, update).Events.AsEnumerable());
         Assert.Empty(Feed.Empty.Unpin(editor, update).Events);
@@ -125,7 +125,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void is_for_the_centres_own_editors()
+    public void only_a_centres_own_editors_can_pin_in_its_feed()
     {
         Assert.Null(Pin(editor));
         Assert.Equal(FeedRefusals.NotYours, Pin(editor with { Feed = FeedId.OfCentre(new OrganisationId("sagatun")) }));
@@ -138,7 +138,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void is_for_editors_of_the_networks_coordinators()
+    public void only_editors_of_coordinators_can_pin_in_an_open_networks_feed()
     {
         foreach (var feed in new[] { network, members })
         {
@@ -157,7 +157,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void is_for_operators_everywhere_and_for_them_alone_in_what_is_everybodys()
+    public void operators_can_pin_anywhere_and_nobody_else_in_the_joint_all_and_topic_feeds()
     {
         foreach (var feed in new[] { FeedId.Joint, FeedId.All, FeedId.OfTopic("hope") })
         {
@@ -172,7 +172,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void tells_nobody_of_a_feed_that_they_may_not_know_of()
+    public void pinning_in_a_feed_that_the_caller_cannot_read_gets_not_found()
     {
         Assert.Equal(FeedRefusals.NotFound, Pin(editor with { Feed = members, MayReadFeed = false }));
         Assert.Equal(FeedRefusals.NotFound, Pin(editor with { By = Caller.System, MayReadFeed = false }));
@@ -183,7 +183,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void is_in_the_history_of_the_centre_whose_feed_it_is()
+    public void a_pin_in_a_centres_feed_appears_in_that_centres_history()
     {
         FeedDefinition concept = new();
         Assert.Equal(
@@ -201,7 +201,7 @@ public class PinningAnEntry
     }
 
     [Fact]
-    public void is_guarded_by_the_row_of_the_entry() =>
+    public void pinning_and_unpinning_require_the_entrys_database_row() =>
         Assert.All(new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) }, change =>
             Assert.Single(new FeedDefinition().ReadModelRows(new("all", change, Feed.Empty, Feed.Empty, 7, noon)), row =>
                 row.ConstraintName == FeedDefinition.NoSuchEntry

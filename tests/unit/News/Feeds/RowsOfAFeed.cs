@@ -11,7 +11,7 @@ public class RowsOfAFeed
     private static readonly UpdateId update = new("upd-aaaaaaaa");
 
     [Fact]
-    public void are_guarded_against_what_is_older()
+    public void every_entry_write_is_guarded_against_an_older_version()
     {
         FeedEvent[] history =
         [
@@ -35,7 +35,7 @@ public class NamingAFeed
     [InlineData("centres/kbt")]
     [InlineData("networks/knutepunkt")]
     [InlineData("topics/hope")]
-    public void takes_its_address(string text) => Assert.True(FeedId.TryFrom(text, out _));
+    public void a_valid_feed_path_is_accepted_as_a_feed_id(string text) => Assert.True(FeedId.TryFrom(text, out _));
 
     [Theory]
     [InlineData("")]
@@ -44,10 +44,10 @@ public class NamingAFeed
     [InlineData("centres/kbt/x")]
     [InlineData("persons/per-1")]
     [InlineData("centres/../all")]
-    public void takes_nothing_else(string text) => Assert.False(FeedId.TryFrom(text, out _));
+    public void an_invalid_feed_path_is_rejected_as_a_feed_id(string text) => Assert.False(FeedId.TryFrom(text, out _));
 
     [Fact]
-    public void is_told_by_what_it_is_of() =>
+    public void a_feed_id_is_built_from_its_centre_network_or_topic() =>
         Assert.Equal(
             ["centres/kbt", "networks/knutepunkt", "topics/hope"],
             new[]

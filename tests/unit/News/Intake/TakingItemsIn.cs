@@ -15,11 +15,11 @@ public class TakingItemsIn
     private static readonly CentreIntake proposed = After(CentreIntake.None, CentreIntake.None.ProposeMerge(pair, source));
 
     [Fact]
-    public void an_item_known_by_all_its_keys_is_nothing_new() =>
+    public void an_item_whose_keys_are_all_known_records_no_event() =>
         Assert.Empty(CentreIntake.RecordRecognisedItem(pair.Imported, source, []).Events);
 
     [Fact]
-    public void a_pair_is_proposed_once() =>
+    public void a_duplicate_pair_is_proposed_only_once() =>
         Assert.Equal(
             (1, 0),
             (CentreIntake.None.ProposeMerge(pair, source).Events.Length, proposed.ProposeMerge(pair, source).Events.Length)
@@ -35,7 +35,7 @@ public class TakingItemsIn
     }
 
     [Fact]
-    public void another_pair_of_the_same_update_is_another_question() =>
+    public void merging_the_same_update_into_another_target_is_a_new_proposal() =>
         Assert.Single(proposed.ProposeMerge(pair with { Into = new("upd-third") }, source).Events);
 
     [Theory]
@@ -43,11 +43,11 @@ public class TakingItemsIn
     [InlineData("kbt", Role.Leader, null)]
     [InlineData("kbt", Role.Reader, "role.editor_required")]
     [InlineData("varres", Role.Leader, "proposal.not_found")]
-    public void it_is_the_centres_editors_who_say_no(string organisation, Role role, string? code) =>
+    public void only_the_centres_editors_can_dismiss_a_duplicate_proposal(string organisation, Role role, string? code) =>
         Assert.Equal(code, proposed.Dismiss(As(role, organisation), kbt, pair).Refusal?.Code);
 
     [Fact]
-    public void what_was_not_proposed_cannot_be_dismissed() =>
+    public void dismissing_a_pair_that_was_never_proposed_is_not_found() =>
         Assert.Equal(
             "proposal.not_found",
             proposed.Dismiss(As(Role.Editor, "kbt"), kbt, new(pair.Into, pair.Imported)).Refusal?.Code

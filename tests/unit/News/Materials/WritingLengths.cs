@@ -10,7 +10,7 @@ public class WritingLengths
     [InlineData("12", 720, "12:00")]
     [InlineData("12 min", 720, "12:00")]
     [InlineData("1:02:03", 3723, "1:02:03")]
-    public void is_read_as_people_write_it(string typed, int seconds, string shown) =>
+    public void a_typed_duration_is_parsed_to_seconds_and_shown_as_a_clock_time(string typed, int seconds, string shown) =>
         Assert.Equal((seconds, shown), (MaterialWords.ParseDuration(typed), MaterialWords.FormatDuration(seconds)));
 
     [Theory]
@@ -18,5 +18,5 @@ public class WritingLengths
     [InlineData("en time")]
     [InlineData("0:00")]
     [InlineData("1:2:3:4")]
-    public void is_unknown_otherwise(string typed) => Assert.Null(MaterialWords.ParseDuration(typed));
+    public void an_unreadable_duration_gives_no_length(string typed) => Assert.Null(MaterialWords.ParseDuration(typed));
 }

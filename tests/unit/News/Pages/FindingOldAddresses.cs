@@ -27,7 +27,7 @@ public class FindingOldAddresses
     [InlineData("/kontakt", "nettverk.example", "/sok?q=kontakt")]
     [InlineData("/2019/05", "nettverk.example", "/nyheter?maned=2019-05")]
     [InlineData("/ukjent", "a.example", null)]
-    public void leads_to_the_page_of_the_host(string address, string host, string? target) =>
+    public void an_old_path_redirects_to_the_page_imported_from_the_requested_host(string address, string host, string? target) =>
         Assert.Equal(target, Choose(address, host));
 
     [Theory]
@@ -41,11 +41,11 @@ public class FindingOldAddresses
     [InlineData("/index.php/kurs/", "/sider/a-kurs")]
     [InlineData("/index.php/2020/01/fest/", "/nyheter/upd-2")]
     [InlineData("/kurs/noe-annet", null)]
-    public void knows_the_other_addresses_of_a_page(string address, string? target) =>
+    public void alternative_old_urls_of_a_page_redirect_to_the_page(string address, string? target) =>
         Assert.Equal(target, Choose(address, "a.example"));
 
     [Fact]
-    public void leaves_a_path_of_this_site_alone_unless_the_host_had_it_before()
+    public void a_path_of_this_site_redirects_only_if_the_requested_host_had_that_path()
     {
         Assert.Null(OldAddresses.ChooseTarget("/kurs", "b.example", isOnlyOfHost: true, known));
         Assert.Equal("/sider/b-kontakt", OldAddresses.ChooseTarget("/kontakt", "b.example", isOnlyOfHost: true, known));

@@ -28,7 +28,7 @@ public class WritingAPage
         Assert.Empty(written.Write(editor, Page(texts), now.AddDays(1)).Events);
 
     [Fact]
-    public void a_stranger_is_refused() =>
+    public void a_caller_without_editing_rights_cannot_write_the_page() =>
         Assert.Equal(PageRefusals.NotAnEditor, written.Write(stranger, Page(texts), now).Refusal);
 
     [Fact]

@@ -32,7 +32,7 @@ public class FollowingUpARecommendation
     private static readonly ReportRecommendations answered = After(written, it => Answer(it, 1, will));
 
     [Fact]
-    public void begins_with_the_centre_that_owns_the_report()
+    public void only_the_reports_owner_can_write_recommendations_and_each_needs_a_text_and_a_service()
     {
         Assert.Equal("recommendations.not_owner", Word(Write(written, two, Editor(Bikuben))));
         Assert.Equal(
@@ -56,7 +56,7 @@ public class FollowingUpARecommendation
     }
 
     [Fact]
-    public void changes_nothing_if_nothing_is_different()
+    public void repeating_the_same_recommendations_or_answer_changes_nothing()
     {
         Assert.Equal("so", Word(Write(written, [two[0] with { Number = 1 }, two[1] with { Number = 2 }])));
         Assert.Equal("so", Word(Answer(answered, 1, will)));
@@ -64,7 +64,7 @@ public class FollowingUpARecommendation
     }
 
     [Fact]
-    public void is_for_the_service_itself_unless_nobody_there_can_answer()
+    public void only_the_service_can_answer_unless_the_service_has_no_staff_here()
     {
         Assert.Equal("recommendations.not_service", Word(Answer(written, 1, will, Editor(Sagatun))));
         Assert.Equal(Bikuben, answered.Find(1)!.Entries[^1].By);
@@ -74,7 +74,7 @@ public class FollowingUpARecommendation
     }
 
     [Fact]
-    public void needs_a_public_report_a_text_and_a_day_to_come()
+    public void an_answer_needs_a_published_report_a_text_and_for_a_promise_a_future_date()
     {
         Assert.Equal(
             "recommendations.not_published",
@@ -87,7 +87,7 @@ public class FollowingUpARecommendation
     }
 
     [Fact]
-    public void ends_when_both_have_looked_again_and_set_no_other_day()
+    public void a_follow_up_needs_an_earlier_answer_and_without_a_new_date_ends_the_review()
     {
         Assert.Equal("recommendations.not_answered", Word(See(written, "Ingenting.", null)));
         Assert.Equal(autumn, answered.Find(1)!.FollowUpDate);
@@ -98,7 +98,7 @@ public class FollowingUpARecommendation
 
     /// <summary>A service never seems to have agreed to something else.</summary>
     [Fact]
-    public void begins_anew_with_another_text_and_cannot_be_made_undone()
+    public void an_answered_recommendation_is_reset_by_a_new_text_and_cannot_be_removed()
     {
         ImmutableArray<WrittenRecommendation> other =
         [
@@ -118,7 +118,7 @@ public class FollowingUpARecommendation
     }
 
     [Fact]
-    public void erases_what_it_said_before_and_nothing_else()
+    public void erasing_removes_only_the_replaced_answer_or_removed_recommendation_and_is_idempotent()
     {
         var again = After(answered, it => Answer(it, 1, will with { Text = "Fra høsten av." }, erases: true));
         Assert.Equal([false, true, false], again.Find(1)!.Entries.Select(it => it.Hash is null));

@@ -41,7 +41,7 @@ public class DecidingAboutASource
     [InlineData("kbt", Role.Leader, null)]
     [InlineData("kbt", Role.Reader, "role.editor_required")]
     [InlineData("varres", Role.Leader, "source.not_yours")]
-    public void a_centres_editors_register_its_sources(string organisation, Role role, string? code) =>
+    public void only_a_centres_editors_can_register_its_sources(string organisation, Role role, string? code) =>
         Assert.Equal(code, Source.None.Register(As(role, organisation), draft, true, noon).Refusal?.Code);
 
     [Theory]
@@ -50,7 +50,7 @@ public class DecidingAboutASource
     [InlineData("file:///etc/passwd", "source.not_http")]
     [InlineData("https://ola:hemmelig@example.org/feed", "source.with_password")]
     [InlineData("https://example.org/feed", null)]
-    public void its_address_is_of_the_web_and_has_no_password(string address, string? code)
+    public void a_source_url_must_be_a_web_address_without_a_password(string address, string? code)
     {
         Assert.Equal(
             code,
@@ -63,7 +63,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void an_address_loses_what_never_leaves_for_the_server() =>
+    public void a_source_url_is_normalised_and_loses_its_fragment() =>
         Assert.Equal(
             "https://example.org/feed",
             After(
@@ -81,7 +81,7 @@ public class DecidingAboutASource
         );
 
     [Fact]
-    public void it_needs_a_centre_a_label_and_a_language_that_is_known()
+    public void a_source_needs_a_centre_a_label_and_a_known_language()
     {
         Assert.Equal(
             "source.not_a_centre",
@@ -98,7 +98,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void an_id_is_never_used_twice()
+    public void the_id_of_an_existing_or_removed_source_cannot_be_reused()
     {
         Assert.Equal("source.exists", healthy.Register(As(Role.Editor, "kbt"), draft, true, noon).Refusal?.Code);
         Assert.Equal("source.not_found", removed.Register(As(Role.Editor, "kbt"), draft, true, noon).Refusal?.Code);
@@ -107,7 +107,7 @@ public class DecidingAboutASource
     [Theory]
     [InlineData("kbt", Role.Reader, "role.editor_required")]
     [InlineData("varres", Role.Leader, "source.not_found")]
-    public void nobody_elses_staff_see_change_or_read_it(string organisation, Role role, string code)
+    public void only_the_centres_own_editors_can_change_remove_or_poll_a_source(string organisation, Role role, string code)
     {
         var by = As(role, organisation);
         Assert.All(
@@ -117,7 +117,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void a_change_to_what_is_so_already_is_none() =>
+    public void a_change_to_the_current_settings_records_no_event() =>
         Assert.Empty(
             healthy
                 .Change(
@@ -129,7 +129,7 @@ public class DecidingAboutASource
         );
 
     [Fact]
-    public void two_failures_are_no_news_and_the_third_is_once()
+    public void a_source_is_marked_as_failing_once_at_the_third_failure()
     {
         Assert.Empty(healthy.RecordPollResult(Failed(1)).Events);
         Assert.Empty(healthy.RecordPollResult(Failed(2)).Events);
@@ -144,7 +144,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void it_is_healthy_once_it_was_read_and_not_before()
+    public void a_source_becomes_healthy_only_after_a_successful_read()
     {
         Assert.Equal((SourceState.Unread, true), (unread.State, unread.IsPolled));
         Assert.Empty(unread.RecordPollResult(Failed(2)).Events);
@@ -153,7 +153,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void silence_is_told_once_and_ends_with_the_next_item()
+    public void silence_is_recorded_once_and_ends_with_the_next_item()
     {
         var silent = After(healthy, healthy.RecordPollResult(well with { SilentSince = noon }));
         Assert.Equal(SourceState.Silent, silent.State);
@@ -162,7 +162,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void what_is_gone_stops_until_somebody_says_otherwise()
+    public void a_gone_feed_stops_the_source_until_an_editor_restarts_the_source()
     {
         var gone = After(
             healthy,
@@ -180,7 +180,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void what_moved_for_good_is_read_there_from_now_on()
+    public void a_permanent_redirect_updates_the_source_url()
     {
         var moved = After(healthy, healthy.RecordPollResult(well with { MovedTo = "https://example.org/ny" }));
         Assert.Equal("https://example.org/ny", moved.Settings!.Address);
@@ -188,7 +188,7 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void what_is_stopped_or_removed_is_not_judged() =>
+    public void poll_results_for_a_stopped_or_removed_source_are_ignored() =>
         Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.RecordPollResult(Failed(9)).Events));
 
     private static PollAttempt Failed(int times) =>

@@ -54,7 +54,7 @@ public partial class ReadingHostileFeeds
 
     [Theory]
     [MemberData(nameof(Attacks))]
-    public void obeys_nothing(string what, string feed)
+    public void hostile_xml_reads_no_local_file_and_expands_no_entity_bomb(string what, string feed)
     {
         Assert.NotEmpty(what);
         var read = GivenFeeds.Read(feed);
@@ -66,7 +66,7 @@ public partial class ReadingHostileFeeds
 
     [Theory]
     [InlineData(1), InlineData(2), InlineData(3), InlineData(4)]
-    public void survives_whatever_becomes_of_a_feed(int seed)
+    public void randomly_mutated_feeds_are_read_without_failing(int seed)
     {
         Random random = new(seed);
         byte[][] feeds =
@@ -116,7 +116,7 @@ public partial class ReadingHostileFeeds
         InlineData("1. "),
         InlineData("<div>")
     ]
-    public void takes_no_longer_for_each_byte_of_a_long_feed(string piece)
+    public void a_very_long_repetitive_feed_is_read_and_cleaned_without_hanging(string piece)
     {
         // Work that grew with the square of the length would take minutes at the full size.
         var repeated = string.Concat(Enumerable.Repeat(piece, Trials.Size(4_000, 30_000, 200_000)));

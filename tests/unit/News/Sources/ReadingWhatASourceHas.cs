@@ -9,7 +9,7 @@ public class ReadingWhatASourceHas
     [Theory]
     [InlineData("nb", "2025-05-17T07:30:00Z")]
     [InlineData("en", "2025-05-17T09:30:00Z")]
-    public void takes_times_without_a_zone_for_those_of_the_sources_language(string language, string expected) =>
+    public void a_time_without_a_zone_gets_the_zone_of_the_sources_language(string language, string expected) =>
         Assert.Equal(
             At(expected),
             Assert
@@ -25,7 +25,7 @@ public class ReadingWhatASourceHas
         );
 
     [Fact]
-    public void takes_them_for_norwegian_ones_where_a_program_calls_the_feed_english() =>
+    public void a_norwegian_source_uses_oslo_time_even_if_the_feed_declares_english() =>
         Assert.Equal(
             At("2025-05-17T07:30:00Z"),
             Assert
@@ -41,7 +41,7 @@ public class ReadingWhatASourceHas
         );
 
     [Fact]
-    public void knows_when_an_atom_entry_that_only_says_when_it_changed_came_out()
+    public void an_atom_entry_without_a_publication_date_uses_its_updated_date()
     {
         var reading = Read(
             $"<feed xmlns=\"http://www.w3.org/2005/Atom\">{Entry("1", "2026-10-01T08:00:00Z")}{Entry("2", "2026-10-08T08:00:00Z")}{Entry("3", "2026-10-15T08:00:00Z")}</feed>"
@@ -54,7 +54,7 @@ public class ReadingWhatASourceHas
     }
 
     [Fact]
-    public void knows_when_an_item_of_a_json_feed_that_only_says_when_it_changed_came_out() =>
+    public void a_json_feed_item_without_a_publication_date_uses_its_modified_date() =>
         Assert.Equal(
             At("2026-10-01T08:00:00Z"),
             Assert

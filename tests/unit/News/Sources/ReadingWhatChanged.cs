@@ -16,7 +16,7 @@ public class ReadingWhatChanged
     };
 
     [Fact]
-    public void hears_of_each_item_of_one_page_with_one_text()
+    public void items_with_the_same_link_and_text_but_different_ids_are_all_reported()
     {
         var reading = Read(
             PollRecord.None,
@@ -29,7 +29,7 @@ public class ReadingWhatChanged
     }
 
     [Fact]
-    public void hears_of_nothing_that_stands_there_as_before()
+    public void only_new_and_changed_items_are_reported()
     {
         var first = Read(PollRecord.None, Item("1", "Yoga") + Item("2", "Kor"));
         var second = Read(
@@ -40,7 +40,7 @@ public class ReadingWhatChanged
     }
 
     [Fact]
-    public void says_what_stands_there_twice()
+    public void an_item_listed_twice_is_reported_once_and_recorded_as_repeated()
     {
         var reading = Read(PollRecord.None, Item("1", "Yoga") + Item("1", "Yoga"));
         Assert.Single(reading.NewOrChangedItems);
@@ -48,7 +48,7 @@ public class ReadingWhatChanged
     }
 
     [Fact]
-    public void knows_items_again_whose_ids_are_others_each_time()
+    public void items_whose_ids_change_on_every_poll_are_recognised()
     {
         var first = Read(PollRecord.None, Item("a1", "Yoga") + Item("a2", "Kor"));
         var second = Read(first.NextPollRecord, Item("b1", "Yoga") + Item("b2", "Kor"));
@@ -57,7 +57,7 @@ public class ReadingWhatChanged
 
     [Theory]
     [InlineData("Mon, 05 Oct 2026 07:00:00 +0000", "Mon, 12 Oct 2026 07:00:00 +0000"), InlineData("", "")]
-    public void takes_this_weeks_invitation_for_another_than_last_weeks(string last, string now)
+    public void this_weeks_invitation_is_a_different_item_from_last_weeks(string last, string now)
     {
         var first = Read(PollRecord.None, Item("uke-41", "Åpent hus", "/nytt", last));
         var second = Read(first.NextPollRecord, Item("uke-42", "Åpent hus", "/nytt", now));
@@ -65,7 +65,7 @@ public class ReadingWhatChanged
     }
 
     [Fact]
-    public void compares_words_once_where_an_earlier_release_read_it_last()
+    public void items_carry_their_words_for_comparison_only_in_the_first_poll_after_an_upgrade()
     {
         var first = Read(beforeItemsWereKept, Item("1", "Yoga"));
         Assert.Equal("Yoga\nMeld deg på i resepsjonen.", first.NewOrChangedItems.Single().Words);
@@ -73,7 +73,7 @@ public class ReadingWhatChanged
     }
 
     [Fact]
-    public void does_not_take_a_hubs_new_item_for_the_whole_document()
+    public void an_item_pushed_by_a_hub_does_not_replace_the_record_of_known_items()
     {
         var first = Read(PollRecord.None, Item("1", "Yoga"));
         var told = SourceReader.ReadHubDelivery(

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Sources;
 public class ReadingWhatFetchRssWrites
 {
     [Fact]
-    public void makes_two_items_of_rom_agders()
+    public void the_three_entries_of_the_rom_agder_feed_give_two_distinct_items()
     {
         var (items, keys) = Read("rom-agder", "ROM-Agder");
         Assert.Equal(
@@ -23,7 +23,7 @@ public class ReadingWhatFetchRssWrites
     }
 
     [Fact]
-    public void makes_one_item_of_bikubens()
+    public void the_bikuben_feed_gives_one_item_with_a_clean_title_and_body()
     {
         var (items, _) = Read("bikuben", "Bikuben Regionalt Brukerstyrt senter");
         var item = Assert.Single(items);
@@ -32,7 +32,7 @@ public class ReadingWhatFetchRssWrites
     }
 
     [Fact]
-    public void makes_one_item_of_varres()
+    public void the_varres_feed_gives_one_item_with_its_picture()
     {
         var (items, _) = Read("varres", "Vårres regionalt brukerstyrt senter");
         Assert.Equal(
@@ -45,7 +45,7 @@ public class ReadingWhatFetchRssWrites
     }
 
     [Fact]
-    public void has_nothing_of_fetchrss_left()
+    public void no_title_or_body_mentions_fetchrss()
     {
         foreach (var name in (string[])["rom-agder", "bikuben", "varres"])
         {
@@ -56,7 +56,7 @@ public class ReadingWhatFetchRssWrites
     }
 
     [Fact]
-    public void thinks_that_varres_may_mean_what_they_wrote_themselves()
+    public void a_varres_post_is_a_possible_duplicate_of_the_centres_own_update_on_the_event()
     {
         const string own =
             "Verdensdagen for psykisk helse\nVårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat.";

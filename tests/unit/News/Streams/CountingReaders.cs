@@ -15,7 +15,7 @@ public class CountingReaders
         .BuildServiceProvider();
 
     [Fact]
-    public void lets_nobody_follow_more_than_they_may_and_another_all_the_same()
+    public void the_stream_limit_applies_to_each_client_separately()
     {
         StreamLimiter readers = Of(new() { StreamsPerClient = 2 });
         var one = From("192.0.2.1");
@@ -29,7 +29,7 @@ public class CountingReaders
     }
 
     [Fact]
-    public void lets_everybody_where_there_is_no_limit()
+    public void a_limit_of_zero_allows_any_number_of_streams()
     {
         StreamLimiter readers = Of(new() { StreamsPerClient = 0 });
         Assert.All(Enumerable.Range(0, 1000), _ => Assert.True(readers.TryReserveStream(From("192.0.2.1"))));
@@ -37,7 +37,7 @@ public class CountingReaders
 
     /// <summary>Two pages of a list are all that there is here, and nothing comes back by itself.</summary>
     [Fact]
-    public async Task has_nobody_look_up_more_than_they_may_ask()
+    public async Task a_clients_lookups_wait_at_its_read_rate_limit_without_delaying_others()
     {
         var readers = Of(new() { ReadsPerMinute = 2 * RequestCosts.Page });
         var one = From("192.0.2.1");

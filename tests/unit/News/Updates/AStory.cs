@@ -27,7 +27,7 @@ public class AStory
     }
 
     [Fact]
-    public void published_it_is_at_once_in_all_and_in_its_owners() =>
+    public void a_published_update_is_at_once_in_the_all_feed_and_its_owners_feed() =>
         Assert.Equal(
             ["all", "centres/kbt"],
             Showing()
@@ -38,7 +38,7 @@ public class AStory
         );
 
     [Fact]
-    public void an_invited_centre_has_it_only_after_it_accepted()
+    public void an_invited_centres_feed_shows_the_update_only_after_accepting()
     {
         Accept("bikuben");
         Assert.Equal(
@@ -48,7 +48,7 @@ public class AStory
     }
 
     [Fact]
-    public void those_who_accept_join_in_the_order_of_their_answers()
+    public void the_update_joins_the_centres_feeds_in_the_order_of_acceptance()
     {
         Accept("sagatun");
         Accept("varres");
@@ -64,7 +64,7 @@ public class AStory
     }
 
     [Fact]
-    public void revised_every_feed_has_the_new_revision_once_at_its_old_place_with_a_new_seq()
+    public void a_revision_keeps_its_place_in_every_feed_and_gets_a_new_sequence_number()
     {
         Accept("bikuben");
         var before = _feeds.ToDictionary(it => it.Key, it => it.Value.Entry);
@@ -78,7 +78,7 @@ public class AStory
     }
 
     [Fact]
-    public void a_name_taken_away_leaves_that_feed_alone()
+    public void a_withdrawn_consent_removes_the_update_only_from_that_centres_feed()
     {
         Accept("bikuben");
         Accept("varres");
@@ -90,7 +90,7 @@ public class AStory
     }
 
     [Fact]
-    public void withdrawn_it_leaves_every_page_and_a_tombstone_remains()
+    public void a_withdrawn_update_leaves_every_feed_and_a_tombstone_remains()
     {
         Accept("bikuben");
         Do(_update.Answer(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));

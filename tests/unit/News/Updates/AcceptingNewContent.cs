@@ -10,7 +10,7 @@ public class AcceptingNewContent
     private static readonly Update New = Accepted.Written("Det motsatte.", UpdateChangeKind.NewContent);
 
     [Fact]
-    public void takes_the_name_away_until_the_centre_accepts_again()
+    public void new_content_removes_a_co_publisher_until_the_centre_accepts_again()
     {
         Assert.Equal([new(Varres, ConsentState.Invited) { IsAskedAgain = true }], New.Others.ToArray());
         Assert.DoesNotContain(FeedId.OfCentre(Varres), New.Feeds);
@@ -24,7 +24,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void is_needed_for_a_draft_that_was_accepted_before_it_comes_out()
+    public void new_content_in_an_accepted_draft_needs_a_new_acceptance()
     {
         var draft = Inviting.Answered(ConsentAnswer.Accept).Written("Det motsatte.", UpdateChangeKind.NewContent);
         var published = draft.After(draft.Publish(Editor(Kbt), NothingMissing, Noon));
@@ -32,7 +32,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void is_not_undone_by_a_later_correction()
+    public void a_later_correction_does_not_restore_the_acceptance()
     {
         var corrected = New.Written("Det motsatte!", UpdateChangeKind.Correction);
         Assert.Empty(corrected.AcceptedCentres);
@@ -40,7 +40,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void shows_all_changes_since_the_last_yes()
+    public void unconfirmed_changes_count_from_the_last_accepted_text()
     {
         var thrice = Accepted
             .Written("A.", UpdateChangeKind.Correction)
@@ -50,7 +50,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void is_refused_for_a_yes_to_the_text_before()
+    public void accepting_a_text_that_new_content_has_replaced_is_refused()
     {
         Assert.Equal(
             UpdateRefusals.HasNewContent,
@@ -65,7 +65,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void counts_a_yes_that_a_correction_overtook_and_shows_the_correction()
+    public void an_acceptance_overtaken_by_a_correction_counts_and_the_centre_is_notified()
     {
         var corrected = Published
             .Written("Velkommen.", UpdateChangeKind.Correction)
@@ -77,14 +77,14 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void can_end_with_no_or_without_the_name()
+    public void a_centre_that_is_asked_again_can_decline_or_withdraw()
     {
         Assert.Equal(ConsentState.Declined, New.Answered(ConsentAnswer.Decline).Others[0].Consent);
         Assert.Equal(ConsentState.Withdrawn, New.Answered(ConsentAnswer.Withdraw).Others[0].Consent);
     }
 
     [Fact]
-    public void is_not_asked_for_when_an_announcement_follows_its_activity()
+    public void an_automatic_change_of_an_announcement_keeps_acceptances_and_notifies_nobody()
     {
         var followed = Accepted
             .After(Accepted.Read(Editor(Kbt), Kbt))
@@ -95,7 +95,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void is_not_asked_for_when_only_the_topics_change() =>
+    public void a_change_of_topics_alone_keeps_acceptances() =>
         Assert.Equal(
             [Varres],
             Accepted
@@ -113,7 +113,7 @@ public class AcceptingNewContent
         );
 
     [Fact]
-    public void tells_the_owner_of_each_answer_until_it_is_read()
+    public void an_answer_is_unread_for_the_owner_until_marked_as_read()
     {
         var answered = Published.Answered(ConsentAnswer.Decline);
         Assert.Equal([Kbt], answered.CentresWithUnread.ToArray());
@@ -126,7 +126,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void tells_co_publishers_of_a_correction_until_it_is_read()
+    public void a_correction_is_unread_for_co_publishers_until_marked_as_read()
     {
         var corrected = Accepted
             .After(Accepted.Read(Editor(Kbt), Kbt))
@@ -138,7 +138,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void keeps_the_words_of_the_last_answer_until_they_are_erased()
+    public void only_the_latest_answers_comment_is_kept_and_its_author_or_the_owner_can_erase_comments()
     {
         var first = Published.After(Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, comment: "one"));
         var second = first.After(first.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, comment: "two"));
@@ -157,7 +157,7 @@ public class AcceptingNewContent
     }
 
     [Fact]
-    public void needs_no_answer_once_the_question_is_taken_back()
+    public void only_the_owner_can_revoke_an_invitation_and_only_before_an_answer()
     {
         var taken = Inviting.After(Inviting.TakeBack(Editor(Kbt), Varres));
         Assert.Equal((UpdateState.Draft, 0), (taken.State, taken.Others.Length));

@@ -20,7 +20,7 @@ public class AnsweringAnInvitation
     [InlineData("accepted", "so", "consent.accepted", "yes")]
     [InlineData("declined", "yes", "so", "consent.not_accepted")]
     [InlineData("withdrawn", "yes", "yes", "so")]
-    public void follows_from_the_answer_before(string before, params string[] expected)
+    public void the_allowed_answers_depend_on_the_previous_answer(string before, params string[] expected)
     {
         var update = before switch
         {
@@ -38,14 +38,14 @@ public class AnsweringAnInvitation
     [Theory]
     [InlineData(ConsentAnswer.Accept)]
     [InlineData(ConsentAnswer.Decline)]
-    public void twice_is_harmless(ConsentAnswer answer)
+    public void giving_the_same_answer_twice_changes_nothing(ConsentAnswer answer)
     {
         var once = Published.After(Published.Answer(Editor(Varres), Varres, answer));
         Assert.Equal("so", Word(once.Answer(Editor(Varres), Varres, answer)));
     }
 
     [Fact]
-    public void stays_after_a_correction_which_the_centre_can_confirm()
+    public void an_acceptance_survives_a_correction_and_the_centre_can_confirm_the_correction()
     {
         var changed = Accepted.After(
             Accepted.Revise(Editor(Kbt), NoChange with { Texts = [new("nb", "Noe annet", "Helt annet.")] })
@@ -59,26 +59,26 @@ public class AnsweringAnInvitation
     }
 
     [Fact]
-    public void puts_it_into_the_centres_feed_and_the_joint_one() =>
+    public void accepting_adds_the_update_to_the_centres_feed_and_the_joint_feed() =>
         Assert.Empty(new[] { FeedId.OfCentre(Varres), FeedId.Joint }.Except(Accepted.Feeds));
 
     [Fact]
-    public void with_no_keeps_it_out() => Assert.DoesNotContain(FeedId.OfCentre(Varres), Declined.Feeds);
+    public void declining_keeps_the_update_out_of_the_centres_feed() => Assert.DoesNotContain(FeedId.OfCentre(Varres), Declined.Feeds);
 
     [Fact]
-    public void by_taking_the_name_away_takes_it_out() =>
+    public void withdrawing_consent_removes_the_update_from_the_centres_feed() =>
         Assert.DoesNotContain(FeedId.OfCentre(Varres), NameTaken.Feeds);
 
     [Fact]
-    public void by_taking_the_name_away_leaves_the_item_published() =>
+    public void withdrawing_consent_leaves_the_update_published() =>
         Assert.Equal((UpdateState.Published, true), (NameTaken.State, NameTaken.Feeds.Contains(FeedId.OfCentre(Kbt))));
 
     [Fact]
-    public void by_taking_the_last_name_away_takes_it_out_of_the_joint_feed() =>
+    public void withdrawing_the_last_consent_removes_the_update_from_the_joint_feed() =>
         Assert.DoesNotContain(FeedId.Joint, NameTaken.Feeds);
 
     [Fact]
-    public void by_one_leaves_the_others_as_they_are()
+    public void one_centres_answer_leaves_the_other_consents_unchanged()
     {
         var two = Accepted.After(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Bikuben] }));
         Assert.Equal(
@@ -88,32 +88,32 @@ public class AnsweringAnInvitation
     }
 
     [Fact]
-    public void is_no_new_revision() => Assert.Equal(Published.Revision, Accepted.Revision);
+    public void an_answer_creates_no_new_revision() => Assert.Equal(Published.Revision, Accepted.Revision);
 
     [Fact]
-    public void is_the_centres_own_business() =>
+    public void the_owner_cannot_answer_for_an_invited_centre() =>
         Assert.Equal(UpdateRefusals.NotYourCentre, Published.Answer(Editor(Kbt), Varres, ConsentAnswer.Accept).Refusal);
 
     [Fact]
-    public void needs_an_editor() =>
+    public void a_reader_cannot_answer_an_invitation() =>
         Assert.Equal(
             CommonRefusals.NotAnEditor,
             Published.Answer(Reader(Varres), Varres, ConsentAnswer.Accept).Refusal
         );
 
     [Fact]
-    public void needs_an_invitation() =>
+    public void a_centre_that_was_not_invited_cannot_answer() =>
         Assert.Equal(
             UpdateRefusals.NotInvited,
             Published.Answer(Editor(Bikuben), Bikuben, ConsentAnswer.Accept).Refusal
         );
 
     [Fact]
-    public void is_not_for_the_owner() =>
+    public void the_owner_cannot_withdraw_its_own_consent() =>
         Assert.Equal(UpdateRefusals.OwnerStands, Published.Answer(Editor(Kbt), Kbt, ConsentAnswer.Withdraw).Refusal);
 
     [Fact]
-    public void is_refused_once_withdrawn() =>
+    public void answering_is_refused_once_the_update_is_withdrawn() =>
         Assert.Equal(
             UpdateRefusals.IsWithdrawn,
             Withdrawn.Answer(Editor(Varres), Varres, ConsentAnswer.Accept).Refusal

@@ -8,36 +8,36 @@ public class AskingAgain
     private static readonly Update declined = Answered(Published, ConsentAnswer.Decline);
 
     [Fact]
-    public void a_no_holds_for_the_same_text() => Assert.Equal("consent.cannot_ask_again", Asking(declined));
+    public void a_centre_that_declined_cannot_be_asked_again_about_the_same_text() => Assert.Equal("consent.cannot_ask_again", Asking(declined));
 
     [Fact]
-    public void a_new_tag_is_no_changed_text()
+    public void a_new_tag_does_not_allow_asking_a_declining_centre_again()
     {
         var tagged = declined.After(declined.Revise(Editor(Kbt), NoChange with { Tags = ["rus"] }));
         Assert.Equal("consent.cannot_ask_again", Asking(tagged));
     }
 
     [Fact]
-    public void a_changed_text_asks_nobody_by_itself() =>
+    public void a_changed_text_does_not_invite_a_declining_centre_automatically() =>
         Assert.Equal(ConsentState.Declined, Assert.Single(Rewritten(declined).Others).Consent);
 
     [Fact]
-    public void a_removed_name_counts_as_a_no() =>
+    public void a_centre_that_withdrew_its_consent_can_be_asked_again_after_a_text_change() =>
         Assert.Equal("yes", Asking(Rewritten(Answered(Accepted, ConsentAnswer.Withdraw))));
 
     [Fact]
-    public void a_repeated_question_changes_nothing() => Assert.Equal("so", Asking(Asked(Rewritten(declined))));
+    public void asking_again_twice_changes_nothing() => Assert.Equal("so", Asking(Asked(Rewritten(declined))));
 
     [Fact]
-    public void a_late_question_keeps_a_yes() =>
+    public void asking_a_centre_that_accepted_meanwhile_changes_nothing() =>
         Assert.Equal("so", Asking(Answered(Rewritten(declined), ConsentAnswer.Accept)));
 
     [Fact]
-    public void a_second_no_needs_another_change() =>
+    public void a_centre_that_declined_twice_cannot_be_asked_without_another_text_change() =>
         Assert.Equal("consent.cannot_ask_again", Asking(Answered(Asked(Rewritten(declined)), ConsentAnswer.Decline)));
 
     [Fact]
-    public void a_member_is_asked_as_a_member()
+    public void a_member_organisation_asked_again_stays_marked_as_a_member()
     {
         var invited = Draft.With(new CentresInvited([Varres], AreMembers: true));
         var asked = Asked(Rewritten(Answered(invited, ConsentAnswer.Decline)));
@@ -45,11 +45,11 @@ public class AskingAgain
     }
 
     [Fact]
-    public void a_centre_that_was_never_asked_is_refused() =>
+    public void a_centre_that_was_never_invited_cannot_be_asked_again() =>
         Assert.Equal(UpdateRefusals.CannotAskAgain, Rewritten(declined).ReinviteDeclined(Editor(Kbt), [Bikuben]).Refusal);
 
     [Fact]
-    public void only_the_owner_asks() =>
+    public void only_the_owner_can_ask_again() =>
         Assert.Equal(UpdateRefusals.NotTheOwner, Rewritten(declined).ReinviteDeclined(Editor(Varres), [Varres]).Refusal);
 
     private static string Asking(Update update) => Word(update.ReinviteDeclined(Editor(Kbt), [Varres]));

@@ -26,7 +26,7 @@ public class CheckingContent
     [Theory]
     [InlineData(UpdatePicture.Most, "yes")]
     [InlineData(UpdatePicture.Most + 1, "update.too_many_pictures")]
-    public void a_gallery_has_a_limit(int count, string outcome)
+    public void a_gallery_with_too_many_pictures_is_refused(int count, string outcome)
     {
         var pictures = Enumerable.Range(0, count).Select(it => new UpdatePicture(new($"pic-{it}")));
         Assert.Equal(outcome, Decide(Content.WithPictures(pictures)));

@@ -14,7 +14,7 @@ public class DeletingADraft
     [InlineData("other editor", "update.not_found", "update.not_found")]
     [InlineData("public", "update.not_found", "update.not_found")]
     [InlineData("operator", "yes", "yes")]
-    public void is_for_its_owner(string caller, string deletes, string restores)
+    public void only_the_owner_or_operator_can_delete_or_restore_a_draft(string caller, string deletes, string restores)
     {
         Assert.Equal(deletes, Word(Inviting.Delete(As(caller), Noon)));
         Assert.Equal(restores, Word(Deleted.Restore(As(caller))));
@@ -24,18 +24,18 @@ public class DeletingADraft
     [InlineData("published", "update.is_published")]
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
-    public void is_for_what_was_never_out(string state, string word) =>
+    public void a_published_withdrawn_or_unknown_update_cannot_be_deleted(string state, string word) =>
         Assert.Equal(word, Word(In(state).Delete(Editor(Kbt), Noon)));
 
     [Fact]
-    public void again_changes_nothing()
+    public void deleting_or_restoring_twice_changes_nothing()
     {
         Assert.Equal("so", Word(Deleted.Delete(Editor(Kbt), Noon.AddDays(1))));
         Assert.Equal("so", Word(Inviting.Restore(Editor(Kbt))));
     }
 
     [Fact]
-    public void hides_it_from_everybody()
+    public void a_deleted_draft_cannot_be_read_published_or_revised()
     {
         Assert.Equal("update.deleted", Word(Deleted.CheckVisible(Editor(Kbt))));
         Assert.Equal("update.deleted", Word(Deleted.CheckVisible(Editor(Varres))));
@@ -45,7 +45,7 @@ public class DeletingADraft
     }
 
     [Fact]
-    public void can_be_undone_with_its_invitations_but_without_its_schedule()
+    public void a_restored_draft_keeps_its_invitations_but_not_its_schedule()
     {
         var planned = Inviting.After(Inviting.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon));
         var deleted = planned.After(planned.Delete(Editor(Kbt), Noon));
@@ -55,7 +55,7 @@ public class DeletingADraft
     }
 
     [Fact]
-    public void erases_it_after_thirty_days_unless_it_is_restored()
+    public void a_deleted_draft_is_discarded_after_thirty_days_unless_restored()
     {
         Assert.Equal(Noon.AddDays(30), Deleted.NextDeadline);
         Assert.Equal("so", Word(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(29))));
@@ -67,7 +67,7 @@ public class DeletingADraft
     }
 
     [Fact]
-    public void stays_due_until_its_texts_are_erased()
+    public void a_discarded_draft_stays_due_until_its_texts_are_erased()
     {
         var withdrawn = Deleted.After(Deleted.WithdrawForErasureWhenDue("r", "hash", Noon.AddDays(30)));
         Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.NextDeadline));

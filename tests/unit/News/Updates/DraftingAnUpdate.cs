@@ -11,19 +11,19 @@ public class DraftingAnUpdate
         Update.None.Draft(by ?? Editor(Kbt), draft, SaidIn(draft.Content), facts ?? NothingMissing, Noon);
 
     [Fact]
-    public void starts_as_a_draft() => Assert.Equal(UpdateState.Draft, Draft.State);
+    public void a_new_update_starts_as_a_draft() => Assert.Equal(UpdateState.Draft, Draft.State);
 
     [Fact]
-    public void starts_as_inviting_where_others_are_invited() => Assert.Equal(UpdateState.Inviting, Inviting.State);
+    public void a_new_update_with_invitations_starts_as_inviting() => Assert.Equal(UpdateState.Inviting, Inviting.State);
 
     [Fact]
-    public void starts_at_revision_one() => Assert.Equal(1, Draft.Revision);
+    public void a_new_update_starts_at_revision_one() => Assert.Equal(1, Draft.Revision);
 
     [Fact]
-    public void says_what_was_written() => Assert.Equal(SaidIn(Content), Draft.Hashes);
+    public void a_draft_holds_the_submitted_content() => Assert.Equal(SaidIn(Content), Draft.Hashes);
 
     [Fact]
-    public void keeps_no_text_but_its_hash() =>
+    public void the_draft_event_does_not_contain_the_text() =>
         Assert.DoesNotContain(
             "Velkommen",
             JournalJson.Write(Decide(Written).Events.Single() as UpdateDrafted),
@@ -31,49 +31,49 @@ public class DraftingAnUpdate
         );
 
     [Fact]
-    public void invites_each_centre_once() =>
+    public void a_centre_listed_twice_is_invited_once() =>
         Assert.Equal(
             [Varres],
             Update.None.After(Decide(Written with { Invite = [Varres, Varres] })).Others.Select(it => it.Id)
         );
 
     [Fact]
-    public void counts_nobody_invited_as_standing_behind_it() =>
+    public void an_invited_centre_has_not_accepted_by_default() =>
         Assert.Equal([new(Varres, ConsentState.Invited)], Inviting.Others.ToArray());
 
     [Fact]
-    public void is_in_no_feed() => Assert.Empty(Inviting.Feeds);
+    public void a_draft_is_in_no_feed() => Assert.Empty(Inviting.Feeds);
 
     [Fact]
-    public void a_second_time_is_refused_and_changes_nothing()
+    public void a_second_draft_with_the_same_id_is_refused()
     {
         var again = Draft.Draft(Editor(Kbt), Written, SaidIn(Content), NothingMissing, Noon);
         Assert.Equal((UpdateRefusals.Exists, true), (again.Refusal, again.Events.IsEmpty));
     }
 
     [Fact]
-    public void is_refused_to_a_reader() =>
+    public void a_reader_cannot_create_a_draft() =>
         Assert.Equal(CommonRefusals.NotAnEditor, Decide(Written, Reader(Kbt)).Refusal);
 
     [Fact]
-    public void is_refused_for_another_centre() =>
+    public void an_editor_cannot_create_a_draft_for_another_centre() =>
         Assert.Equal(UpdateRefusals.NotTheOwner, Decide(Written, Editor(Bikuben)).Refusal);
 
     [Fact]
-    public void is_refused_without_a_text() =>
+    public void a_draft_without_a_text_is_refused() =>
         Assert.Equal(UpdateRefusals.NoText, Decide(Written with { Content = Content with { Texts = [] } }).Refusal);
 
     [Theory]
     [InlineData("")]
     [InlineData(" \t")]
-    public void is_refused_without_a_title(string title) =>
+    public void a_draft_without_a_title_is_refused(string title) =>
         Assert.Equal(
             UpdateRefusals.NoTitle,
             Decide(Written with { Content = Content with { Texts = [new("nb", title, "Tekst")] } }).Refusal
         );
 
     [Fact]
-    public void may_leave_the_body_empty() =>
+    public void a_draft_with_an_empty_body_is_accepted() =>
         Assert.Null(Decide(Written with { Content = Content with { Texts = [new("nb", "Tittel", "")] } }).Refusal);
 
     [Theory]
@@ -81,14 +81,14 @@ public class DraftingAnUpdate
     [InlineData("NB")]
     [InlineData("lettlest")]
     [InlineData("")]
-    public void is_refused_in_another_language(string language) =>
+    public void a_draft_in_an_unsupported_language_is_refused(string language) =>
         Assert.Equal(
             UpdateRefusals.UnknownLanguage,
             Decide(Written with { Content = Content with { Texts = [new(language, "Tittel", "")] } }).Refusal
         );
 
     [Fact]
-    public void takes_every_language_of_the_network_at_once() =>
+    public void a_draft_can_have_a_text_in_every_supported_language() =>
         Assert.Null(
             Decide(
                 Written with
@@ -102,7 +102,7 @@ public class DraftingAnUpdate
         );
 
     [Fact]
-    public void is_refused_with_a_language_twice() =>
+    public void a_draft_with_two_texts_in_one_language_is_refused() =>
         Assert.Equal(
             UpdateRefusals.LanguageTwice,
             Decide(
@@ -114,14 +114,14 @@ public class DraftingAnUpdate
         );
 
     [Fact]
-    public void is_refused_with_an_unknown_topic() =>
+    public void a_draft_with_an_unknown_topic_is_refused() =>
         Assert.Equal(
             UpdateRefusals.UnknownTopic,
             Decide(Written with { Content = Content with { Topics = ["hope", "luck"] } }).Refusal
         );
 
     [Fact]
-    public void takes_every_recovery_topic() =>
+    public void a_draft_can_have_all_five_recovery_topics() =>
         Assert.Null(
             Decide(
                 Written with
@@ -132,18 +132,18 @@ public class DraftingAnUpdate
         );
 
     [Fact]
-    public void is_refused_when_the_owner_is_invited() =>
+    public void a_draft_that_invites_its_owner_is_refused() =>
         Assert.Equal(UpdateRefusals.OwnerInvited, Decide(Written with { Invite = [Kbt] }).Refusal);
 
     [Fact]
-    public void is_refused_when_the_owner_is_no_centre() =>
+    public void a_draft_whose_owner_is_not_a_centre_is_refused() =>
         Assert.Equal(
             UpdateRefusals.OwnerCannotPublish,
             Decide(Written, facts: NothingMissing with { NonCentres = [Kbt] }).Refusal
         );
 
     [Fact]
-    public void is_refused_when_somebody_invited_is_no_centre() =>
+    public void inviting_an_organisation_that_is_not_a_centre_is_refused() =>
         Assert.Equal(
             UpdateRefusals.NotCentres("ks, napha"),
             Decide(
@@ -161,42 +161,42 @@ public class DraftingAnUpdate
     [Theory]
     [InlineData("a\nb")]
     [InlineData("a\tb")]
-    public void is_refused_with_a_title_of_several_lines(string title) =>
+    public void a_draft_with_a_multi_line_title_is_refused(string title) =>
         Assert.Equal(
             UpdateRefusals.TitleOfSeveralLines,
             Decide(Written with { Content = Content with { Texts = [new("nb", title, "Tekst")] } }).Refusal
         );
 
     [Fact]
-    public void is_refused_with_somebody_elses_network() =>
+    public void a_draft_for_a_network_that_the_owner_is_not_in_is_refused() =>
         Assert.Equal(
             "update.not_a_member",
             Decide(Written, facts: NothingMissing with { ForeignNetworks = [new("knutepunkt")] }).Refusal?.Code
         );
 
     [Fact]
-    public void is_refused_with_a_network_that_is_over() =>
+    public void a_draft_for_a_closed_network_is_refused() =>
         Assert.Equal(
             "network.closed",
             Decide(Written, facts: NothingMissing with { ClosedNetworks = [new("knutepunkt")] }).Refusal?.Code
         );
 
     [Fact]
-    public void is_refused_with_a_network_that_is_none() =>
+    public void a_draft_for_an_unknown_network_is_refused() =>
         Assert.Equal(
             UpdateRefusals.UnknownNetworks("nowhere"),
             Decide(Written, facts: NothingMissing with { UnknownNetworks = [new("nowhere")] }).Refusal
         );
 
     [Fact]
-    public void with_an_earlier_publishing_is_refused_to_editors() =>
+    public void an_editor_cannot_backdate_a_draft() =>
         Assert.Equal(
             UpdateRefusals.BackdatingNotAllowed,
             Decide(Written with { FirstPublished = Noon.AddYears(-1) }).Refusal
         );
 
     [Fact]
-    public void with_an_earlier_publishing_is_for_the_operator() =>
+    public void the_operator_can_backdate_a_draft() =>
         Assert.Equal(
             Noon.AddYears(-1),
             Update.None.After(Decide(Written with { FirstPublished = Noon.AddYears(-1) }, Caller.System)).FirstPublished

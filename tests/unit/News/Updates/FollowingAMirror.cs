@@ -22,7 +22,7 @@ public class FollowingAMirror
         Assert.True(mirrored.With(new UpdateRevised(2, labelled, Noon)).IsLockedAgainstMirroring);
 
     [Fact]
-    public void the_sound_of_a_source_stays_and_the_mirrors_own_goes()
+    public void a_mirror_update_keeps_audio_from_a_source_and_removes_the_mirrors_own_audio()
     {
         MediaLink sound = new(MediaKind.Sound, "https://senteret.example/1.mp3");
         ImportedFrom source = new(new("src-website0"), LinkHash: null, labelled.Texts[0]);

@@ -31,7 +31,7 @@ public class FollowingASource
     private static readonly Update published = Follow(Update.None, invitation);
 
     [Fact]
-    public void keeps_a_cancellation_in_the_feeds_that_staff_added()
+    public void a_cancelled_announcement_stays_in_the_feeds_that_staff_added()
     {
         var labelled = published with
         {
@@ -43,7 +43,7 @@ public class FollowingASource
     }
 
     [Fact]
-    public void drops_only_the_labels_that_the_source_gave_up()
+    public void an_announcement_loses_only_the_labels_that_its_source_dropped()
     {
         var labelled = published with { Hashes = published.Hashes with { Tags = ["mat", "jul"] } };
         var content = Follow(
@@ -58,7 +58,7 @@ public class FollowingASource
     }
 
     [Fact]
-    public void withdraws_a_members_announcement_only_with_its_last_network()
+    public void a_members_announcement_is_withdrawn_only_when_removed_from_its_last_network()
     {
         var ofMember = Follow(Update.None, invitation with { Members = [owner] });
         var removal = cancellation with { RemovedFrom = [own], Members = [owner] };
@@ -71,11 +71,11 @@ public class FollowingASource
     }
 
     [Fact]
-    public void stays_out_of_a_network_that_removed_only_the_announcement() =>
+    public void an_announcement_removed_from_a_network_does_not_return_with_the_next_change() =>
         Assert.Empty(Follow(published.With(new UpdateNetworkRemoved(own, null)), cancellation).Hashes.Networks);
 
     [Fact]
-    public void stores_no_text_for_a_withdrawn_announcement()
+    public void a_withdrawn_announcement_ignores_changes_and_stores_no_text()
     {
         var withdrawn = published.With(new UpdateWithdrawn("reason", now));
         Assert.Same(withdrawn, Follow(withdrawn, cancellation));
@@ -83,7 +83,7 @@ public class FollowingASource
     }
 
     [Fact]
-    public void keeps_a_withdrawn_consent_until_the_party_joins_again()
+    public void a_withdrawn_consent_stays_until_the_party_joins_again()
     {
         var refused = published.With(new ConsentGiven(partner, ConsentState.Withdrawn));
         Assert.Empty(Follow(refused, cancellation).AcceptedCentres);
@@ -91,7 +91,7 @@ public class FollowingASource
     }
 
     [Theory, InlineData(false, false, true), InlineData(true, false, false), InlineData(false, true, false)]
-    public void keeps_an_edit_unless_the_source_changes_or_erases(bool replaces, bool erases, bool stays)
+    public void a_staff_edit_is_kept_unless_the_source_replaces_or_erases_the_text(bool replaces, bool erases, bool stays)
     {
         var edited = published with { Hashes = published.Hashes with { Texts = [edit] } };
         var after = Follow(edited, cancellation with { ReplacesEdits = replaces, ErasesEarlier = erases });
@@ -99,7 +99,7 @@ public class FollowingASource
     }
 
     [Fact]
-    public void can_return_to_the_words_of_an_erased_revision()
+    public void an_announcement_can_return_to_the_text_of_an_erased_revision()
     {
         TextsRedacted erasure = new(1, ["nb"], [HashOf(invitation).Hash], "reason", now);
         var resumed = Follow(Follow(published, cancellation).With(erasure), invitation);
@@ -107,7 +107,7 @@ public class FollowingASource
     }
 
     [Theory, InlineData(1), InlineData(2), InlineData(3)]
-    public void completes_what_an_earlier_release_left_half_done(int steps)
+    public void an_announcement_left_half_created_by_an_earlier_release_is_completed(int steps)
     {
         var events = new AnnouncementDecision(invitation, [], now).Decide(Update.None);
         var completed = Follow(Update.None.With(events[..steps]), invitation);

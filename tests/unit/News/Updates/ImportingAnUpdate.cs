@@ -27,14 +27,14 @@ public class ImportingAnUpdate
     private static readonly Update held = Update.None.After(Import(Update.None, first, isHeld: true));
 
     [Fact]
-    public void it_is_out_with_the_time_it_first_came_out() =>
+    public void an_import_is_published_with_its_original_publication_time() =>
         Assert.Equal(
             (UpdateState.Published, Noon.AddDays(-3), 1),
             (imported.State, imported.Published, imported.Revision)
         );
 
     [Fact]
-    public void held_it_is_a_draft_and_keeps_its_time_once_somebody_publishes_it()
+    public void a_held_import_is_a_draft_and_keeps_its_original_time_when_published()
     {
         Assert.Equal(UpdateState.Draft, held.State);
         Assert.Equal(
@@ -44,7 +44,7 @@ public class ImportingAnUpdate
     }
 
     [Fact]
-    public void without_a_time_of_its_own_it_has_the_time_it_was_taken() =>
+    public void an_import_without_a_date_gets_the_time_of_import() =>
         Assert.Equal(
             Noon,
             Update.None.After(Update.None.Import(News() with { Published = null }, From(first), first, Noon)).Published
@@ -58,19 +58,19 @@ public class ImportingAnUpdate
         Assert.Equal((2, second.Texts), Of(imported.After(Import(imported, second))));
 
     [Fact]
-    public void an_edit_at_the_source_of_a_held_draft_is_an_edit_of_it() =>
+    public void an_edit_at_the_source_updates_a_held_draft() =>
         Assert.Equal(
             (UpdateState.Draft, second.Texts),
             (held.After(Import(held, second)).State, held.After(Import(held, second)).Hashes.Texts)
         );
 
     [Fact]
-    public void what_another_source_makes_of_it_changes_nothing() => Assert.Empty(ImportFromB(imported, second).Events);
+    public void a_different_text_from_another_source_changes_nothing() => Assert.Empty(ImportFromB(imported, second).Events);
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void another_source_takes_the_place_of_one_that_is_read_no_longer_and_keeps_it(bool isHeld)
+    public void another_source_permanently_replaces_a_source_that_is_no_longer_read(bool isHeld)
     {
         var before = isHeld ? held : imported;
         var after = before.After(ImportFromB(before, second, sourceA));
@@ -83,11 +83,11 @@ public class ImportingAnUpdate
     }
 
     [Fact]
-    public void one_that_was_not_its_source_has_no_place_to_give() =>
+    public void replacing_an_unrelated_source_does_not_take_over_the_update() =>
         Assert.Empty(ImportFromB(imported, second, new("src-c")).Events);
 
     [Fact]
-    public void what_a_person_wrote_is_not_written_over()
+    public void a_text_edited_by_staff_is_not_overwritten_by_the_source()
     {
         var byHand = imported.After(
             imported.Revise(Editor(Kbt), NoChange with { Texts = [new("nb", "Kafé", "Vi flytter.")] })
@@ -96,14 +96,14 @@ public class ImportingAnUpdate
     }
 
     [Fact]
-    public void a_topic_that_a_person_added_stays_with_the_sources_next_text()
+    public void a_tag_added_by_staff_survives_the_sources_next_text()
     {
         var tagged = imported.After(imported.Revise(Editor(Kbt), NoChange with { Tags = ["kafé"] }));
         Assert.Equal("kafé", Assert.Single(tagged.After(Import(tagged, second)).Hashes.Tags));
     }
 
     [Fact]
-    public void what_was_withdrawn_never_comes_back()
+    public void a_withdrawn_import_is_never_imported_again()
     {
         var withdrawn = imported.After(imported.Withdraw(Editor(Kbt), "Feil", "hash", Noon));
         Assert.Empty(Import(withdrawn, first).Events);
@@ -111,18 +111,18 @@ public class ImportingAnUpdate
     }
 
     [Fact]
-    public void it_never_becomes_joint() =>
+    public void an_imported_update_cannot_invite_co_publishers() =>
         Assert.Equal(
             "update.imported_not_joint",
             imported.Revise(Editor(Kbt), NoChange with { Invite = [Varres] }).Refusal?.Code
         );
 
     [Fact]
-    public void what_the_centre_wrote_itself_is_not_changed_by_a_source() =>
+    public void a_centres_own_update_is_not_changed_by_a_source() =>
         Assert.Empty(Import(Published, second).Events);
 
     [Fact]
-    public void a_link_that_returns_is_not_erased_with_the_earlier_texts()
+    public void a_source_link_that_returns_becomes_current_and_is_no_longer_a_former_link()
     {
         var moved = imported.After(imported.Import(News(), From(second) with { LinkHash = "new-link" }, second, Noon));
         var back = moved.After(Import(moved, first));
@@ -145,7 +145,7 @@ public class ImportingAnUpdate
     }
 
     [Fact]
-    public void merged_it_only_points_to_the_other_and_is_changed_no_more()
+    public void a_merged_update_points_to_its_duplicate_and_cannot_be_changed()
     {
         var merged = imported.After(imported.Merge(Editor(Kbt), new("upd-own"), true, Noon));
         Assert.Equal((UpdateState.Merged, new UpdateId("upd-own")), (merged.State, merged.MergedInto));
@@ -158,7 +158,7 @@ public class ImportingAnUpdate
     [Theory]
     [InlineData("published", true, "update.not_imported")]
     [InlineData("imported", false, "update.no_twin")]
-    public void what_is_no_import_or_has_no_twin_cannot_be_merged(string which, bool isOfTheCentre, string code) =>
+    public void merging_needs_an_imported_update_and_a_duplicate_of_the_same_centre(string which, bool isOfTheCentre, string code) =>
         Assert.Equal(
             code,
             (which == "imported" ? imported : Published)
@@ -170,7 +170,7 @@ public class ImportingAnUpdate
     [InlineData("owner's reader")]
     [InlineData("other editor")]
     [InlineData("public")]
-    public void others_do_not_merge_it(string who) =>
+    public void only_the_owners_editors_can_merge_an_import(string who) =>
         Assert.NotNull(imported.Merge(As(who), new("upd-own"), true, Noon).Refusal);
 
     private static Decision<UpdateEvent> Import(Update update, ContentHashes said, bool isHeld = false) =>

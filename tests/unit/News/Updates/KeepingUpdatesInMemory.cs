@@ -8,7 +8,7 @@ public class KeepingUpdatesInMemory
     private readonly List<int> deactivated = [];
 
     [Fact]
-    public void ends_with_the_one_that_was_unused_for_longest()
+    public void the_least_recently_used_update_is_deactivated_at_the_limit()
     {
         var first = Activate(0);
         for (var i = 1; i < ActiveUpdates.Most; i++)
@@ -26,7 +26,7 @@ public class KeepingUpdatesInMemory
     }
 
     [Fact]
-    public void does_not_count_those_that_have_ended()
+    public void deactivated_updates_do_not_count_towards_the_limit()
     {
         Activate(0);
         for (var i = 1; i <= 2 * ActiveUpdates.Most; i++)

@@ -13,7 +13,7 @@ public class ListingUpdates
 
     [Theory]
     [InlineData("public")]
-    public void shows_the_public_what_is_published(string caller)
+    public void the_public_query_selects_only_published_public_updates(string caller)
     {
         var query = Query(As(caller)).Statement;
         Assert.Matches(
@@ -23,7 +23,7 @@ public class ListingUpdates
     }
 
     [Fact]
-    public void shows_an_organisation_besides_what_it_is_a_party_to()
+    public void an_organisations_query_also_selects_updates_where_the_organisation_is_a_party()
     {
         var query = Query(Reader(Varres)).Statement;
         Assert.Contains("p.kind = 'party' AND p.value = @p0", query.Sql, StringComparison.Ordinal);
@@ -31,7 +31,7 @@ public class ListingUpdates
     }
 
     [Fact]
-    public void shows_nothing_more_to_a_key_without_a_role() =>
+    public void a_key_without_a_role_gets_only_the_public_query() =>
         Assert.DoesNotContain(
             "party",
             Query(Reader(Varres) with { Role = Role.None }).Statement.Sql,
@@ -39,11 +39,11 @@ public class ListingUpdates
         );
 
     [Fact]
-    public void shows_the_operator_everything() =>
+    public void the_operators_query_is_not_limited_to_published_updates() =>
         Assert.DoesNotContain("published' ", Query(Caller.System).Statement.Sql, StringComparison.Ordinal);
 
     [Fact]
-    public void never_widens_by_a_filter()
+    public void a_state_filter_never_widens_the_callers_access()
     {
         Assert.True(Query(Caller.Public, anything with { State = UpdateState.Draft }).IsEmpty);
         Assert.True(
@@ -62,7 +62,7 @@ public class ListingUpdates
     }
 
     [Fact]
-    public void takes_what_is_asked_for_as_values_only()
+    public void filter_values_are_sql_parameters_and_never_sql_text()
     {
         var query = Query(Caller.Public, anything with { Tag = "'; DROP TABLE journal; --" }).Statement;
         Assert.DoesNotContain("DROP", query.Sql, StringComparison.OrdinalIgnoreCase);
@@ -70,14 +70,14 @@ public class ListingUpdates
     }
 
     [Fact]
-    public void looks_for_the_day_on_which_it_came_out()
+    public void the_date_filter_uses_the_publication_date()
     {
         var query = Query(Caller.Public, anything with { From = Noon, To = Noon.AddDays(1) }).Statement;
         Assert.Contains("u.dated >= @p0 AND u.dated < @p1", query.Sql, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void goes_on_after_the_last_one_by_key()
+    public void the_next_page_continues_after_the_last_date_and_id()
     {
         var query = new UpdateListQuery(Caller.Public, anything, new(Noon, new("upd-abcdefgh")), 20).Statement;
         Assert.Contains("(u.dated, u.id) < (@p0, @p1)", query.Sql, StringComparison.Ordinal);

@@ -94,7 +94,7 @@ public class MergingAChange
     [InlineData("order", "byline", "yes")]
     [InlineData("byline", "order", "yes")]
     [InlineData("media", "same byline", "so")]
-    public void only_a_change_that_would_undo_a_concurrent_one_is_merged_again(
+    public void only_a_change_that_would_undo_a_concurrent_change_is_refused_as_outdated(
         string first,
         string second,
         string outcome

@@ -6,10 +6,10 @@ namespace NetworkBackend.Tests.Updates;
 public class NamingChangedFields
 {
     [Fact]
-    public void an_unchanged_update_has_none() => Assert.Empty(Published.FieldsChangedSince(Published));
+    public void an_unchanged_update_has_no_changed_fields() => Assert.Empty(Published.FieldsChangedSince(Published));
 
     [Fact]
-    public void content_comes_before_consents_and_state()
+    public void changed_content_fields_are_listed_before_consents_and_state()
     {
         UpdateContent content = new([new("nn", "Open dag", "")], Topics: [], Tags: [], Networks: [], Audience.Members)
         {
@@ -29,7 +29,7 @@ public class NamingChangedFields
     }
 
     [Fact]
-    public void a_new_file_is_not_named_as_media()
+    public void a_new_file_is_listed_as_files_and_not_as_media()
     {
         var changed = Draft with { Hashes = Draft.Hashes with { Files = [new("fil-a")], Attached = "hash" } };
         Assert.Equal("files", Assert.Single(changed.FieldsChangedSince(Draft)));

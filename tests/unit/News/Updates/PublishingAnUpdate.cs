@@ -7,33 +7,33 @@ namespace NetworkBackend.Tests.Updates;
 public class PublishingAnUpdate
 {
     [Fact]
-    public void lets_a_draft_out() =>
+    public void publishing_a_draft_makes_its_state_published() =>
         Assert.Equal(UpdateState.Published, Draft.After(Draft.Publish(Editor(Kbt), NothingMissing, Noon)).State);
 
     [Fact]
-    public void lets_it_out_with_open_invitations() =>
+    public void an_update_can_be_published_with_unanswered_invitations() =>
         Assert.Equal((UpdateState.Published, ConsentState.Invited), (Published.State, Published.Others[0].Consent));
 
     [Fact]
-    public void says_when() => Assert.Equal(Noon, Published.Published);
+    public void publishing_records_the_publication_time() => Assert.Equal(Noon, Published.Published);
 
     [Fact]
-    public void keeps_the_day_when_it_came_out_elsewhere()
+    public void a_backdated_update_keeps_its_original_publication_time()
     {
         var imported = Draft with { FirstPublished = Noon.AddYears(-1) };
         Assert.Equal(Noon.AddYears(-1), imported.After(imported.Publish(Editor(Kbt), NothingMissing, Noon)).Published);
     }
 
     [Fact]
-    public void a_second_time_changes_nothing() =>
+    public void publishing_twice_changes_nothing() =>
         Assert.Equal("so", Word(Published.Publish(Editor(Kbt), NothingMissing, Noon.AddDays(1))));
 
     [Fact]
-    public void is_refused_once_withdrawn() =>
+    public void a_withdrawn_update_cannot_be_published() =>
         Assert.Equal(UpdateRefusals.IsWithdrawn, Withdrawn.Publish(Editor(Kbt), NothingMissing, Noon).Refusal);
 
     [Fact]
-    public void needs_open_networks_that_the_owner_is_a_member_of()
+    public void publishing_to_a_closed_or_foreign_network_is_refused_except_for_the_operator()
     {
         UpdateContext closed = NothingMissing with { ClosedNetworks = [new("knutepunkt")] },
             foreign = NothingMissing with { ForeignNetworks = [new("knutepunkt")] };
@@ -45,22 +45,22 @@ public class PublishingAnUpdate
     }
 
     [Fact]
-    public void puts_it_into_all_its_owners_its_topics_and_its_networks_feeds() =>
+    public void a_published_update_is_in_the_all_owner_network_and_topic_feeds() =>
         Assert.Equal(
             ["all", "centres/kbt", "networks/knutepunkt", "topics/hope"],
             Draft.After(Draft.Publish(Editor(Kbt), NothingMissing, Noon)).Feeds.Select(it => it.Value).Order()
         );
 
     [Fact]
-    public void keeps_it_out_of_the_joint_feed_until_somebody_accepts() =>
+    public void an_update_stays_out_of_the_joint_feed_until_a_centre_accepts() =>
         Assert.DoesNotContain(FeedId.Joint, Published.Feeds);
 
     [Fact]
-    public void keeps_it_out_of_the_feed_of_who_has_not_answered() =>
+    public void an_update_stays_out_of_the_feed_of_a_centre_that_has_not_answered() =>
         Assert.DoesNotContain(FeedId.OfCentre(Varres), Published.Feeds);
 
     [Fact]
-    public void puts_it_into_the_feed_of_who_accepted_before()
+    public void a_published_update_joins_the_feed_of_a_centre_that_accepted_the_draft()
     {
         var agreed = Inviting.After(Inviting.Answer(Editor(Varres), Varres, ConsentAnswer.Accept));
         Assert.Contains(FeedId.OfCentre(Varres), agreed.After(agreed.Publish(Editor(Kbt), NothingMissing, Noon)).Feeds);
@@ -73,34 +73,34 @@ public class WithdrawingAnUpdate
     [InlineData("draft")]
     [InlineData("inviting")]
     [InlineData("published")]
-    public void takes_it_back_from_any_state(string state) =>
+    public void a_draft_or_published_update_can_be_withdrawn(string state) =>
         Assert.Equal(
             UpdateState.Withdrawn,
             In(state).After(In(state).Withdraw(Editor(Kbt), "Feil", "hash", Noon)).State
         );
 
     [Fact]
-    public void takes_it_out_of_every_feed() => Assert.Empty(Withdrawn.Feeds);
+    public void a_withdrawn_update_is_in_no_feed() => Assert.Empty(Withdrawn.Feeds);
 
     [Fact]
-    public void remembers_that_it_was_out() =>
+    public void a_withdrawn_update_keeps_its_publication_time_and_the_reason_hash() =>
         Assert.Equal((Noon, "hash"), (Withdrawn.Published, Withdrawn.ReasonHash));
 
     [Fact]
-    public void a_second_time_changes_nothing() =>
+    public void withdrawing_twice_changes_nothing() =>
         Assert.Equal("so", Word(Withdrawn.Withdraw(Editor(Kbt), "Feil", "hash", Noon.AddDays(1))));
 
     [Theory]
     [InlineData("")]
     [InlineData("  \n")]
-    public void is_refused_without_a_reason(string reason) =>
+    public void withdrawing_without_a_reason_is_refused(string reason) =>
         Assert.Equal(UpdateRefusals.NoReason, Published.Withdraw(Editor(Kbt), reason, "hash", Noon).Refusal);
 
     [Fact]
-    public void leaves_a_tombstone_for_the_public() =>
+    public void the_public_sees_a_tombstone_for_a_withdrawn_update() =>
         Assert.Equal(UpdateRefusals.Withdrawn, Withdrawn.CheckVisible(As("public")));
 
     [Fact]
-    public void of_what_was_never_out_leaves_nothing_for_the_public() =>
+    public void the_public_gets_not_found_for_a_withdrawn_draft() =>
         Assert.Equal(UpdateRefusals.NotFound, Dropped.CheckVisible(As("public")));
 }

@@ -21,61 +21,61 @@ public class RedactingAText
     [InlineData("other editor", "update.not_owner")]
     [InlineData("public", "update.not_owner")]
     [InlineData("operator", "yes")]
-    public void is_for_its_owner(string caller, string word) =>
+    public void only_the_owner_or_operator_can_redact_a_text(string caller, string word) =>
         Assert.Equal(word, Word(Revised.Redact(As(caller), new(1, [], "navn"), First, "hash", Noon)));
 
     [Fact]
-    public void needs_a_reason() =>
+    public void redacting_without_a_reason_is_refused() =>
         Assert.Equal("update.no_reason", Word(Revised.Redact(Editor(Kbt), new(1, [], " "), First, "hash", Noon)));
 
     [Theory, InlineData(0), InlineData(3)]
-    public void needs_a_revision_that_there_is(int revision) =>
+    public void redacting_an_unknown_revision_is_refused(int revision) =>
         Assert.Equal(
             "update.no_revision",
             Word(Revised.Redact(Editor(Kbt), new(revision, [], "navn"), First, "hash", Noon))
         );
 
     [Fact]
-    public void needs_a_text() =>
+    public void redacting_a_language_that_the_revision_lacks_is_refused() =>
         Assert.Equal(
             "update.no_such_text",
             Word(Revised.Redact(Editor(Kbt), new(1, ["en"], "navn"), [], "hash", Noon))
         );
 
     [Fact]
-    public void again_changes_nothing()
+    public void redacting_twice_changes_nothing()
     {
         var redacted = Revised.After(Revised.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
         Assert.Equal("so", Word(redacted.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon.AddDays(1))));
     }
 
     [Fact]
-    public void of_what_the_current_revision_says_too_is_refused() =>
+    public void redacting_an_earlier_text_that_is_still_current_is_refused() =>
         Assert.Equal(
             "update.text_still_stands",
             Word(Revised.Redact(Editor(Kbt), new(1, [], "navn"), Revised.Hashes.Texts, "hash", Noon))
         );
 
     [Fact]
-    public void is_possible_after_the_withdrawal()
+    public void the_texts_of_a_withdrawn_update_can_be_redacted()
     {
         var redacted = Withdrawn.After(Withdrawn.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
         Assert.True(redacted.UnredactedTexts.IsEmpty);
     }
 
     [Fact]
-    public void of_all_it_says_leaves_no_feed() =>
+    public void an_update_with_all_texts_redacted_is_in_no_feed() =>
         Assert.Empty(Published.After(Published.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon)).Feeds);
 
     [Fact]
-    public void of_a_draft_keeps_it_from_coming_out()
+    public void a_redacted_draft_cannot_be_published()
     {
         var redacted = Draft.After(Draft.Redact(Editor(Kbt), new(1, [], "navn"), Draft.Hashes.Texts, "hash", Noon));
         Assert.Equal("update.no_text", Word(redacted.Publish(Editor(Kbt), NothingMissing, Noon)));
     }
 
     [Fact]
-    public void keeps_the_same_text_from_coming_back()
+    public void a_redacted_text_cannot_be_written_again()
     {
         var redacted = Revised.After(Revised.Redact(Editor(Kbt), new(1, [], "navn"), First, "hash", Noon));
         Assert.Equal(

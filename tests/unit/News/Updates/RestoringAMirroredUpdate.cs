@@ -17,7 +17,7 @@ public class RestoringAMirroredUpdate
     [InlineData(false, true)]
     [InlineData(false, false)]
     [InlineData(true, false)]
-    public void repeats_a_withdrawal_and_locks_only_after_that_of_staff(bool wasDeleted, bool isAtSource)
+    public void a_restore_repeats_a_withdrawal_and_locks_the_post_only_if_staff_withdrew_the_post(bool wasDeleted, bool isAtSource)
     {
         var backup = wasDeleted ? published.With(new UpdateWithdrawn("first", noon, AtSource: true)) : published;
         UpdateWithdrawn lost = new("second", noon, isAtSource);

@@ -13,7 +13,7 @@ public class RevisingAnUpdate
     private static readonly Update Revised = Published.After(Published.Revise(Editor(Kbt), newText, Noon.AddHours(1)));
 
     [Fact]
-    public void is_refused_for_members_where_the_networks_went_meanwhile()
+    public void a_members_only_audience_is_refused_if_the_networks_were_removed_meanwhile()
     {
         var without = Draft.After(Draft.Revise(Editor(Kbt), NoChange with { Networks = [] }));
         var forMembers = NoChange with { Audience = Audience.Members };
@@ -31,25 +31,25 @@ public class RevisingAnUpdate
     }
 
     [Fact]
-    public void before_it_is_out_stays_the_first_revision() =>
+    public void editing_a_draft_keeps_revision_one() =>
         Assert.Equal(1, Draft.After(Draft.Revise(Editor(Kbt), newText)).Revision);
 
     [Fact]
-    public void once_it_is_out_is_a_new_revision() =>
+    public void editing_a_published_update_creates_a_new_revision() =>
         Assert.Equal((2, Noon.AddHours(1)), (Revised.Revision, Revised.Revised));
 
     [Fact]
-    public void keeps_when_it_came_out() => Assert.Equal(Published.Published, Revised.Published);
+    public void a_revision_keeps_the_publication_time() => Assert.Equal(Published.Published, Revised.Published);
 
     [Fact]
-    public void keeps_its_feeds() => Assert.True(Revised.Feeds.SetEquals(Published.Feeds));
+    public void a_new_text_keeps_the_update_in_its_feeds() => Assert.True(Revised.Feeds.SetEquals(Published.Feeds));
 
     [Fact]
-    public void keeps_what_is_left_out() =>
+    public void fields_omitted_from_a_change_are_kept() =>
         Assert.Equal(Published.Hashes with { Texts = Revised.Hashes.Texts }, Revised.Hashes);
 
     [Fact]
-    public void once_it_is_out_or_scheduled_needs_the_permission_to_publish()
+    public void revising_a_published_or_scheduled_update_needs_the_publish_scope()
     {
         var writer = Editor(Kbt) with { Scopes = ["updates.write"] };
         var scheduled = Draft.After(Draft.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon));
@@ -62,18 +62,18 @@ public class RevisingAnUpdate
     }
 
     [Fact]
-    public void with_what_it_says_already_changes_nothing() =>
+    public void repeating_the_current_text_changes_nothing() =>
         Assert.Equal("so", Word(Revised.Revise(Editor(Kbt), newText, Noon.AddDays(1))));
 
     [Fact]
-    public void with_nothing_changes_nothing() => Assert.Equal("so", Word(Published.Revise(Editor(Kbt), NoChange)));
+    public void an_empty_change_records_no_event() => Assert.Equal("so", Word(Published.Revise(Editor(Kbt), NoChange)));
 
     [Fact]
     public void a_tag_alone_is_a_new_revision() =>
         Assert.Equal(2, Published.After(Published.Revise(Editor(Kbt), NoChange with { Tags = ["nytt"] })).Revision);
 
     [Fact]
-    public void moves_it_between_topics()
+    public void a_new_topic_moves_the_update_to_that_topics_feed()
     {
         var moved = Published.After(Published.Revise(Editor(Kbt), NoChange with { Topics = ["meaning"] }));
         Assert.Equal(
@@ -83,7 +83,7 @@ public class RevisingAnUpdate
     }
 
     [Fact]
-    public void invites_more_centres() =>
+    public void a_change_can_invite_more_centres() =>
         Assert.Equal(
             [Varres, Bikuben],
             Published
@@ -92,52 +92,52 @@ public class RevisingAnUpdate
         );
 
     [Fact]
-    public void with_invitations_makes_a_draft_inviting() =>
+    public void inviting_a_centre_changes_a_drafts_state_to_inviting() =>
         Assert.Equal(
             UpdateState.Inviting,
             Draft.After(Draft.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })).State
         );
 
     [Fact]
-    public void does_not_ask_again_who_was_asked() =>
+    public void inviting_a_centre_that_already_accepted_changes_nothing() =>
         Assert.Equal("so", Word(Accepted.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
 
     [Fact]
-    public void does_not_ask_again_who_declined()
+    public void inviting_a_centre_that_declined_changes_nothing()
     {
         var declined = Published.After(Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline));
         Assert.Equal("so", Word(declined.Revise(Editor(Kbt), NoChange with { Invite = [Varres] })));
     }
 
     [Fact]
-    public void text_and_invitations_together_keep_both()
+    public void a_new_text_and_an_invitation_in_one_change_are_both_applied()
     {
         var both = Published.After(Published.Revise(Editor(Kbt), newText with { Invite = [Bikuben] }));
         Assert.Equal((2, 2), (both.Revision, both.Others.Length));
     }
 
     [Fact]
-    public void is_refused_when_it_invites_the_owner() =>
+    public void a_change_that_invites_the_owner_is_refused() =>
         Assert.Equal(
             UpdateRefusals.OwnerInvited,
             Published.Revise(Editor(Kbt), NoChange with { Invite = [Kbt] }).Refusal
         );
 
     [Fact]
-    public void is_refused_without_a_text() =>
+    public void a_change_that_removes_all_texts_is_refused() =>
         Assert.Equal(
             UpdateRefusals.NoText,
             Published.Revise(Editor(Kbt), NoChange with { Texts = ImmutableArray<UpdateText>.Empty }).Refusal
         );
 
     [Fact]
-    public void is_refused_with_an_unknown_topic() =>
+    public void a_change_with_an_unknown_topic_is_refused() =>
         Assert.Equal(
             UpdateRefusals.UnknownTopic,
             Published.Revise(Editor(Kbt), NoChange with { Topics = ["luck"] }).Refusal
         );
 
     [Fact]
-    public void is_refused_once_withdrawn() =>
+    public void a_withdrawn_update_cannot_be_revised() =>
         Assert.Equal(UpdateRefusals.IsWithdrawn, Withdrawn.Revise(Editor(Kbt), newText).Refusal);
 }

@@ -16,7 +16,7 @@ public class SchedulingAnUpdate
     [InlineData("other editor", "update.not_found")]
     [InlineData("public", "update.not_found")]
     [InlineData("operator", "yes")]
-    public void is_for_its_owner(string caller, string word)
+    public void only_the_owner_or_operator_can_schedule_or_unschedule_an_update(string caller, string word)
     {
         Assert.Equal(word, Word(Inviting.Schedule(As(caller), Evening, NothingMissing, Noon)));
         Assert.Equal(
@@ -29,38 +29,38 @@ public class SchedulingAnUpdate
     [InlineData("published", "update.is_published")]
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
-    public void is_for_what_is_not_out(string state, string word) =>
+    public void a_published_withdrawn_or_unknown_update_cannot_be_scheduled(string state, string word) =>
         Assert.Equal(word, Word(In(state).Schedule(Editor(Kbt), Evening, NothingMissing, Noon)));
 
     [Fact]
-    public void again_changes_nothing() =>
+    public void scheduling_the_same_time_twice_changes_nothing() =>
         Assert.Equal("so", Word(Scheduled.Schedule(Editor(Kbt), Evening, NothingMissing, Noon)));
 
     [Fact]
-    public void anew_replaces_the_time() =>
+    public void scheduling_again_replaces_the_time() =>
         Assert.Equal(
             Noon.AddDays(1),
             Scheduled.After(Scheduled.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), NothingMissing, Noon)).PublishAt
         );
 
     [Fact]
-    public void is_no_more_after_it_was_taken_back() =>
+    public void unscheduling_clears_the_scheduled_time() =>
         Assert.Null(Scheduled.After(Scheduled.Unschedule(Editor(Kbt))).PublishAt);
 
     [Fact]
-    public void is_no_more_after_the_withdrawal() =>
+    public void withdrawing_clears_the_scheduled_time() =>
         Assert.Null(Scheduled.After(Scheduled.Withdraw(Editor(Kbt), "Feil", "hash", Noon)).PublishAt);
 
     [Fact]
-    public void is_no_more_after_it_was_published_by_hand() =>
+    public void publishing_by_hand_clears_the_scheduled_time() =>
         Assert.Null(Scheduled.After(Scheduled.Publish(Editor(Kbt), NothingMissing, Noon)).PublishAt);
 
     [Fact]
-    public void for_a_time_that_has_passed_is_refused() =>
+    public void scheduling_for_a_past_time_is_refused() =>
         Assert.Equal("update.schedule_past", Word(Draft.Schedule(Editor(Kbt), new(Noon, null), NothingMissing, Noon)));
 
     [Fact]
-    public void for_an_hour_that_is_skipped_is_asked_back() =>
+    public void scheduling_for_a_time_skipped_by_summer_time_is_refused() =>
         Assert.Equal(
             "time.skipped_hour",
             Word(
@@ -74,7 +74,7 @@ public class SchedulingAnUpdate
         );
 
     [Fact]
-    public void with_the_draft_is_one_step()
+    public void a_draft_can_be_created_and_scheduled_in_one_step()
     {
         var draft = Update.None.After(
             Update.None.Draft(
@@ -93,7 +93,7 @@ public class SchedulingAnUpdate
     }
 
     [Fact]
-    public void with_the_draft_for_a_time_that_has_passed_is_refused() =>
+    public void creating_a_draft_scheduled_for_a_past_time_is_refused() =>
         Assert.Equal(
             "update.schedule_past",
             Word(
@@ -111,7 +111,7 @@ public class SchedulingAnUpdate
         );
 
     [Fact]
-    public void publishes_it_when_its_time_has_come()
+    public void a_scheduled_update_is_published_once_at_its_time()
     {
         Assert.Equal("so", Word(Scheduled.PublishAsScheduled(NothingMissing, Noon.AddHours(6).AddTicks(-1))));
         var published = Scheduled.After(Scheduled.PublishAsScheduled(NothingMissing, Noon.AddHours(6)));
@@ -120,7 +120,7 @@ public class SchedulingAnUpdate
     }
 
     [Fact]
-    public void keeps_to_the_rules_of_then()
+    public void a_scheduled_update_stays_a_draft_with_the_reason_if_its_network_has_closed()
     {
         var missed = Scheduled.After(
             Scheduled.PublishAsScheduled(NothingMissing with { ClosedNetworks = [new("knutepunkt")] }, Noon.AddHours(6))

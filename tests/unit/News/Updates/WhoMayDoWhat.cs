@@ -43,7 +43,7 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "yes", "yes")]
-    public void sees_it(string caller, params string[] expected) =>
+    public void reading_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
         Assert.Equal(expected, states.Select(it => Word(In(it).CheckVisible(As(caller)))));
 
     [Theory]
@@ -120,7 +120,7 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "update.is_withdrawn", "update.is_withdrawn")]
-    public void revises_it(string caller, params string[] expected) =>
+    public void revising_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
         Assert.Equal(expected, states.Select(it => Word(In(it).Revise(As(caller), NoChange with { Tags = ["nytt"] }))));
 
     [Theory]
@@ -181,7 +181,7 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "so", "update.is_withdrawn", "update.is_withdrawn")]
-    public void publishes_it(string caller, params string[] expected) =>
+    public void publishing_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
         Assert.Equal(expected, states.Select(it => Word(In(it).Publish(As(caller), NothingMissing, Noon))));
 
     [Theory]
@@ -242,7 +242,7 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "update.not_found", "yes", "yes", "yes", "so", "so")]
-    public void withdraws_it(string caller, params string[] expected) =>
+    public void withdrawing_an_update_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
         Assert.Equal(expected, states.Select(it => Word(In(it).Withdraw(As(caller), "Feil", "hash", Noon))));
 
     [Theory]
@@ -318,7 +318,7 @@ public class WhoMayDoWhat
         "update.is_withdrawn",
         "update.is_withdrawn"
     )]
-    public void accepts_for_the_invited_centre(string caller, params string[] expected) =>
+    public void accepting_for_an_invited_centre_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
         Assert.Equal(expected, states.Select(it => Word(In(it).Answer(As(caller), Varres, ConsentAnswer.Accept))));
 
     [Theory]
@@ -362,7 +362,7 @@ public class WhoMayDoWhat
         "consent.owner",
         "consent.owner"
     )]
-    public void accepts_for_a_centre_that_is_not_invited(string centre, string caller, params string[] expected) =>
+    public void accepting_for_an_uninvited_centre_follows_the_table_of_callers_and_states(string centre, string caller, params string[] expected) =>
         Assert.Equal(
             expected,
             states.Select(it => Word(In(it).Answer(As(caller), new OrganisationId(centre), ConsentAnswer.Accept)))
@@ -415,7 +415,7 @@ public class WhoMayDoWhat
         "update.not_found"
     )]
     [InlineData("operator", "yes", "update.exists", "update.exists", "update.exists", "update.exists", "update.exists")]
-    public void drafts_under_its_id(string caller, params string[] expected) =>
+    public void drafting_under_an_updates_id_follows_the_table_of_callers_and_states(string caller, params string[] expected) =>
         Assert.Equal(
             expected,
             states.Select(it => Word(In(it).Draft(As(caller), Written, SaidIn(Content), NothingMissing, Noon)))
@@ -427,9 +427,9 @@ public class WhoMayDoWhat
     [InlineData("operator", true)]
     [InlineData("other editor", false)]
     [InlineData("public", false)]
-    public void sees_more_of_a_published_update_than_the_public(string caller, bool expected) =>
+    public void only_the_owner_invited_centres_and_operators_see_non_public_details(string caller, bool expected) =>
         Assert.Equal(expected, Published.IsInvolved(As(caller)));
 
     [Fact]
-    public void nothing_concerns_anybody_before_it_is_written() => Assert.False(Update.None.IsInvolved(As("operator")));
+    public void an_unknown_update_has_no_details_even_for_the_operator() => Assert.False(Update.None.IsInvolved(As("operator")));
 }

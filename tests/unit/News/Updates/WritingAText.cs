@@ -6,18 +6,18 @@ namespace NetworkBackend.Tests.Updates;
 public class WritingAText
 {
     [Fact]
-    public void is_known_by_the_hash_of_title_and_body() =>
+    public void the_hash_of_a_title_and_body_has_the_known_value() =>
         Assert.Equal(
             "11f3d4a3bc802e8384068f7910ad33bb3f32d2e9d423cf5c0c3480a29dfe75ec",
             WrittenText.Hash("Tittel", "Tekst")
         );
 
     [Fact]
-    public void has_another_hash_when_its_letters_are_composed_otherwise() =>
+    public void composed_and_decomposed_letters_give_different_hashes() =>
         Assert.NotEqual(WrittenText.Hash("\u00c5pen", ""), WrittenText.Hash("A\u030apen", ""));
 
     [Fact]
-    public void has_another_hash_wherever_the_title_ends() =>
+    public void moving_the_boundary_between_title_and_body_changes_the_hash() =>
         Assert.Equal(
             4,
             new[] { ("", "a\nb\nc"), ("a", "\nb\nc"), ("a\nb", "c"), ("a\nb\nc", "") }
@@ -27,7 +27,7 @@ public class WritingAText
         );
 
     [Fact]
-    public void keeps_what_was_written_as_it_is() =>
+    public void the_title_and_body_keep_their_markdown_unchanged() =>
         Assert.Equal(
             ("*Tittel*", "**Tekst**"),
             (WrittenText.ToStored("*Tittel*", "**Tekst**").Title, WrittenText.ToStored("*Tittel*", "**Tekst**").Body)
@@ -47,24 +47,24 @@ public class WritingAText
     [InlineData("<script>alert(1)</script>", "")]
     [InlineData("1 &lt; 2 &amp; 3", "1 < 2 & 3")]
     [InlineData("`kode`", "kode")]
-    public void begins_as_plain_text(string body, string summary) => Assert.Equal(summary, WrittenText.Summarise(body));
+    public void the_summary_is_the_body_as_plain_text(string body, string summary) => Assert.Equal(summary, WrittenText.Summarise(body));
 
     [Fact]
-    public void of_280_characters_is_whole() => Assert.Equal(280, WrittenText.Summarise(new string('a', 280)).Length);
+    public void a_summary_of_280_characters_is_not_cut() => Assert.Equal(280, WrittenText.Summarise(new string('a', 280)).Length);
 
     [Fact]
-    public void of_more_ends_in_an_ellipsis() =>
+    public void a_summary_above_280_characters_is_cut_with_an_ellipsis() =>
         Assert.Equal(new string('a', 279) + "…", WrittenText.Summarise(new string('a', 281)));
 
     [Fact]
-    public void is_cut_between_words()
+    public void a_long_summary_is_cut_between_words()
     {
         var summary = WrittenText.Summarise(string.Join(' ', Enumerable.Repeat("senter", 100)));
         Assert.EndsWith(" senter…", summary, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void is_cut_inside_a_word_that_is_longer_than_half()
+    public void a_summary_is_cut_inside_a_word_longer_than_half_the_limit()
     {
         var summary = WrittenText.Summarise("kort " + new string('a', 400));
         Assert.Equal(280, summary.Length);
@@ -75,7 +75,7 @@ public class WritingAText
     [InlineData("🇳🇴")]
     [InlineData("e\u0301")]
     [InlineData("𝔸")]
-    public void is_never_cut_inside_a_character(string character)
+    public void a_summary_is_never_cut_inside_a_character(string character)
     {
         for (var before = 0; before < 12; before++)
         {
@@ -89,7 +89,7 @@ public class WritingAText
     }
 
     [Fact]
-    public void begins_within_a_very_long_one() =>
+    public void a_very_long_body_gets_a_summary_from_its_beginning() =>
         Assert.StartsWith(
             "ord ord",
             WrittenText.Summarise(string.Concat(Enumerable.Repeat("ord ", 50_000))),
@@ -102,6 +102,6 @@ public class WritingAText
     [InlineData("[")]
     [InlineData("*a ")]
     [InlineData("<b>")]
-    public void nested_without_end_is_taken_all_the_same(string nesting) =>
+    public void a_deeply_nested_body_still_gets_a_summary(string nesting) =>
         Assert.True(WrittenText.ToStored("Tittel", string.Concat(Enumerable.Repeat(nesting, 20_000))).Summary.Length <= 280);
 }

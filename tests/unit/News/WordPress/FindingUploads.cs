@@ -20,7 +20,7 @@ public sealed class FindingUploads : IDisposable
         "image-2.jpg"
     )]
     [InlineData("<img src=\"@/ukjent.jpg\">", "ukjent.jpg")]
-    public void takes_the_picture_of_a_text_and_no_other(string html, string name) =>
+    public void a_resized_or_proxied_picture_url_resolves_to_its_own_upload(string html, string name) =>
         Assert.Equal(name, Shown(html.Replace("@", Site, StringComparison.Ordinal)));
 
     [Theory]
@@ -29,7 +29,7 @@ public sealed class FindingUploads : IDisposable
     [InlineData("https://senter.files.wordpress.com/2019/05/bål.jpg")]
     [InlineData("https://nettverk.example/senter/files/2019/05/bål.jpg")]
     [InlineData("https://nettverk.example/wp-content/uploads/sites/3/2019/05/bål.jpg")]
-    public void finds_the_copy_of_a_file(string address)
+    public void an_upload_url_resolves_to_its_file_in_the_uploads_folder(string address)
     {
         var file = Path.Combine(Directory.CreateDirectory(Path.Combine(folder, "2019", "05")).FullName, "bål.jpg");
         File.WriteAllText(file, "");
@@ -39,7 +39,7 @@ public sealed class FindingUploads : IDisposable
     [Theory]
     [InlineData("https://gammel.example/wp-content/uploads/..%2f..%2fhemmelig.jpg")]
     [InlineData("https://gammel.example/wp-content/uploads/2019/05/hemmelig.jpg")]
-    public void finds_nothing_outside_of_the_folder(string address)
+    public void a_path_outside_the_uploads_folder_resolves_to_no_file(string address)
     {
         File.WriteAllText(Path.Combine(folder, "hemmelig.jpg"), "");
         Assert.Null(
@@ -75,7 +75,7 @@ public sealed class FindingUploads : IDisposable
     [InlineData("<img src='https://gammel.example/wp-content/uploads/sites/3/2019/05/image.jpg'>", "")]
     [InlineData("<img class=wp-image-3 src='https://tidligere.example/@/foto-300x200.jpg'>", "3")]
     [InlineData("<img src='http://www.gammel.example/@/image.jpg'>", "1")]
-    public void takes_only_what_a_post_certainly_showed(string stored, string ids)
+    public void only_pictures_that_a_post_certainly_displayed_are_imported(string stored, string ids)
     {
         var text = WordPressText.Render(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ =>
             null
@@ -89,7 +89,7 @@ public sealed class FindingUploads : IDisposable
     }
 
     [Fact]
-    public void finds_the_documents_that_a_text_links_to()
+    public void documents_linked_on_the_same_site_are_found()
     {
         var text = WordPressText.Render(
             $"<a class=\"x\" href=\"{Site}/rapport.pdf\">Rapport</a> <a href=\"/wp-content/uploads/a.docx\">A</a> <a href=\"https://annet.example/uploads/b.pdf\">B</a>",

@@ -36,7 +36,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("<p>Åpent.</p><!-- wp:jetpack/paywall /--><p>A</p>", "jetpack/paywall")]
     [InlineData("<p>Åpent.</p><!-- wp:block {\"ref\":7} /-->", "[private]")]
     [InlineData("<p>Åpent.</p><!-- wp:block {\"ref\":7,\"isHidden\":true} /-->", "block (isHidden)")]
-    public void notices_a_part_that_not_everybody_saw(string stored, string sign) =>
+    public void a_members_only_part_of_a_text_is_detected(string stored, string sign) =>
         Assert.EndsWith(
             sign,
             WordPressText.Render(stored, _ => "[private]A[/private]").RestrictionReason,
@@ -58,7 +58,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData(
         "<!-- wp:button {\"url\":\"https://a.example/members/private\"} --><a>Medlemmer</a><!-- /wp:button -->"
     )]
-    public void leaves_texts_for_everybody_alone(string stored) =>
+    public void a_public_text_is_not_marked_as_restricted(string stored) =>
         Assert.Null(WordPressText.Render(stored, _ => null).RestrictionReason);
 
     [Theory]
@@ -92,14 +92,14 @@ public sealed class KeepingTextsForMembers : IDisposable
     )]
     [InlineData("_elementor_data", "[{\"settings\":{\"hide_mobile\":\"hidden-mobile\"}}]", false)]
     [InlineData("_thumbnail_id", "5", false)]
-    public void knows_the_fields_of_plugins_for_members(string field, string value, bool isRestricted)
+    public void a_membership_plugins_custom_field_marks_a_post_as_restricted(string field, string value, bool isRestricted)
     {
         site.Add("En", "A", "en", more: WordPressFile.Field(field, value));
         Assert.Equal(isRestricted ? field : null, Assert.Single(Read().Items).RestrictingField);
     }
 
     [Fact]
-    public void notices_a_category_for_members()
+    public void a_members_only_category_is_detected()
     {
         site.Add("En", "A", "en", category: "internt");
         var export = Read(
@@ -114,7 +114,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("page", "[pmpro_account]", "Paid Memberships Pro")]
     [InlineData("memberpressrule", "", "MemberPress")]
     [InlineData("page", "Kontakt", null)]
-    public void notices_a_plugin_that_keeps_elsewhere_who_may_read_what(string type, string content, string? plugin)
+    public void a_membership_plugin_that_stores_its_rules_outside_the_export_is_detected(string type, string content, string? plugin)
     {
         site.Add("En", content, "en", type: type);
         Assert.Equal(plugin, AccessRestrictions.FindPlugin(Read().Items));
@@ -125,7 +125,7 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("2023/05", "<Files *.php>\ndeny from all\n</Files>", false)]
     [InlineData("dlm_uploads/2023", "", true)]
     [InlineData("2023/05", "", false)]
-    public void leaves_files_in_closed_folders(string path, string rules, bool isClosed)
+    public void files_in_protected_folders_are_not_imported(string path, string rules, bool isClosed)
     {
         site.AddPicture($"{path}/a.jpg", "");
         var uploads = Directory.CreateDirectory(Path.Combine(folder, "uploads", path)).FullName;

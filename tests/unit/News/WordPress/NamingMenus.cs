@@ -10,7 +10,7 @@ public sealed class NamingMenus : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
-    public void says_what_each_menu_led_to()
+    public void the_import_report_lists_the_entries_of_each_skipped_menu()
     {
         const string Menu = """<category domain="nav_menu" nicename="x"><![CDATA[Hovedmeny]]></category>""";
         WordPressFile site = new("gammel.example");

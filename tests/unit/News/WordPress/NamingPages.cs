@@ -25,14 +25,14 @@ public class NamingPages
     );
 
     [Fact]
-    public void goes_by_the_last_part_of_the_address() => Assert.Equal("program", PathOf(page));
+    public void a_top_level_page_is_named_by_its_last_path_segment() => Assert.Equal("program", PathOf(page));
 
     [Fact]
-    public void goes_by_the_whole_path_below_another_page() =>
+    public void a_child_page_is_named_by_its_whole_path() =>
         Assert.Equal("kurs/program", PathOf(page with { ParentId = 3 }));
 
     [Fact]
-    public void goes_by_the_whole_path_where_two_pages_end_in_the_same() =>
+    public void pages_with_the_same_last_segment_are_named_by_their_whole_path() =>
         Assert.Equal("kurs/program", PathOf(page, page with { Id = 13 }));
 
     [Theory]
@@ -43,18 +43,18 @@ public class NamingPages
     [InlineData("greek/%ce%b5-2", "kbt", "kbt-greek-2-12")]
     [InlineData("personvern", null, "personvern-12")]
     [InlineData("ny", null, "ny-12")]
-    public void never_takes_the_name_of_a_page_of_another_centre_or_of_the_network(
+    public void a_page_id_gets_its_centres_prefix_and_avoids_reserved_names(
         string path,
         string? centre,
         string id
     ) => Assert.Equal(id, Names(path, centre)[0]);
 
     [Fact]
-    public void has_another_name_when_one_is_taken() =>
+    public void a_taken_page_id_has_two_fallbacks_with_suffixes() =>
         Assert.Equal(["kbt-kurs", "kbt-kurs-12", "kbt-kurs-abcdefabcdef"], Names("kurs", "kbt"));
 
     [Fact]
-    public void shortens_a_long_path() =>
+    public void a_long_path_is_shortened_in_the_page_id() =>
         Assert.Matches(
             "^kbt-selvhjelpsgrupper.{1,40}-12$",
             Names(string.Join('/', Enumerable.Repeat("selvhjelpsgrupper", 6)), "kbt")[0]

@@ -15,7 +15,7 @@ public sealed class ReadingAnExport : IDisposable
     [Theory]
     [InlineData("http://wordpress.org/export/1.0/")]
     [InlineData("https://wordpress.org/export/1.2/")]
-    public void knows_ids_and_states_whatever_the_version(string space)
+    public void id_status_and_slug_are_read_in_every_export_version(string space)
     {
         site.Add("Kladd", "Tekst.", "kladd", status: "draft");
         var item = Assert.Single(
@@ -28,14 +28,14 @@ public sealed class ReadingAnExport : IDisposable
     [InlineData("En\vto", "En to")]
     [InlineData("En\u0002to", "Ento")]
     [InlineData("En&#11;to", "En&#11;to")]
-    public void accepts_characters_that_xml_forbids(string written, string read)
+    public void characters_that_xml_forbids_do_not_stop_the_import(string written, string read)
     {
         site.Add("Fra Word", written, "word");
         Assert.Equal(read, Assert.Single(Read().Items).Content);
     }
 
     [Fact]
-    public void reads_bytes_that_are_not_utf_8_as_old_texts()
+    public void invalid_utf8_bytes_are_read_in_a_legacy_encoding()
     {
         site.Add("Bl@b@r", "Bærum", "x");
         var item = Assert.Single(
@@ -45,7 +45,7 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void ignores_what_php_wrote_before_the_document()
+    public void php_notices_before_the_xml_are_ignored()
     {
         site.Add("En", "Tekst.", "en");
         Assert.Single(Read(text => $"\n<br />\n<b>Notice</b>: Undefined index in <b>x.php</b>\n{text}").Items);
@@ -56,7 +56,7 @@ public sealed class ReadingAnExport : IDisposable
     [InlineData("2018-12-31 23:30:00", "2018-12-31 22:30:00Z")]
     [InlineData("2023-03-26 02:30:00", "2023-03-26 01:30:00Z")]
     [InlineData("0001-01-01 00:00:00", "")]
-    public void takes_a_time_without_GMT_as_Norwegian(string local, string instant)
+    public void a_post_without_a_gmt_date_uses_norwegian_local_time(string local, string instant)
     {
         site.Add("En", "Tekst.", "en", more: $"<wp:post_date>{local}</wp:post_date>");
         var export = Read(text => text.Replace("2023-05-02 10:01:00", "0000-00-00 00:00:00", StringComparison.Ordinal));
@@ -64,7 +64,7 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void knows_earlier_paths_that_nothing_else_has_now()
+    public void old_slugs_and_dates_give_former_paths_unless_another_post_has_the_path()
     {
         site.Add(
             "En",
@@ -83,7 +83,7 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void refuses_a_feed()
+    public void an_rss_feed_instead_of_an_export_is_refused()
     {
         site.Add("En", "Tekst.", "en");
         var refused = Assert.Throws<SiloRefusedException>(() =>
@@ -93,7 +93,7 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void refuses_a_file_without_anything() =>
+    public void an_export_without_posts_or_pages_is_refused() =>
         Assert.Contains(
             "no posts or pages",
             Assert.Throws<SiloRefusedException>(() => Read()).Message,
@@ -101,7 +101,7 @@ public sealed class ReadingAnExport : IDisposable
         );
 
     [Fact]
-    public void names_custom_fields_with_a_text()
+    public void visible_custom_fields_with_text_are_listed()
     {
         site.Add(
             "En",
@@ -115,7 +115,7 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void says_where_a_file_is_cut_off()
+    public void a_truncated_export_is_refused_with_the_last_complete_post()
     {
         site.Add("Den første", "Tekst.", "en");
         site.Add("Den andre", "Tekst.", "to");
@@ -126,7 +126,7 @@ public sealed class ReadingAnExport : IDisposable
     }
 
     [Fact]
-    public void puts_the_parts_in_a_folder_together()
+    public void export_parts_in_one_folder_are_combined()
     {
         site.Add("En", "Tekst.", "en");
         site.Save(folder);

@@ -15,7 +15,7 @@ public class ReadingTexts
     [InlineData("[vc_row][vc_column width=\"1/2\"]Tekst i spalte[/vc_column][/vc_row]", "Tekst i spalte")]
     [InlineData("Han sa [sic] det, se [1] og [lenka].", "Han sa [sic] det, se [1] og [lenka].")]
     [InlineData("<h2>Program</h2>\nKaffe kl. 10", "### Program\n\nKaffe kl. 10")]
-    public void shows_what_visitors_read(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
+    public void blocks_and_shortcodes_are_converted_to_the_text_that_visitors_saw(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
     [InlineData("<p style=\"text-align: center;\">Midt</p>\n\nEn\nlinje.\n\nTo.", "Midt\n\nEn\nlinje.\n\nTo.")]
@@ -25,7 +25,7 @@ public class ReadingTexts
     [InlineData("<ul>\n\t<li>A</li>\n\t<li>B</li>\n</ul>\nEtter.", "- A\n\n- B\n\nEtter.")]
     [InlineData("<strong>En.\n\nTo.</strong>", "**En.**\n\n**To.**")]
     [InlineData("Se <a\nhref=\"https://a.example/\">her</a>.\nNy linje.", "Se [her](<https://a.example/>).\nNy linje.")]
-    public void keeps_the_paragraphs_of_the_older_editor(string stored, string markdown) =>
+    public void paragraphs_of_the_classic_editor_are_kept(string stored, string markdown) =>
         Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
@@ -34,7 +34,7 @@ public class ReadingTexts
         "Jeg gikk\nen tur"
     )]
     [InlineData("<pre>En\n\nTo</pre>", "En\n\nTo")]
-    public void keeps_the_lines_of_a_poem(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
+    public void the_line_breaks_of_a_poem_are_kept(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
     [InlineData(
@@ -55,18 +55,18 @@ public class ReadingTexts
         "[vc_btn title=\"Skjema\" link=\"url:https%3A%2F%2Fa.example%2Fb|title:B\"]",
         "[Skjema](<https://a.example/b>)"
     )]
-    public void links_to_what_it_cannot_show(string stored, string markdown) =>
+    public void embedded_audio_video_and_buttons_become_links(string stored, string markdown) =>
         Assert.Equal(markdown, Markdown(stored));
 
     [Fact]
-    public void shows_the_titles_of_page_builders() =>
+    public void a_page_builders_title_attribute_becomes_a_heading() =>
         Assert.Equal(
             "### Hvem kan komme?\n\nAlle.",
             Markdown("[et_pb_toggle title=\"Hvem kan komme?\" open=\"on\"]Alle.[/et_pb_toggle]")
         );
 
     [Fact]
-    public void names_what_plugins_showed()
+    public void plugin_shortcodes_are_removed_and_listed_as_missing()
     {
         var text = WordPressText.Render(
             "Skriv til oss:\n[contact-form-7 id=\"12\" title=\"Kontakt\"]\n[events_list limit=\"5\"]",
@@ -77,7 +77,7 @@ public class ReadingTexts
     }
 
     [Fact]
-    public void names_blocks_without_a_text_and_keeps_their_links()
+    public void dynamic_blocks_are_listed_as_missing_and_link_blocks_keep_their_url()
     {
         var text = WordPressText.Render(
             "<!-- wp:latest-posts {\"postsToShow\":5} /-->\n<!-- wp:social-link {\"url\":\"https:\\/\\/a.example\\/b\",\"service\":\"x\"} /-->",
@@ -88,7 +88,7 @@ public class ReadingTexts
     }
 
     [Fact]
-    public void has_the_text_of_reusable_blocks()
+    public void reusable_blocks_are_expanded_even_if_they_include_themselves()
     {
         var text = WordPressText.Render(
             "<!-- wp:paragraph -->\n<p>Velkommen.</p>\n<!-- /wp:paragraph -->\n<!-- wp:block {\"ref\":7} /-->",
@@ -101,7 +101,7 @@ public class ReadingTexts
     }
 
     [Fact]
-    public void finds_the_pictures_of_galleries()
+    public void picture_ids_are_read_from_gallery_shortcodes()
     {
         var text = WordPressText.Render("[gallery columns=2 ids=\"770,771\"]\n[gallery]", _ => null);
         Assert.Equal<long>([770, 771], text.PictureIds);

@@ -35,37 +35,37 @@ public class ClosingACentre
     ) => (of ?? centre).Close(Caller.System, id, successor, context, noon.AddDays(1));
 
     [Fact]
-    public void names_the_one_to_go_to_instead() =>
+    public void closing_a_centre_records_its_successor() =>
         Assert.Equal([new CentreClosed(new(noon.AddDays(1), right))], Close(quiet, right).Events.ToArray());
 
     [Fact]
-    public void twice_changes_nothing() => Assert.Empty(Close(quiet, right, closed).Events);
+    public void closing_a_centre_twice_changes_nothing() => Assert.Empty(Close(quiet, right, closed).Events);
 
     [Fact]
-    public void can_name_another_successor_later() =>
+    public void the_successor_of_a_closed_centre_can_be_changed() =>
         Assert.Equal([new CentreClosed(new(noon, null))], Close(quiet, null, closed).Events.ToArray());
 
     [Fact]
-    public void is_refused_to_its_own_leader() =>
+    public void a_centres_own_leader_cannot_close_the_centre() =>
         Assert.Equal(CentreRefusals.OperatorsClose, centre.Close(TestCaller.Leader(id), id, null, quiet, noon).Refusal);
 
     [Fact]
-    public void is_refused_while_people_would_come_in_vain() =>
+    public void closing_is_refused_while_the_centre_still_expects_visitors() =>
         Assert.Equal(CentreRefusals.ExpectsPeople, Close(quiet with { HasUpcomingItems = true }).Refusal);
 
     [Fact]
-    public void is_refused_while_news_is_imported() =>
+    public void closing_is_refused_while_the_centre_has_news_sources() =>
         Assert.Equal(CentreRefusals.HasSources, Close(quiet with { HasNewsSources = true }).Refusal);
 
     [Fact]
-    public void leads_nobody_to_itself_or_to_a_closed_one()
+    public void the_successor_cannot_be_the_centre_itself_or_a_closed_centre()
     {
         Assert.Equal(CentreRefusals.NoSuccessor, Close(quiet, id).Refusal);
         Assert.Equal(CentreRefusals.NoSuccessor, Close(quiet with { IsSuccessorOpen = false }, right).Refusal);
     }
 
     [Fact]
-    public void can_be_undone()
+    public void a_closed_centre_can_be_reopened()
     {
         Assert.Null(closed.With(Assert.Single(closed.Reopen(Caller.System).Events)).Closing);
         Assert.Empty(centre.Reopen(Caller.System).Events);

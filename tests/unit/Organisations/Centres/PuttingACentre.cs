@@ -30,15 +30,15 @@ public class PuttingACentre
     private static Decision<CentreEvent> New(Caller by) => Centre.None.Put(by, id, profile);
 
     [Fact]
-    public void creates_it_for_the_operator() =>
+    public void the_operator_can_create_a_centre() =>
         Assert.Equal([new CentreCreated(profile)], New(Caller.System).Events.ToArray());
 
     [Fact]
-    public void creates_nothing_for_anybody_else() =>
+    public void a_leader_cannot_create_a_centre() =>
         Assert.Equal(CentreRefusals.NotTheOperator, New(As(Role.Leader)).Refusal);
 
     [Fact]
-    public void changes_it_for_its_editors() =>
+    public void an_editor_can_change_the_centres_profile() =>
         Assert.IsType<CentreChanged>(
             centre.Put(As(Role.Editor), id, profile with { Name = "KBT Midt" }).Events.Single()
         );
@@ -47,14 +47,14 @@ public class PuttingACentre
     [InlineData(Role.Reader, "kbt")]
     [InlineData(Role.Leader, "varres")]
     [InlineData(Role.None, "kbt")]
-    public void is_refused_to_others(Role role, string organisation) =>
+    public void readers_and_other_organisations_cannot_change_the_profile(Role role, string organisation) =>
         Assert.Equal(
             CentreRefusals.NotAnEditor,
             centre.Put(As(role, organisation), id, profile with { Name = "Annet" }).Refusal
         );
 
     [Fact]
-    public void twice_the_same_changes_nothing()
+    public void putting_the_same_profile_twice_changes_nothing()
     {
         var again = centre.Put(
             As(Role.Leader),
@@ -69,32 +69,32 @@ public class PuttingACentre
     }
 
     [Fact]
-    public void sees_another_order_of_values_as_a_change() =>
+    public void a_new_order_of_the_centres_values_is_a_change() =>
         Assert.NotEmpty(centre.Put(As(Role.Leader), id, profile with { Values = ["åpenhet", "medvirkning"] }).Events);
 
     [Theory]
     [InlineData("")]
     [InlineData("  ")]
-    public void needs_a_name(string name) => Assert.Equal(CentreRefusals.NoName, No(profile with { Name = name }));
+    public void a_centre_without_a_name_is_refused(string name) => Assert.Equal(CentreRefusals.NoName, No(profile with { Name = name }));
 
     [Theory]
     [InlineData("kbt.no")]
     [InlineData("javascript:alert(1)")]
     [InlineData("file:///etc/passwd")]
     [InlineData("")]
-    public void needs_a_whole_address(string site) =>
+    public void a_website_that_is_not_an_absolute_web_url_is_refused(string site) =>
         Assert.Equal(CentreRefusals.SiteNotAnAddress, No(profile with { Site = site }));
 
     [Fact]
-    public void does_without_an_address() => Assert.Null(No(profile with { Site = null }));
+    public void a_centre_without_a_website_is_accepted() => Assert.Null(No(profile with { Site = null }));
 
     [Theory]
     [InlineData(0)]
     [InlineData(-1)]
-    public void needs_a_seat_on_a_board(int seats) =>
+    public void a_board_with_fewer_than_one_seat_is_refused(int seats) =>
         Assert.Equal(CentreRefusals.NoSeats, No(profile with { Board = new(null, seats, null) }));
 
     [Fact]
-    public void does_without_the_number_of_seats() =>
+    public void a_board_without_a_number_of_seats_is_accepted() =>
         Assert.Null(No(profile with { Board = new("Styrer", null, null) }));
 }

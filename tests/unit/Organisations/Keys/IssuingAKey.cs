@@ -29,7 +29,7 @@ public class IssuingAKey
         ApiKey.None.Issue(by ?? As(Role.Leader), asked, "hash", known ?? facts, noon).Refusal;
 
     [Fact]
-    public void gives_one_to_the_organisations_leader() =>
+    public void a_leader_can_issue_a_key_for_the_organisation() =>
         Assert.Equal(
             [new KeyIssued(request with { Label = "" }, "hash", noon)],
             ApiKey.None.Issue(As(Role.Leader), request, "hash", facts, noon).Events.ToArray()
@@ -39,36 +39,36 @@ public class IssuingAKey
     [InlineData(Role.Editor, "kbt")]
     [InlineData(Role.Leader, "varres")]
     [InlineData(Role.None, "kbt")]
-    public void is_refused_to_others(Role role, string organisation) =>
+    public void only_the_organisations_own_leader_can_issue_its_keys(Role role, string organisation) =>
         Assert.Equal(KeyRefusals.NotAllowed, No(request, As(role, organisation)));
 
     [Fact]
-    public void is_refused_above_a_leader() =>
+    public void a_leader_cannot_issue_an_operator_key() =>
         Assert.Equal(KeyRefusals.NotAllowed, No(request with { Role = Role.Operator }));
 
     [Fact]
-    public void for_an_operator_is_the_operators() =>
+    public void the_operator_can_issue_an_operator_key() =>
         Assert.Null(No(request with { Role = Role.Operator, Organisation = null }, Caller.System));
 
     [Fact]
-    public void for_an_operator_of_an_organisation_is_refused() =>
+    public void an_operator_key_with_an_organisation_is_refused() =>
         Assert.Equal(KeyRefusals.OperatorOfAnOrganisation, No(request with { Role = Role.Operator }, Caller.System));
 
     [Fact]
-    public void without_an_organisation_is_refused()
+    public void a_non_operator_key_without_an_organisation_is_refused()
     {
         Assert.Equal(KeyRefusals.NoOrganisation, No(request with { Organisation = null }, Caller.System));
         Assert.Equal(KeyRefusals.NotAllowed, No(request with { Organisation = null }));
     }
 
     [Fact]
-    public void without_a_role_is_refused() => Assert.Equal(KeyRefusals.NoRole, No(request with { Role = Role.None }));
+    public void a_key_without_a_role_is_refused() => Assert.Equal(KeyRefusals.NoRole, No(request with { Role = Role.None }));
 
     [Fact]
-    public void without_a_label_is_refused() => Assert.Equal(KeyRefusals.NoLabel, No(request with { Label = "" }));
+    public void a_key_without_a_label_is_refused() => Assert.Equal(KeyRefusals.NoLabel, No(request with { Label = "" }));
 
     [Fact]
-    public void leaves_no_label_in_the_journal() =>
+    public void the_keys_label_is_not_in_the_event_log() =>
         Assert.DoesNotContain(
             "Nettsiden",
             EventJson<KeyEvent>.Write(ApiKey.None.Issue(As(Role.Leader), request, "hash", facts, noon).Events[0]),
@@ -76,7 +76,7 @@ public class IssuingAKey
         );
 
     [Fact]
-    public void by_a_key_with_scopes_gives_no_more_than_these()
+    public void a_scoped_key_cannot_issue_a_key_with_other_scopes()
     {
         var by = As(Role.Leader) with { Scopes = ["keys.write", "updates.write"] };
 
@@ -87,7 +87,7 @@ public class IssuingAKey
     }
 
     [Fact]
-    public void by_a_key_without_permissions_gives_none()
+    public void a_key_without_permissions_can_issue_only_keys_without_permissions()
     {
         var by = As(Role.Leader) with { Scopes = Caller.NoPermissions };
 
@@ -97,10 +97,10 @@ public class IssuingAKey
     }
 
     [Fact]
-    public void that_has_expired_is_refused() => Assert.Equal(KeyRefusals.Expired, No(request with { Expires = noon }));
+    public void a_key_that_has_already_expired_is_refused() => Assert.Equal(KeyRefusals.Expired, No(request with { Expires = noon }));
 
     [Fact]
-    public void for_an_unknown_organisation_is_refused() =>
+    public void a_key_for_an_unknown_organisation_is_refused() =>
         Assert.Equal(
             KeyRefusals.NoSuchOrganisation,
             No(request, Caller.System, facts with { OrganisationExists = false })
@@ -109,22 +109,22 @@ public class IssuingAKey
     [Theory]
     [InlineData(Role.None)]
     [InlineData(Role.Reader)]
-    public void beyond_what_the_person_may_do_is_refused(Role personsRole) =>
+    public void a_personal_key_above_the_persons_role_is_refused(Role personsRole) =>
         Assert.Equal(
             KeyRefusals.BeyondThePerson,
             No(request with { Person = new PersonId("per-1") }, known: facts with { PersonsRole = personsRole })
         );
 
     [Fact]
-    public void twice_is_refused() =>
+    public void a_second_key_with_the_same_id_is_refused() =>
         Assert.Equal(KeyRefusals.Exists, issued.Issue(As(Role.Leader), request, "hash", facts, noon).Refusal);
 
     [Fact]
-    public void ends_with_a_revocation() =>
+    public void a_leader_can_revoke_the_organisations_key() =>
         Assert.Equal([new KeyRevoked(noon)], issued.Revoke(As(Role.Leader), noon).Events.ToArray());
 
     [Fact]
-    public void revoked_twice_changes_nothing() =>
+    public void revoking_a_key_twice_changes_nothing() =>
         Assert.True(
             issued.With(new KeyRevoked(noon)).Revoke(As(Role.Leader), noon) is { Refusal: null, Events.IsEmpty: true }
         );
@@ -132,11 +132,11 @@ public class IssuingAKey
     [Theory]
     [InlineData(Role.Editor, "kbt")]
     [InlineData(Role.Leader, "varres")]
-    public void is_not_known_to_others(Role role, string organisation) =>
+    public void revoking_gets_not_found_for_non_leaders_and_other_organisations(Role role, string organisation) =>
         Assert.Equal(KeyRefusals.NotFound, issued.Revoke(As(role, organisation), noon).Refusal);
 
     [Fact]
-    public void that_is_an_operators_is_not_known_to_leaders() =>
+    public void a_leader_who_revokes_an_operator_key_gets_not_found() =>
         Assert.Equal(
             KeyRefusals.NotFound,
             (issued with { Request = request with { Organisation = null, Role = Role.Operator } })
@@ -145,7 +145,7 @@ public class IssuingAKey
         );
 
     [Fact]
-    public void that_never_was_is_not_found() =>
+    public void revoking_an_unknown_key_gets_not_found() =>
         Assert.Equal(KeyRefusals.NotFound, ApiKey.None.Revoke(Caller.System, noon).Refusal);
 }
 
@@ -165,7 +165,7 @@ public class PresentingAKey
     private static readonly ApiKey key = ApiKey.None.With(new KeyIssued(request, ApiKey.HashOf(Secret), noon));
 
     [Fact]
-    public void says_who_asks() =>
+    public void a_valid_key_gives_its_organisation_role_and_id() =>
         Assert.Equal(
             (new OrganisationId("kbt"), Role.Editor, id),
             key.Authenticate(id, Secret, null, noon).Value is { } caller
@@ -174,27 +174,27 @@ public class PresentingAKey
         );
 
     [Fact]
-    public void never_gives_more_than_the_person_has() =>
+    public void the_callers_role_is_capped_by_the_persons_role() =>
         Assert.Equal(Role.Reader, key.Authenticate(id, Secret, Role.Reader, noon).Value?.Role);
 
     [Fact]
-    public void never_gives_more_than_the_key_has() =>
+    public void the_callers_role_is_capped_by_the_keys_role() =>
         Assert.Equal(Role.Editor, key.Authenticate(id, Secret, Role.Leader, noon).Value?.Role);
 
     [Fact]
-    public void fails_once_the_person_has_left() =>
+    public void a_personal_key_fails_once_the_person_has_no_role() =>
         Assert.Equal(KeyRefusals.Unknown, key.Authenticate(id, Secret, Role.None, noon).Refusal);
 
     [Theory]
     [InlineData("")]
     [InlineData("rbs_abcdefgh_abcdefghijklmnopqrstuvwxyz234566")]
     [InlineData("æøå")]
-    public void fails_with_another_secret(string presented) =>
+    public void a_wrong_secret_is_refused(string presented) =>
         Assert.Equal(KeyRefusals.Unknown, key.Authenticate(id, presented, null, noon).Refusal);
 
     /// <summary>Otherwise the content of an old cookie would show what the desk asks for a new sign-in for.</summary>
     [Fact]
-    public void says_that_a_session_is_old_after_12_hours()
+    public void a_session_is_marked_as_old_after_12_hours_but_an_api_key_is_not()
     {
         var session = ApiKey.None.With(
             new KeyIssued(request with { Purpose = KeyPurpose.Session }, ApiKey.HashOf(Secret), noon)
@@ -206,19 +206,19 @@ public class PresentingAKey
     }
 
     [Fact]
-    public void fails_from_the_moment_it_expires() =>
+    public void a_key_is_refused_from_the_moment_of_expiry() =>
         Assert.Equal(KeyRefusals.Unknown, key.Authenticate(id, Secret, null, noon.AddDays(1)).Refusal);
 
     [Fact]
-    public void fails_once_revoked() =>
+    public void a_revoked_key_is_refused() =>
         Assert.Equal(KeyRefusals.Unknown, key.With(new KeyRevoked(noon)).Authenticate(id, Secret, null, noon).Refusal);
 
     [Fact]
-    public void fails_alike_when_there_is_no_such_key() =>
+    public void an_unknown_key_gets_the_same_refusal_as_a_wrong_secret() =>
         Assert.Equal(KeyRefusals.Unknown, ApiKey.None.Authenticate(id, Secret, null, noon).Refusal);
 
     [Fact]
-    public void leaves_no_secret_in_the_journal() =>
+    public void the_secret_is_not_in_the_event_log() =>
         Assert.DoesNotContain(
             Secret,
             EventJson<KeyEvent>.Write(new KeyIssued(request, ApiKey.HashOf(Secret), noon)),
@@ -226,6 +226,6 @@ public class PresentingAKey
         );
 
     [Fact]
-    public void leaves_no_secret_in_a_log() =>
+    public void a_printed_key_view_does_not_contain_the_secret() =>
         Assert.DoesNotContain(Secret, key.ToView(id, Secret, null).ToString(), StringComparison.Ordinal);
 }

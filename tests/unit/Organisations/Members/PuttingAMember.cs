@@ -17,15 +17,15 @@ public class PuttingAMember
     private static Refusal? No(MemberProfile changed) => member.Put(As(Role.Leader), id, changed).Refusal;
 
     [Fact]
-    public void creates_it_for_the_operator() =>
+    public void the_operator_can_create_a_member() =>
         Assert.Equal([new MemberCreated(profile)], Member.None.Put(Caller.System, id, profile).Events.ToArray());
 
     [Fact]
-    public void creates_nothing_for_anybody_else() =>
+    public void a_leader_cannot_create_a_member() =>
         Assert.Equal(MemberRefusals.NotTheOperator, Member.None.Put(As(Role.Leader), id, profile).Refusal);
 
     [Fact]
-    public void changes_it_for_its_leader() =>
+    public void a_members_leader_can_change_its_profile() =>
         Assert.IsType<MemberChanged>(
             member.Put(As(Role.Leader), id, profile with { Name = "Trondheim" }).Events.Single()
         );
@@ -34,41 +34,41 @@ public class PuttingAMember
     [InlineData(Role.Reader, "trondheim")]
     [InlineData(Role.Editor, "trondheim")]
     [InlineData(Role.Leader, "kbt")]
-    public void is_refused_to_others(Role role, string organisation) =>
+    public void non_leaders_and_other_organisations_cannot_change_a_member(Role role, string organisation) =>
         Assert.Equal(MemberRefusals.NotALeader, member.Put(As(role, organisation), id, profile).Refusal);
 
     [Fact]
-    public void twice_the_same_changes_nothing() =>
+    public void putting_the_same_profile_twice_changes_nothing() =>
         Assert.True(member.Put(Caller.System, id, profile with { }) is { Refusal: null, Events.IsEmpty: true });
 
     [Fact]
-    public void needs_a_name() => Assert.Equal(MemberRefusals.NoName, No(profile with { Name = " " }));
+    public void a_member_without_a_name_is_refused() => Assert.Equal(MemberRefusals.NoName, No(profile with { Name = " " }));
 
     [Fact]
-    public void needs_a_kind_from_the_list() =>
+    public void a_member_of_an_unknown_kind_is_refused() =>
         Assert.Equal(MemberRefusals.UnknownKind, No(profile with { Kind = "company" }));
 
     [Fact]
-    public void takes_every_kind_of_the_list() =>
+    public void every_listed_kind_of_member_is_accepted() =>
         Assert.All(Member.Kinds, it => Assert.Null(No(profile with { Kind = it })));
 
     [Fact]
-    public void needs_a_number_that_adds_up() =>
+    public void an_organisation_number_with_a_wrong_check_digit_is_refused() =>
         Assert.Equal(MemberRefusals.NotANumber, No(profile with { OrganisationNumber = "123456784" }));
 
     [Fact]
-    public void does_without_a_number() => Assert.Null(No(profile with { OrganisationNumber = null }));
+    public void a_member_without_an_organisation_number_is_accepted() => Assert.Null(No(profile with { OrganisationNumber = null }));
 
     [Theory]
     [InlineData("301")]
     [InlineData("50011")]
     [InlineData("5O01")]
     [InlineData("५००१")]
-    public void needs_four_digits_of_a_municipality(string code) =>
+    public void a_municipality_number_that_is_not_four_digits_is_refused(string code) =>
         Assert.Equal(MemberRefusals.NotAMunicipality, No(profile with { Municipality = code }));
 
     [Fact]
-    public void says_from_when_to_when_a_municipality_number_holds()
+    public void a_municipality_period_needs_a_municipality_number_and_dates_in_order()
     {
         Assert.Null(No(profile with { MunicipalityFrom = new(2018, 1, 1), MunicipalityTo = new(2018, 1, 1) }));
         Assert.Null(No(profile with { MunicipalityTo = new(2019, 12, 31) }));
@@ -87,7 +87,7 @@ public class PuttingAMember
     }
 
     [Fact]
-    public void is_read_as_it_was_written_before_that()
+    public void an_event_stored_without_a_municipality_period_round_trips_unchanged()
     {
         var change = EventJson<MemberEvent>.Read(
             "member.created",
@@ -101,7 +101,7 @@ public class PuttingAMember
     }
 
     [Fact]
-    public void keeps_the_leading_zero() => Assert.Null(No(profile with { Municipality = "0301" }));
+    public void a_municipality_number_with_a_leading_zero_is_accepted() => Assert.Null(No(profile with { Municipality = "0301" }));
 }
 
 public class CheckingAnOrganisationNumber
@@ -110,7 +110,7 @@ public class CheckingAnOrganisationNumber
     [InlineData("123456785")]
     [InlineData("974760673")]
     [InlineData("983974929")]
-    public void takes_one_that_adds_up(string number) => Assert.True(OrganisationNumber.IsValid(number));
+    public void a_number_with_the_right_check_digit_is_valid(string number) => Assert.True(OrganisationNumber.IsValid(number));
 
     [Theory]
     [InlineData("")]
@@ -119,21 +119,21 @@ public class CheckingAnOrganisationNumber
     [InlineData("12345678X")]
     [InlineData("123 456 785")]
     [InlineData("१२३४५६७८५")]
-    public void refuses_what_is_not_nine_digits(string number) => Assert.False(OrganisationNumber.IsValid(number));
+    public void a_text_that_is_not_nine_digits_is_invalid(string number) => Assert.False(OrganisationNumber.IsValid(number));
 
     [Fact]
-    public void refuses_every_other_last_digit() =>
+    public void only_one_of_the_ten_check_digits_is_valid() =>
         Assert.Equal(
             ["123456785"],
             Enumerable.Range(0, 10).Select(it => $"12345678{it}").Where(OrganisationNumber.IsValid)
         );
 
     [Fact]
-    public void takes_no_digit_where_the_remainder_is_one() =>
+    public void no_check_digit_is_valid_when_the_modulo_11_remainder_is_one() =>
         Assert.DoesNotContain(Enumerable.Range(0, 10).Select(it => $"00000006{it}"), OrganisationNumber.IsValid);
 
     [Fact]
-    public void finds_every_single_wrong_digit()
+    public void every_single_digit_error_is_detected()
     {
         const string right = "123456785";
         Assert.DoesNotContain(
@@ -151,6 +151,6 @@ public class CheckingAnOrganisationNumber
     [InlineData("no123456785mva")]
     [InlineData("123.456.785")]
     [InlineData(" 123456785\u00a0")]
-    public void leaves_out_what_people_write_around_it(string text) =>
+    public void normalising_removes_everything_written_around_the_nine_digits(string text) =>
         Assert.Equal("123456785", OrganisationNumber.Normalise(text));
 }

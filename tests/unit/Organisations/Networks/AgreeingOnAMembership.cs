@@ -70,7 +70,7 @@ public class AgreeingOnAMembership
         "membership.not_coordinator",
         "membership.not_coordinator"
     )]
-    public void the_network_invites(string who, params string[] expected) =>
+    public void inviting_follows_the_table_of_callers_and_membership_states(string who, params string[] expected) =>
         Assert.Equal(expected, Each(it => it.Invite(As(who), "member")));
 
     [Theory]
@@ -84,7 +84,7 @@ public class AgreeingOnAMembership
         "membership.not_leader",
         "membership.not_leader"
     )]
-    public void the_member_applies(string who, params string[] expected) =>
+    public void applying_follows_the_table_of_callers_and_membership_states(string who, params string[] expected) =>
         Assert.Equal(expected, Each(it => it.Apply(As(who), "member")));
 
     [Theory]
@@ -113,7 +113,7 @@ public class AgreeingOnAMembership
         "membership.nothing_to_accept",
         "membership.nothing_to_accept"
     )]
-    public void the_other_side_accepts(string who, params string[] expected) =>
+    public void accepting_follows_the_table_of_callers_and_membership_states(string who, params string[] expected) =>
         Assert.Equal(expected, Each(it => it.Accept(As(who), null, today)));
 
     [Theory]
@@ -128,15 +128,15 @@ public class AgreeingOnAMembership
         "membership.not_leader",
         "membership.not_leader"
     )]
-    public void either_side_ends_it(string who, params string[] expected) =>
+    public void leaving_follows_the_table_of_callers_and_membership_states(string who, params string[] expected) =>
         Assert.Equal(expected, Each(it => it.Leave(As(who), today)));
 
     [Fact]
-    public void begins_on_the_day_of_the_second_yes() =>
+    public void a_membership_begins_on_the_day_of_acceptance() =>
         Assert.Equal((MembershipState.Active, today), (active.State, active.Since));
 
     [Fact]
-    public void takes_an_earlier_first_day_from_the_operator_only()
+    public void only_the_operator_can_backdate_a_membership()
     {
         Assert.Equal(
             [new MembershipAgreed(new(2018, 1, 1))],
@@ -146,18 +146,18 @@ public class AgreeingOnAMembership
     }
 
     [Fact]
-    public void takes_no_first_day_in_the_future() =>
+    public void a_start_date_in_the_future_is_refused() =>
         Assert.Equal(MembershipRefusals.SinceInTheFuture, invited.Accept(oper, today.AddDays(1), today).Refusal);
 
     [Fact]
-    public void begins_anew_after_it_ended() =>
+    public void a_new_invitation_after_leaving_clears_the_start_and_end_dates() =>
         Assert.Equal(
             (null, null),
             left.With(new MemberInvited("observer")) is var membership ? (membership.Since, membership.Until) : default
         );
 
     [Fact]
-    public void keeps_every_period_of_it()
+    public void every_period_of_membership_is_kept()
     {
         var back = active
             .With(new MemberLeft(today.AddDays(10)))
@@ -172,7 +172,7 @@ public class AgreeingOnAMembership
     }
 
     [Fact]
-    public void keeps_no_period_of_what_was_never_agreed()
+    public void an_invitation_that_was_never_accepted_adds_no_period()
     {
         Assert.Empty(invited.With(new MemberLeft(today)).Periods);
         Assert.Equal(
@@ -183,7 +183,7 @@ public class AgreeingOnAMembership
     }
 
     [Fact]
-    public void does_not_begin_again_before_it_ended()
+    public void a_new_period_cannot_begin_before_the_previous_period_ended()
     {
         var again = left.With(new MemberInvited("member"));
         Assert.Equal(MembershipRefusals.SinceOverlaps, again.Accept(oper, today.AddDays(-1), today).Refusal);
@@ -191,22 +191,22 @@ public class AgreeingOnAMembership
     }
 
     [Fact]
-    public void takes_every_role() =>
+    public void an_invitation_is_accepted_for_every_known_role() =>
         Assert.All(Membership.Roles, it => Assert.Null(none.Invite(coordinator, it).Refusal));
 
     [Fact]
-    public void is_refused_in_another_role()
+    public void inviting_or_applying_with_an_unknown_role_is_refused()
     {
         Assert.Equal(MembershipRefusals.UnknownRole, none.Invite(coordinator, "boss").Refusal);
         Assert.Equal(MembershipRefusals.UnknownRole, none.Apply(member, "boss").Refusal);
     }
 
     [Fact]
-    public void with_another_role_is_a_new_invitation() =>
+    public void inviting_again_with_another_role_is_a_new_invitation() =>
         Assert.Equal("yes", Word(invited.Invite(coordinator, "observer")));
 
     [Fact]
-    public void is_over_when_the_network_is_closed()
+    public void a_closed_network_refuses_inviting_applying_accepting_and_leaving()
     {
         Assert.Equal(MembershipRefusals.Closed, none.Invite(coordinator with { IsNetworkClosed = true }, "member").Refusal);
         Assert.Equal(MembershipRefusals.Closed, none.Apply(member with { IsNetworkClosed = true }, "member").Refusal);
@@ -216,22 +216,22 @@ public class AgreeingOnAMembership
     }
 
     [Fact]
-    public void of_a_closed_network_can_be_brought_in_by_the_operator() =>
+    public void the_operator_can_record_a_membership_in_a_closed_network() =>
         Assert.Null(invited.Accept(oper with { IsNetworkClosed = true }, null, today).Refusal);
 
     [Fact]
-    public void needs_a_network() =>
+    public void an_invitation_to_an_unknown_network_is_not_found() =>
         Assert.Equal(NetworkRefusals.NotFound, none.Invite(oper with { NetworkExists = false }, "member").Refusal);
 
     [Fact]
-    public void needs_an_organisation() =>
+    public void inviting_an_unknown_organisation_is_refused() =>
         Assert.Equal(
             MembershipRefusals.NoSuchOrganisation,
             none.Invite(oper with { OrganisationExists = false }, "member").Refusal
         );
 
     [Fact]
-    public void a_yes_is_recorded_only_by_the_network_for_an_invited_organisation_without_staff()
+    public void only_a_coordinator_can_record_the_acceptance_of_an_invited_organisation_without_staff()
     {
         RecordedYes yes = new(TakesPart: true);
         var unattended = coordinator with { HasNoEditorOrLeader = true };
@@ -247,7 +247,7 @@ public class AgreeingOnAMembership
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public void a_restore_repeats_the_end_of_a_recorded_yes(bool isDeclined)
+    public void a_restore_repeats_the_withdrawal_of_a_recorded_acceptance(bool isDeclined)
     {
         var backup = invited.With(new YesRecorded(TakesPart: true));
         var ended = isDeclined ? backup.Leave(oper, today) : backup.RecordYes(coordinator, new(TakesPart: false));

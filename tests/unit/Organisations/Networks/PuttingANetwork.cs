@@ -21,25 +21,25 @@ public class PuttingANetwork
     private static Refusal? No(NetworkProfile changed) => network.Put(Caller.System, changed).Refusal;
 
     [Fact]
-    public void creates_it_for_the_operator() =>
+    public void the_operator_can_create_a_network() =>
         Assert.Equal([new NetworkCreated(profile)], Network.None.Put(Caller.System, profile).Events.ToArray());
 
     [Fact]
-    public void makes_a_leaders_organisation_its_founder() =>
+    public void a_leader_who_creates_a_network_makes_the_organisation_its_founder() =>
         Assert.Equal(
             new NetworkCreated(profile, leader.Organisation),
             Network.None.Put(leader, profile).Events.Single()
         );
 
     [Fact]
-    public void creates_nothing_for_an_editor() =>
+    public void an_editor_cannot_create_a_network() =>
         Assert.Equal(
             NetworkRefusals.NotTheOperator,
             Network.None.Put(leader with { Role = Role.Editor }, profile).Refusal
         );
 
     [Fact]
-    public void leaves_kind_national_period_and_reopening_to_the_operator()
+    public void only_the_operator_can_change_the_kind_a_national_networks_period_or_reopen_a_network()
     {
         NetworkContext lastDay = new(profile.To!.Value, LeadsCoordinator: true, IsNameTaken: true);
         var longer = profile with { To = new(2019, 1, 1) };
@@ -71,47 +71,47 @@ public class PuttingANetwork
     [InlineData(" PÅ-VEI! ")]
     [InlineData("Pa\u030A vei")]
     [InlineData("På\u200Bvei 🌱")]
-    public void takes_other_spellings_for_the_same_name(string name) =>
+    public void different_spellings_of_a_name_count_as_the_same_network_name(string name) =>
         Assert.Equal(NetworkNames.ComparisonKeyOf("På vei"), NetworkNames.ComparisonKeyOf(name));
 
     [Fact]
-    public void is_refused_to_a_leader_who_does_not_coordinate() =>
+    public void a_leader_of_a_non_coordinator_cannot_change_the_network() =>
         Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile).Refusal);
 
     [Fact]
-    public void twice_the_same_changes_nothing() =>
+    public void putting_the_same_profile_twice_changes_nothing() =>
         Assert.True(
             network.Put(Caller.System, profile with { Goals = ["Ni mål"] }) is { Refusal: null, Events.IsEmpty: true }
         );
 
     [Fact]
-    public void changes_its_goals() =>
+    public void the_operator_can_change_a_networks_goals() =>
         Assert.IsType<NetworkChanged>(network.Put(Caller.System, profile with { Goals = ["Ti mål"] }).Events.Single());
 
     [Fact]
-    public void needs_a_name() => Assert.Equal(NetworkRefusals.NoName, No(profile with { Name = "" }));
+    public void a_network_without_a_name_is_refused() => Assert.Equal(NetworkRefusals.NoName, No(profile with { Name = "" }));
 
     [Fact]
-    public void needs_its_days_in_order() =>
+    public void a_network_that_ends_before_its_start_is_refused() =>
         Assert.Equal(NetworkRefusals.EndsBeforeItBegins, No(profile with { To = new(2016, 3, 31) }));
 
     [Fact]
-    public void may_end_on_its_first_day() => Assert.Null(No(profile with { To = profile.From }));
+    public void a_network_can_end_on_its_first_day() => Assert.Null(No(profile with { To = profile.From }));
 
     [Fact]
-    public void needs_an_end_when_it_is_for_learning() =>
+    public void a_learning_network_without_an_end_date_is_refused() =>
         Assert.Equal(NetworkRefusals.NoEnd, No(profile with { To = null }));
 
     [Theory]
     [InlineData(NetworkKind.National)]
     [InlineData(NetworkKind.Regional)]
-    public void needs_no_end_otherwise(NetworkKind kind) => Assert.Null(No(profile with { Kind = kind, To = null }));
+    public void other_kinds_of_network_need_no_end_date(NetworkKind kind) => Assert.Null(No(profile with { Kind = kind, To = null }));
 
     [Theory]
     [InlineData("2017-12-31T22:59:59Z", "2017-12-31")]
     [InlineData("2017-12-31T23:00:00Z", "2018-01-01")]
     [InlineData("2017-06-30T21:59:59Z", "2017-06-30")]
     [InlineData("2017-06-30T22:00:00Z", "2017-07-01")]
-    public void counts_days_as_in_oslo(string time, string day) =>
+    public void an_instant_is_converted_to_its_date_in_oslo(string time, string day) =>
         Assert.Equal(DateOnly.Parse(day, null), Oslo.DayOf(DateTimeOffset.Parse(time, null)));
 }

@@ -18,7 +18,7 @@ public class RandomMemberships
     }
 
     [Fact]
-    public void follow_from_who_said_yes()
+    public void random_commands_make_a_member_only_when_both_sides_agreed()
     {
         for (var seed = 0; seed < Seeds; seed++)
         {

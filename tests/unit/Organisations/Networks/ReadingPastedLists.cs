@@ -16,20 +16,20 @@ public class ReadingPastedLists
     [InlineData("\uF0B7\tLaget", "Laget", "ngo", null)]
     [InlineData("2.\tA\u030Asen", "Åsen", "ngo", null)]
     [InlineData("Kommuneforbundet", "Kommuneforbundet", "ngo", null)]
-    public void keeps_kind_number_and_quotes_out_of_a_name(string line, string name, string kind, string? number) =>
+    public void a_pasted_line_is_split_into_name_kind_and_organisation_number(string line, string name, string kind, string? number) =>
         Assert.Equal(new MemberProfile(kind, name, number, Municipality: null), Assert.Single(Read(line)).Profile);
 
     [Fact]
-    public void skips_headings() => Assert.Empty(Read("Navn", "Kommuner:", "\"Namn\",\"Slag\"", "Kommune\tOrg.nr."));
+    public void heading_lines_are_skipped() => Assert.Empty(Read("Navn", "Kommuner:", "\"Namn\",\"Slag\"", "Kommune\tOrg.nr."));
 
     [Theory]
     [InlineData("Lia,Kommune,Innlandet")]
     [InlineData("Lia;910000005")]
-    public void names_an_unknown_cell_or_a_wrong_number_before_adding(string line) =>
+    public void a_line_with_an_unknown_cell_or_invalid_number_is_reported(string line) =>
         Assert.NotNull(Assert.Single(Read(line)).ErrorMessage);
 
     [Fact]
-    public void counts_a_repeated_organisation_once_and_names_a_clash_of_ids() =>
+    public void a_repeated_organisation_is_listed_once_and_an_id_clash_is_reported() =>
         Assert.Equal([true, false], Read("Hå kommune", "- Hå  kommune", "Ha kommune").Select(it => it.ErrorMessage is null));
 
     [Theory]
@@ -40,7 +40,7 @@ public class ReadingPastedLists
     [InlineData("\uF0B7\tHåp|\uF0B7 Jobb", "Håp|Jobb")]
     [InlineData("a) Håp|b) Jobb", "Håp|Jobb")]
     [InlineData("Vi skal:|1. Håpe|2. Jobbe", "Håpe|Jobbe")]
-    public void numbers_goals_once(string pasted, string shown) =>
+    public void pasted_goals_lose_their_own_numbering(string pasted, string shown) =>
         Assert.Equal(shown, string.Join('|', NumberedGoals.WithoutNumbersOrBullets([.. pasted.Split('|')])));
 
     private static IEnumerable<ListedOrganisation> Read(params string[] lines) =>

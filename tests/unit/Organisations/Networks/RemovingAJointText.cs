@@ -18,11 +18,11 @@ public class RemovingAJointText
     };
 
     [Fact]
-    public void is_refused_for_another_network() =>
+    public void removing_a_text_from_a_network_that_does_not_show_the_text_is_refused() =>
         Assert.Equal(NetworkRefusals.NoSuchItem, shown.RemoveNetwork(new("dalen"), "hash").Refusal);
 
     [Fact]
-    public void erases_the_reason_only_for_its_owner()
+    public void only_the_owner_can_acknowledge_a_removal_and_erase_its_reason()
     {
         var removed = shown.With(shown.RemoveNetwork(network, "hash").Events);
         var editor = TestCaller.Editor(shown.Owner);
@@ -36,7 +36,7 @@ public class RemovingAJointText
     }
 
     [Fact]
-    public void is_repeated_once_after_a_restore()
+    public void a_restore_repeats_the_removal_from_the_network_once()
     {
         ResponseRemovals removals = new();
         var events = shown.RemoveNetwork(network, "hash").Events;

@@ -59,7 +59,7 @@ public class SynchronisingMemberships
         };
 
     [Theory, MemberData(nameof(Table))]
-    public void follows_from_who_asks_and_where_it_stands(string state, string who, string expected)
+    public void a_sync_records_the_expected_steps_for_each_caller_and_state_and_is_idempotent(string state, string who, string expected)
     {
         var from = In(state);
         var facts = who == "operator" ? oper : coordinator;
@@ -77,7 +77,7 @@ public class SynchronisingMemberships
     [InlineData("active", "operator", 0)]
     [InlineData("applied", "network", 1)]
     [InlineData("invited", "operator", 1)]
-    public void changes_no_role_that_is_the_same(string state, string who, int events)
+    public void a_sync_with_the_current_role_records_no_role_change(string state, string who, int events)
     {
         var decided = Events(In(state).Sync(who == "operator" ? oper : coordinator, "member", null, today));
         Assert.Equal(events, decided.Length);
@@ -85,7 +85,7 @@ public class SynchronisingMemberships
     }
 
     [Fact]
-    public void never_makes_a_member_without_the_organisation()
+    public void a_coordinators_sync_never_creates_a_membership_without_the_organisations_consent()
     {
         Assert.All(new[] { none, invited, left }, membership =>
             Assert.DoesNotContain(Events(membership.Sync(coordinator, "observer", null, today)), change =>
@@ -100,7 +100,7 @@ public class SynchronisingMemberships
     }
 
     [Fact]
-    public void begins_when_the_operator_says()
+    public void only_the_operator_can_backdate_a_membership_in_a_sync()
     {
         Assert.Contains(new MembershipAgreed(before), Events(none.Sync(oper, "member", before, today)));
         Assert.Contains(new MembershipAgreed(before), Events(applied.Sync(oper, "member", before, today)));
@@ -111,7 +111,7 @@ public class SynchronisingMemberships
     }
 
     [Fact]
-    public void of_a_closed_network_is_for_the_operator()
+    public void only_the_operator_can_sync_a_closed_network()
     {
         Assert.Equal(
             MembershipRefusals.Closed,
@@ -123,7 +123,7 @@ public class SynchronisingMemberships
     }
 
     [Fact]
-    public void a_new_role_counts_where_the_organisation_takes_part()
+    public void a_role_change_updates_the_last_held_role_only_for_an_active_member()
     {
         Assert.Equal("observer", active.With(new MembershipRoleChanged("observer")).TookPartAs);
         Assert.Equal(
@@ -133,14 +133,14 @@ public class SynchronisingMemberships
     }
 
     [Fact]
-    public void is_refused_as_a_whole()
+    public void a_sync_for_an_unknown_network_or_by_a_non_coordinator_is_refused()
     {
         Assert.Equal(NetworkRefusals.NotFound, Begin(known with { NetworkExists = false }, list));
         Assert.Equal(MembershipRefusals.NotForTheNetwork, Begin(known with { MayActForNetwork = false }, list));
     }
 
     [Fact]
-    public void names_the_entries_that_are_to_blame()
+    public void a_refused_sync_names_the_indexes_of_the_invalid_entries()
     {
         Assert.Equal(("membership.no_organisation", "1"), Blamed(Begin(known with { UnknownOrganisations = [new("napha")] }, list)));
         Assert.Equal(
@@ -159,7 +159,7 @@ public class SynchronisingMemberships
     }
 
     [Fact]
-    public void begins_and_finishes_once()
+    public void beginning_and_finishing_a_sync_are_idempotent()
     {
         var begun = MembershipSync.None.With(new SyncBegun(2));
         Assert.Equal([new SyncBegun(2)], MembershipSync.None.Begin(known, list, today).Events.ToArray());

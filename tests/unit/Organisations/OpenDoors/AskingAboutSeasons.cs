@@ -20,11 +20,11 @@ public class AskingAboutSeasons
     [InlineData(2027, 2, 28, Season.Easter)]
     [InlineData(2027, 3, 28, null)]
     [InlineData(2027, 6, 1, Season.Summer)]
-    public void begins_some_weeks_before(int year, int month, int day, Season? season) =>
+    public void the_question_about_holiday_hours_appears_some_weeks_before_the_season(int year, int month, int day, Season? season) =>
         Assert.Equal(season, Seasons.UnansweredQuestion(hours, new(year, month, day))?.Season);
 
     [Fact]
-    public void ends_with_an_answer_for_every_day()
+    public void the_question_ends_when_every_day_of_the_season_is_answered()
     {
         DateOnly today = new(2026, 12, 10);
         Assert.NotNull(Seasons.UnansweredQuestion(With(new(new(2026, 12, 24), null, [])), today)); // 31 December is open
@@ -33,7 +33,7 @@ public class AskingAboutSeasons
     }
 
     [Fact]
-    public void asks_no_centre_without_hours_or_visits()
+    public void a_centre_without_hours_or_visits_is_not_asked()
     {
         Assert.Null(Seasons.UnansweredQuestion(hours with { Week = WeeklyTimes.None }, new(2026, 12, 10)));
         Assert.Null(Seasons.UnansweredQuestion(hours with { Visits = Visits.NoVisits }, new(2026, 12, 10)));

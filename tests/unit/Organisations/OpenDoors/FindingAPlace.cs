@@ -38,7 +38,7 @@ public class FindingAPlace
     [InlineData("0150 Oslo", "Oslo")]
     [InlineData("9170", "Longyearbyen")]
     [InlineData("Kautokeino/Guovdageainnu", "Kautokeino")]
-    public void takes_names_as_people_type_them(string typed, string name) =>
+    public void a_place_is_found_by_common_spellings_of_its_name(string typed, string name) =>
         Assert.Equal(name, PlaceNames.FindByNameOrPostcode(typed)[0].Name);
 
     [Theory]
@@ -47,7 +47,7 @@ public class FindingAPlace
     [InlineData("hjelp i dag")]
     [InlineData("")]
     [InlineData("Stockholm")]
-    public void finds_none_in_other_words(string typed) => Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
+    public void a_text_that_is_not_a_place_name_finds_nothing(string typed) => Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
 
     [Theory]
     [InlineData("elvrum", "Elverum")]
@@ -56,7 +56,7 @@ public class FindingAPlace
     [InlineData("trondhjem", "Trondheim")]
     [InlineData("2406 Elvrum", "Elverum")]
     [InlineData("Storgata 1, 2406 Elvrum", "Elverum")]
-    public void guesses_what_was_meant(string typed, string name)
+    public void a_misspelled_name_gives_a_guess_but_no_exact_match(string typed, string name)
     {
         Assert.Empty(PlaceNames.FindByNameOrPostcode(typed));
         Assert.Equal(name, PlaceNames.GuessPlaces(typed)[0].Name);
@@ -69,17 +69,17 @@ public class FindingAPlace
     [InlineData("hvor som helst")]
     [InlineData("konferanse 2025")]
     [InlineData("2025 konferanse")]
-    public void guesses_nothing_far_from_a_name(string typed) => Assert.Empty(PlaceNames.GuessPlaces(typed));
+    public void a_text_unlike_any_place_name_gives_no_guess(string typed) => Assert.Empty(PlaceNames.GuessPlaces(typed));
 
     [Fact]
-    public void chooses_among_places_of_one_name_by_the_postcode() =>
+    public void a_postcode_chooses_among_places_with_the_same_name() =>
         Assert.Equal("Østfold", Assert.Single(PlaceNames.FindByNameOrPostcode("1592 Våler")).CountyOrMunicipality);
 
     [Fact]
-    public void knows_all_municipalities_and_more() => Assert.True(PlaceList.Instance.Places.Count > 2000);
+    public void the_place_list_has_more_than_2000_places() => Assert.True(PlaceList.Instance.Places.Count > 2000);
 
     [Fact]
-    public void asks_which_of_two_is_meant()
+    public void an_ambiguous_name_gives_all_its_places_unless_the_county_is_added()
     {
         Assert.Equal(["Våler, Østfold", "Våler, Innlandet"], PlaceNames.FindByNameOrPostcode("våler").Select(it => it.FullName));
         Assert.Equal("Innlandet", Assert.Single(PlaceNames.FindByNameOrPostcode("Våler, Innlandet")).CountyOrMunicipality);
@@ -88,7 +88,7 @@ public class FindingAPlace
     }
 
     [Fact]
-    public void leads_from_elverum_to_hamar()
+    public void centres_are_sorted_by_distance_with_unknown_locations_last()
     {
         var doors = new OpenCentres(houses, now).ByDistanceFrom(PlaceNames.FindByNameOrPostcode("Elverum")[0]);
         Assert.Equal(
@@ -100,7 +100,7 @@ public class FindingAPlace
     }
 
     [Fact]
-    public void gives_the_nearest_number_that_somebody_answers_now()
+    public void the_phone_number_of_the_nearest_open_centre_is_offered_as_an_alternative()
     {
         WeeklyTimes week = new([new([DayOfWeek.Monday], new(8, 0), new(15, 30))], []);
         CentreHours hours = new(week, Visits.WalkIn, Checked: new(2026, 12, 18));

@@ -44,7 +44,7 @@ public class FindingHelp
         InlineData("I feel lonely", "116 123")
     ]
     [InlineData("someone to talk to", "116 123"), InlineData("hearing voices", "116 117")]
-    public void gives_help_or_a_place_first(string typed, string target) =>
+    public void a_help_word_gives_its_help_line_or_page_first(string typed, string target) =>
         Assert.Equal(target, HelpWordMatches.FindTargets(typed, DefaultHelpWords.All).FirstOrDefault()?.Target);
 
     [Theory]
@@ -55,11 +55,11 @@ public class FindingHelp
     [InlineData("brukermedvirkning")]
     [InlineData("")]
     [InlineData("*")]
-    public void leaves_other_searches_alone(string typed) =>
+    public void an_ordinary_search_gives_no_help_results(string typed) =>
         Assert.Empty(HelpWordMatches.FindTargets(typed, DefaultHelpWords.All));
 
     [Fact]
-    public void follows_the_centres_own_words()
+    public void a_custom_list_of_help_words_replaces_the_default_list()
     {
         HelpEntry own = new(["kaffe"], [new(HelpKind.Centre, "sagatun", "")]);
         Assert.Equal("sagatun", Assert.Single(HelpWordMatches.FindTargets("kaffe", [own])).Target);
@@ -68,11 +68,11 @@ public class FindingHelp
 
     /// <summary>Nobody can take the help numbers away from somebody in a crisis, not by mistake either.</summary>
     [Fact]
-    public void keeps_the_help_numbers_for_words_of_crisis() =>
+    public void crisis_words_give_the_emergency_numbers_even_with_an_empty_list() =>
         Assert.Equal(["113", "116 117", "116 123"], HelpWordMatches.FindTargets("selvmord", []).Select(it => it.Target));
 
     [Fact]
-    public void says_everything_in_both_languages() =>
+    public void default_help_texts_with_bokmal_only_words_have_a_nynorsk_version() =>
         Assert.All(
             DefaultHelpWords
                 .All.SelectMany(it => it.LeadsTo)
@@ -84,7 +84,7 @@ public class FindingHelp
         );
 
     [Fact]
-    public void translates_standard_help_that_was_stored_without_english_but_no_other()
+    public void stored_default_help_gets_its_english_translation_but_edited_help_does_not()
     {
         var stored = DefaultHelpWords.Crisis.LeadsTo[2] with { TitleInEnglish = null, TextInEnglish = null };
 

@@ -18,7 +18,7 @@ public class ForecastingDoors
     [InlineData("2026-12-24T23:00+01:00")] // before a public holiday
     [InlineData("2026-10-24T23:59+02:00")] // the clocks go back
     [InlineData("2027-03-27T23:30+01:00")] // and forward
-    public void says_for_a_whole_day_what_the_silo_would_say(string instant)
+    public void the_cached_forecast_equals_the_live_opening_status_for_a_whole_day(string instant)
     {
         var read = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
         var houses = Houses(DateOnly.FromDateTime(read.Date));
@@ -40,7 +40,7 @@ public class ForecastingDoors
     }
 
     [Fact]
-    public void calls_no_door_open_or_closed_after_a_day()
+    public void a_forecast_older_than_a_day_shows_ring_first_instead_of_open_or_closed()
     {
         var now = TestClock.OrdinaryDay;
         var doors = Copy(Houses(new(2026, 11, 3)), now).CentreStatusesAt(now + DoorForecast.TrustedFor);
@@ -55,7 +55,7 @@ public class ForecastingDoors
     }
 
     [Fact]
-    public void shows_the_week_from_today_on()
+    public void an_old_forecast_shows_the_week_from_today()
     {
         var now = TestClock.OrdinaryDay;
         var houses = Houses(new(2026, 11, 3));
@@ -69,7 +69,7 @@ public class ForecastingDoors
     [InlineData(8, 0, false)]
     [InlineData(7, 60, false)]
     [InlineData(7, -1, false)]
-    public void is_read_again_after_a_change_or_an_hour(long change, int minutes, bool isCurrent) =>
+    public void the_forecast_is_outdated_after_a_change_or_an_hour(long change, int minutes, bool isCurrent) =>
         Assert.Equal(
             isCurrent,
             Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes))

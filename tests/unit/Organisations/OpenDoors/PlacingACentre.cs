@@ -16,7 +16,7 @@ public class PlacingACentre
     [InlineData("Herøy", "Postboks 6090, N-8850 Herøy", "Herøy, Nordland")]
     [InlineData("Nes", "3540 Nesbyen", "Nes, Buskerud")]
     [InlineData("Eide", "Eidevegen 1, 4885 Grimstad", "Grimstad, Agder")]
-    public void lets_the_postcode_decide_between_places_of_one_name(string town, string address, string place) =>
+    public void the_postcode_decides_between_places_with_the_same_name(string town, string address, string place) =>
         Assert.Equal(place, PlaceLocator.Locate(town, address, region: "Vestland")?.FullName);
 
     [Theory]
@@ -26,7 +26,7 @@ public class PlacingACentre
     [InlineData("Bø", "Bø, Nordland", "Nordland")]
     [InlineData("Bø", "Sortland", "Nordland")]
     [InlineData("Bø", "Hele landet", "Telemark")]
-    public void lets_the_region_decide_without_a_postcode(string town, string region, string county) =>
+    public void the_region_decides_between_places_when_there_is_no_postcode(string town, string region, string county) =>
         Assert.Equal(county, PlaceLocator.Locate(town, "Storgata 1", region)?.CountyOrMunicipality);
 
     [Theory]
@@ -34,7 +34,7 @@ public class PlacingACentre
     [InlineData("Tromsø", "Storgata 1, 2317 Hamar")]
     [InlineData("Grue", "Storgata 1, 2260 Kirkenær")]
     [InlineData("Tynset", "Granli")]
-    public void keeps_a_town_that_leaves_no_doubt(string town, string address) =>
+    public void an_unambiguous_town_is_kept_whatever_the_address(string town, string address) =>
         Assert.Equal(town, PlaceLocator.Locate(town, address, region: null)?.Name);
 
     [Theory]
@@ -63,11 +63,11 @@ public class PlacingACentre
     )]
     [InlineData("Tynset", "Tynset", "Tynset rådhus", "Storgata 1 Tynset")]
     [InlineData("Ski", "Ski bibliotek", "Storgata 1, Ski", "1400 Ski")]
-    public void finds_the_town_in_a_line(string town, params string[] lines) =>
+    public void the_town_is_found_in_an_address_line(string town, params string[] lines) =>
         Assert.All(lines, line => Assert.Equal(town, PlaceLocator.Locate(town: null, line, region: null)?.Name));
 
     [Fact]
-    public void takes_no_street_or_room_for_a_town() =>
+    public void a_street_or_room_name_is_not_mistaken_for_a_town() =>
         Assert.All(
             [
                 "Storgata 12",
@@ -99,11 +99,11 @@ public class PlacingACentre
     [InlineData("Våler", "Storgata 12, 2436 Våler", null)]
     [InlineData("Hamar", "Storgata 12", null)]
     [InlineData(null, null, null)]
-    public void asks_staff_for_the_postcode_if_it_is_needed(string? town, string? address, string? task) =>
+    public void staff_get_a_task_when_the_centres_location_is_unclear(string? town, string? address, string? task) =>
         Assert.Equal(task, PlaceTasks.MissingPostcodeTasks(Profile(town, address), hours: null).SingleOrDefault()?.Type);
 
     [Fact]
-    public void asks_nothing_of_a_centre_that_takes_no_visits() =>
+    public void a_centre_without_visits_gets_no_location_task() =>
         Assert.Empty(PlaceTasks.MissingPostcodeTasks(Profile(town: null, "Postboks 12"), new(new([], []), Visits.NoVisits)));
 
     private static CentreProfile Profile(string? town, string? address) =>

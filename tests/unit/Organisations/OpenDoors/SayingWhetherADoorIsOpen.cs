@@ -28,19 +28,19 @@ public class SayingWhetherADoorIsOpen
     [InlineData("2026-12-21T08:00+01:00", DoorState.Open, "2026-12-21T15:30+01:00")]
     [InlineData("2026-12-21T15:30+01:00", DoorState.HasClosed, "2026-12-22T00:00+01:00")]
     [InlineData("2026-12-20T12:00+01:00", DoorState.ClosedToday, "2026-12-21T00:00+01:00")]
-    public void follows_the_hours_of_the_day(string now, DoorState state, string changesAt)
+    public void the_opening_status_and_its_next_change_follow_the_hours_of_the_day(string now, DoorState state, string changesAt)
     {
         var door = OpeningDays.StateAt(hours, Time(now));
         Assert.Equal((state, Time(changesAt)), (door.State, door.ChangesAt));
     }
 
     [Fact]
-    public void gives_norwegian_local_time() =>
+    public void opening_times_are_in_norwegian_local_time() =>
         Assert.Equal(new TimeSpan(8, 0, 0), OpeningDays.StateAt(hours, Time("2026-12-21T09:00Z")).Opening!.Opens.TimeOfDay);
 
     /// <summary>25 December 2026 is a Friday.</summary>
     [Fact]
-    public void opens_no_door_on_christmas_day()
+    public void a_centre_is_closed_on_christmas_day()
     {
         var door = OpeningDays.StateAt(hours, Time("2026-12-25T10:00+01:00"));
         Assert.Equal(DoorState.ClosedToday, door.State);
@@ -51,11 +51,11 @@ public class SayingWhetherADoorIsOpen
     [InlineData("2026-12-24T10:00+01:00", DoorState.RingFirst)]
     [InlineData("2026-12-31T10:00+01:00", DoorState.RingFirst)]
     [InlineData("2027-01-04T10:00+01:00", DoorState.Open)]
-    public void asks_people_to_ring_on_the_eves_until_somebody_answers(string now, DoorState state) =>
+    public void a_holiday_eve_shows_ring_first_until_staff_give_its_hours(string now, DoorState state) =>
         Assert.Equal(state, OpeningDays.StateAt(hours, Time(now)).State);
 
     [Fact]
-    public void asks_people_to_ring_on_easter_saturday()
+    public void easter_saturday_shows_ring_first()
     {
         var saturdays = hours with
         {
@@ -67,7 +67,7 @@ public class SayingWhetherADoorIsOpen
     }
 
     [Fact]
-    public void believes_an_answer_about_christmas_eve()
+    public void hours_that_staff_gave_for_christmas_eve_are_used()
     {
         DateOnly eve = new(2026, 12, 24);
         Assert.Equal(DoorState.Open, On(new(eve, null, [], AsUsual: true)));
@@ -81,11 +81,11 @@ public class SayingWhetherADoorIsOpen
     [Theory]
     [InlineData("2027-01-29T10:00+01:00", DoorState.Open)]
     [InlineData("2027-02-01T10:00+01:00", DoorState.RingFirst)]
-    public void forgets_hours_that_nobody_checked_for_60_days(string now, DoorState state) =>
+    public void hours_unchecked_for_60_days_show_ring_first(string now, DoorState state) =>
         Assert.Equal(state, OpeningDays.StateAt(hours with { Checked = new(2026, 12, 3) }, Time(now)).State);
 
     [Fact]
-    public void believes_a_closing_without_a_check() =>
+    public void a_closing_is_shown_even_when_the_hours_are_unchecked() =>
         Assert.Equal(
             DoorState.ClosedToday,
             OpeningDays
@@ -100,11 +100,11 @@ public class SayingWhetherADoorIsOpen
         );
 
     [Fact]
-    public void does_not_announce_an_opening_beyond_these_60_days() =>
+    public void no_next_opening_is_shown_beyond_60_days_after_the_last_check() =>
         Assert.Null(OpeningDays.StateAt(hours with { Checked = new(2026, 12, 1) }, Time("2027-01-29T16:00+01:00")).Next);
 
     [Fact]
-    public void asks_people_to_ring_without_hours_and_without_a_check()
+    public void missing_unchecked_or_expired_hours_show_ring_first()
     {
         var now = Time("2026-12-21T10:00+01:00");
         Assert.Equal(DoorState.RingFirst, OpeningDays.StateAt(null, now).State);
@@ -119,7 +119,7 @@ public class SayingWhetherADoorIsOpen
     }
 
     [Fact]
-    public void gives_the_reason_for_other_times_only_on_days_that_have_them()
+    public void the_reason_for_changed_hours_is_shown_only_on_days_with_hours()
     {
         var shorter = hours with
         {
@@ -131,7 +131,7 @@ public class SayingWhetherADoorIsOpen
     }
 
     [Fact]
-    public void announces_the_days_that_differ()
+    public void holidays_eves_and_closed_days_are_listed_with_their_reasons()
     {
         var closed = hours with
         {

@@ -17,7 +17,7 @@ public class SummingUpHours
     ];
 
     [Fact]
-    public void is_one_line()
+    public void weekly_hours_are_summarised_in_one_line()
     {
         Assert.Equal("Mandag til fredag kl. 8–15.30", Of(new WeeklyTime(workdays, new(8, 0), new(15, 30))));
         Assert.Equal(
@@ -31,7 +31,7 @@ public class SummingUpHours
     }
 
     [Fact]
-    public void asks_people_to_ring_when_nobody_checked_them()
+    public void the_summary_says_ring_first_when_the_hours_are_unchecked_for_60_days()
     {
         var hours = Hours(new WeeklyTime(workdays, new(8, 0), new(15, 30)));
         Assert.Equal("Ring før du kommer", HoursSummary.Format(hours with { Checked = today.AddDays(-60) }, today));

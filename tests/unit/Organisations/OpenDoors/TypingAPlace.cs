@@ -87,7 +87,7 @@ public class TypingAPlace
     [InlineData("Bø, Nordland", "8469 Bø", "Bø (Nord-Norge)")]
     [InlineData("Frogner, Oslo", "Frogner, Oslo", "0266 Frogner")]
     [InlineData("Frogner, Akershus", "2016 Frogner", "Frogner i Lillestrøm", "2016")]
-    public void finds_one_place_for_certain(string name, params string[] texts) => Assert.All(texts, text =>
+    public void an_unambiguous_text_finds_one_place_without_guessing(string name, params string[] texts) => Assert.All(texts, text =>
         {
             var sought = PlaceLocator.FindSoughtPlace(text);
             Assert.Equal((name, false, 0), (sought?.Name, sought?.IsGuess, sought?.OtherCandidates.Length));
@@ -123,7 +123,7 @@ public class TypingAPlace
     [InlineData("6470", "Eidsvåg i Romsdal")]
     [InlineData("9174", "Longyearbyen")]
     [InlineData("8099", "Olonkinbyen")]
-    public void knows_districts_former_municipalities_and_small_post_towns(string typed, string neighbour)
+    public void districts_former_municipalities_and_small_post_towns_are_found(string typed, string neighbour)
     {
         var sought = PlaceLocator.FindSoughtPlace(typed)!;
         Assert.False(sought.IsGuess);
@@ -134,7 +134,7 @@ public class TypingAPlace
     [InlineData("Mo", "Mo i Rana, Nordland", "Mo, Vestland")]
     [InlineData("Frogner", "Frogner, Oslo", "Frogner, Akershus")]
     [InlineData("Halsa", "Halsa, Nordland", "Halsa, Trøndelag")]
-    public void offers_the_other_places_of_a_name(string typed, string first, string other)
+    public void an_ambiguous_name_gives_one_place_and_offers_the_other(string typed, string first, string other)
     {
         var sought = PlaceLocator.FindSoughtPlace(typed)!;
         Assert.Equal((first, other, false), (sought.Name, Assert.Single(sought.OtherCandidates), sought.IsGuess));
@@ -161,7 +161,7 @@ public class TypingAPlace
     [InlineData("Oslo", "Oslo 3")]
     [InlineData("Veidnes", "9717 Veidnesklubben")]
     [InlineData("Svolvær", "Å i Lofoten")]
-    public void says_that_a_guess_is_one(string name, params string[] texts) => Assert.All(texts, text =>
+    public void a_guessed_place_is_marked_as_a_guess(string name, params string[] texts) => Assert.All(texts, text =>
         {
             var sought = PlaceLocator.FindSoughtPlace(text);
             Assert.Equal((name, true, false), (sought?.Place.Name, sought?.IsGuess, sought?.IsArea));
@@ -174,7 +174,7 @@ public class TypingAPlace
     [InlineData("more og romsdal", "Ålesund")]
     [InlineData("bor i Nord-Norge", "Tromsø")]
     [InlineData("Lofoten", "Svolvær")]
-    public void guesses_towns_for_a_county(string typed, string name)
+    public void a_county_gives_several_towns_marked_as_an_area_guess(string typed, string name)
     {
         var sought = PlaceLocator.FindSoughtPlace(typed)!;
         Assert.Equal((name, true, true), (sought.Name, sought.IsGuess, sought.IsArea));
@@ -189,11 +189,11 @@ public class TypingAPlace
         InlineData("hamr", "hamar", 1)
     ]
     [InlineData("cristiansand", "kristiansand", 1)]
-    public void keeps_the_first_letter_of_a_short_name(string typed, string name, int? wrong) =>
+    public void a_spelling_guess_never_replaces_the_first_letter_of_a_short_name(string typed, string name, int? wrong) =>
         Assert.Equal(wrong, NearSpellings.DistanceIfClose(typed, name));
 
     [Fact]
-    public void finds_nothing_in_texts_without_a_place() =>
+    public void a_text_without_a_place_finds_nothing() =>
         Assert.All(
             [
                 "",
@@ -213,7 +213,7 @@ public class TypingAPlace
         );
 
     [Fact]
-    public void finds_every_place_again_by_the_names_in_its_answer() => Assert.All(PlaceList.Instance.Places, place =>
+    public void every_place_is_found_again_by_its_full_and_displayed_name() => Assert.All(PlaceList.Instance.Places, place =>
         {
             var sought = PlaceLocator.FindSoughtPlace(place.FullName)!;
             Assert.False(sought.IsGuess);
@@ -226,11 +226,11 @@ public class TypingAPlace
     [InlineData(true, 61, 500)]
     [InlineData(true, 61, null)]
     [InlineData(false, null, null)]
-    public void is_far_if_no_door_is_within_reach(bool isFar, int? first, int? second) =>
+    public void a_place_is_far_if_the_nearest_centre_is_more_than_60_km_away(bool isFar, int? first, int? second) =>
         Assert.Equal(isFar, PlaceLocator.FindSoughtPlace("Alta")!.WithCentres([DoorAt(first), DoorAt(second)]).IsFar);
 
     [Fact]
-    public void is_far_beside_a_centre_that_takes_no_visits() =>
+    public void a_nearby_centre_without_visits_does_not_count_as_near() =>
         Assert.True(
             PlaceLocator.FindSoughtPlace("Alta")!.WithCentres([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)]).IsFar
         );

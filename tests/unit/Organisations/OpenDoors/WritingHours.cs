@@ -22,10 +22,10 @@ public class WritingHours
     private static readonly OpeningHours written = OpeningHours.None.With(new HoursWritten(hours));
 
     [Fact]
-    public void changes_nothing_the_second_time() => Assert.Empty(written.Put(editor, centre, hours, today).Events);
+    public void writing_the_same_hours_twice_changes_nothing() => Assert.Empty(written.Put(editor, centre, hours, today).Events);
 
     [Fact]
-    public void is_for_the_centres_editors()
+    public void only_the_centres_editors_can_write_or_check_its_hours()
     {
         Assert.Equal(HoursRefusals.NotAnEditor, OpeningHours.None.Put(editor, new("kbt"), hours, today).Refusal);
         Assert.Equal(
@@ -35,7 +35,7 @@ public class WritingHours
     }
 
     [Fact]
-    public void refuses_times_that_make_no_sense() =>
+    public void hours_that_end_before_they_start_are_refused() =>
         Assert.Equal(
             WeeklyRefusals.EndsTooEarly.Code,
             OpeningHours
@@ -53,7 +53,7 @@ public class WritingHours
 
     /// <summary>"Updated" is not "checked".</summary>
     [Fact]
-    public void keeps_the_date_of_the_last_check()
+    public void a_change_without_a_check_date_keeps_the_last_check_date()
     {
         var change = Assert.Single(
             written.Put(editor, centre, hours with { Visits = Visits.RingFirst, Checked = null }, today).Events
@@ -62,7 +62,7 @@ public class WritingHours
     }
 
     [Fact]
-    public void follows_each_new_telephone_number_of_the_centre_once()
+    public void each_change_of_the_centres_phone_number_clears_the_copy_in_the_hours_once()
     {
         var earlier = OpeningHours.None.With(
             new HoursWritten(hours with { Telephone = "61 00 00 00", Address = "Storgata 1" })
@@ -78,14 +78,14 @@ public class WritingHours
     }
 
     [Fact]
-    public void refuses_a_check_in_the_future() =>
+    public void a_check_date_in_the_future_is_refused() =>
         Assert.Equal(
             HoursRefusals.CheckedLater,
             written.Put(editor, centre, hours with { Checked = today.AddDays(1) }, today).Refusal
         );
 
     [Fact]
-    public void confirms_them_once_a_day()
+    public void checking_the_hours_sets_todays_date_once_a_day()
     {
         var now = written.With(Assert.Single(written.ConfirmHours(editor, centre, today).Events));
         Assert.Equal(today, now.Hours!.Checked);

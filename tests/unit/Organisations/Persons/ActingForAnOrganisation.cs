@@ -22,11 +22,11 @@ public class ActingForAnOrganisation
     [Theory]
     [InlineData(Role.Leader)]
     [InlineData(Role.Operator)]
-    public void begins_with_being_registered(Role role) =>
+    public void a_leader_or_operator_can_register_a_person(Role role) =>
         Assert.Equal([new PersonRegistered(kbt)], Person.None.Register(As(role), details).Events.ToArray());
 
     [Fact]
-    public void leaves_no_name_in_the_journal() =>
+    public void a_persons_name_is_not_in_the_event_log() =>
         Assert.DoesNotContain(
             "Kari",
             JournalJson.Write(Person.None.Register(As(Role.Leader), details).Events[0] as PersonRegistered),
@@ -37,19 +37,19 @@ public class ActingForAnOrganisation
     [InlineData(Role.None)]
     [InlineData(Role.Reader)]
     [InlineData(Role.Editor)]
-    public void is_not_registered_by_others(Role role) =>
+    public void roles_below_leader_cannot_register_a_person(Role role) =>
         Assert.Equal(PersonRefusals.NotALeader, Person.None.Register(As(role), details).Refusal);
 
     [Fact]
-    public void is_registered_once() =>
+    public void registering_the_same_person_twice_is_refused() =>
         Assert.Equal(PersonRefusals.Exists, registered.Register(As(Role.Leader), details).Refusal);
 
     [Fact]
-    public void needs_a_name() =>
+    public void a_person_without_a_name_is_refused() =>
         Assert.Equal(PersonRefusals.NoName, Person.None.Register(As(Role.Leader), details with { Name = " " }).Refusal);
 
     [Fact]
-    public void is_granted_by_the_organisations_leader() =>
+    public void a_leader_can_grant_a_role_in_the_organisation() =>
         Assert.Equal(
             [new AuthorityGranted(kbt, Role.Editor)],
             registered.GrantRole(As(Role.Leader), kbt, Role.Editor, facts).Events.ToArray()
@@ -59,7 +59,7 @@ public class ActingForAnOrganisation
     [InlineData(Role.Leader, "varres")]
     [InlineData(Role.Editor, "kbt")]
     [InlineData(Role.None, "kbt")]
-    public void is_not_granted_or_ended_by_others(Role role, string organisation)
+    public void only_the_organisations_leader_can_grant_or_revoke_a_role(Role role, string organisation)
     {
         Assert.Equal(
             PersonRefusals.NotTheirLeader,
@@ -69,18 +69,18 @@ public class ActingForAnOrganisation
     }
 
     [Fact]
-    public void says_nothing_of_a_person_to_who_may_not_ask() =>
+    public void an_unauthorised_caller_does_not_learn_whether_a_person_exists() =>
         Assert.Equal(
             PersonRefusals.NotTheirLeader,
             Person.None.GrantRole(As(Role.Editor), kbt, Role.Editor, facts).Refusal
         );
 
     [Fact]
-    public void needs_somebody() =>
+    public void granting_a_role_to_an_unknown_person_is_not_found() =>
         Assert.Equal(PersonRefusals.NotFound, Person.None.GrantRole(Caller.System, kbt, Role.Editor, facts).Refusal);
 
     [Fact]
-    public void needs_an_organisation() =>
+    public void granting_a_role_in_an_unknown_organisation_is_not_found() =>
         Assert.Equal(
             CentreRefusals.NotFound,
             registered.GrantRole(Caller.System, kbt, Role.Editor, facts with { OrganisationExists = false }).Refusal
@@ -89,25 +89,25 @@ public class ActingForAnOrganisation
     [Theory]
     [InlineData(Role.None)]
     [InlineData(Role.Operator)]
-    public void needs_a_role_in_it(Role role) =>
+    public void granting_the_role_none_or_operator_is_refused(Role role) =>
         Assert.Equal(PersonRefusals.UnknownRole, registered.GrantRole(As(Role.Leader), kbt, role, facts).Refusal);
 
     [Fact]
-    public void twice_in_the_same_role_changes_nothing() =>
+    public void granting_the_same_role_twice_changes_nothing() =>
         Assert.True(IsSo(editor.GrantRole(As(Role.Leader), kbt, Role.Editor, facts)));
 
     [Fact]
-    public void has_one_role_at_a_time() =>
+    public void a_new_role_replaces_the_old_role_in_the_organisation() =>
         Assert.Equal(
             [new Authority(kbt, Role.Reader)],
             editor.With(new AuthorityGranted(kbt, Role.Reader)).Authorities.ToArray()
         );
 
     [Fact]
-    public void ends_at_once() => Assert.Equal(Role.None, editor.With(new AuthorityRevoked(kbt)).RoleFor(kbt));
+    public void a_revoked_role_ends_at_once() => Assert.Equal(Role.None, editor.With(new AuthorityRevoked(kbt)).RoleFor(kbt));
 
     [Fact]
-    public void ends_for_that_organisation_only() =>
+    public void revoking_a_role_keeps_roles_in_other_organisations() =>
         Assert.Equal(
             Role.Leader,
             editor
@@ -117,10 +117,10 @@ public class ActingForAnOrganisation
         );
 
     [Fact]
-    public void ends_twice_without_a_change() =>
+    public void revoking_a_role_twice_changes_nothing() =>
         Assert.True(IsSo(editor.With(new AuthorityRevoked(kbt)).RevokeRole(As(Role.Leader), kbt)));
 
     [Fact]
-    public void of_nobody_cannot_end() =>
+    public void revoking_the_role_of_an_unknown_person_is_not_found() =>
         Assert.Equal(PersonRefusals.NotFound, Person.None.RevokeRole(As(Role.Leader), kbt).Refusal);
 }

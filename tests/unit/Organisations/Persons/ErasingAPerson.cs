@@ -16,7 +16,7 @@ public class ErasingAPerson
     private static Caller Leader(string organisation) => TestCaller.Leader(new OrganisationId(organisation));
 
     [Fact]
-    public void is_asked_for_by_themself_or_the_operator()
+    public void the_person_or_the_operator_can_erase_a_person()
     {
         Assert.Equal([new PersonErased()], editor.Erase(oneself, id, operates: false).Events.ToArray());
         Assert.Equal([new PersonErased()], editor.Erase(Caller.System, id, operates: false).Events.ToArray());
@@ -26,23 +26,23 @@ public class ErasingAPerson
     [InlineData("kbt", "person.not_found")]
     [InlineData("varres", "person.not_oneself")]
     [InlineData("bikuben", "person.not_found")]
-    public void is_refused_to_anybody_else(string organisation, string code) =>
+    public void a_leader_cannot_erase_another_person(string organisation, string code) =>
         Assert.Equal(code, editor.Erase(Leader(organisation), id, operates: false).Refusal?.Code);
 
     [Fact]
-    public void of_nobody_is_refused() =>
+    public void erasing_an_unknown_person_is_not_found() =>
         Assert.Equal(PersonRefusals.NotFound, Person.None.Erase(Caller.System, id, operates: false).Refusal);
 
     [Fact]
-    public void a_second_time_changes_nothing() =>
+    public void erasing_a_person_twice_changes_nothing() =>
         Assert.True(erased.Erase(Caller.System, id, operates: false) is { Refusal: null, Events.IsEmpty: true });
 
     [Fact]
-    public void ends_all_authority() =>
+    public void erasing_a_person_ends_all_their_roles() =>
         Assert.Equal((Role.None, 0), (erased.RoleFor(new("varres")), erased.Authorities.Length));
 
     [Fact]
-    public void lets_nobody_be_that_person_again()
+    public void an_erased_person_cannot_get_a_role_or_be_registered_again()
     {
         Assert.Equal(PersonRefusals.Erased, erased.GrantRole(Leader("kbt"), kbt, Role.Editor, new(true)).Refusal);
         Assert.Equal(PersonRefusals.Exists, erased.Register(Caller.System, new("Kari", null)).Refusal);

@@ -18,10 +18,10 @@ public class GivingSomebodyARole
         person.GrantRole(leader, kbt, role, known ?? facts).Refusal?.Code;
 
     [Fact]
-    public void is_for_the_leader_whose_organisation_registered_them() => Assert.Null(Refused(own));
+    public void a_leader_can_give_a_role_to_a_person_registered_by_the_same_organisation() => Assert.Null(Refused(own));
 
     [Fact]
-    public void is_refused_for_people_of_others_as_if_there_were_nobody()
+    public void giving_a_role_to_another_organisations_person_gets_the_same_refusal_as_an_unknown_person()
     {
         var refusal = Person.None.GrantRole(leader, kbt, Role.Reader, facts).Refusal;
 
@@ -39,7 +39,7 @@ public class GivingSomebodyARole
     }
 
     [Fact]
-    public void is_not_raised_where_an_operator_gave_the_first()
+    public void a_leader_cannot_raise_a_role_that_an_operator_gave()
     {
         var editor = operators.With(new AuthorityGranted(kbt, Role.Editor));
 
@@ -50,7 +50,7 @@ public class GivingSomebodyARole
     }
 
     [Fact]
-    public void is_for_operators_in_any_case() =>
+    public void an_operator_can_give_a_role_to_any_person() =>
         Assert.Null(
             own.With(new AuthorityGranted(varres, Role.Reader))
                 .GrantRole(Caller.System, kbt, Role.Leader, facts with { HasOperatorKey = true })
@@ -58,7 +58,7 @@ public class GivingSomebodyARole
         );
 
     [Fact]
-    public void is_refused_to_a_leader_elsewhere_who_would_end_one() =>
+    public void a_leader_cannot_revoke_a_role_in_another_organisation() =>
         Assert.Equal(
             "staff.not_leader",
             own.With(new AuthorityGranted(varres, Role.Reader)).RevokeRole(leader, varres).Refusal?.Code

@@ -24,26 +24,26 @@ public class KnowingAPerson
     [InlineData("kbt", Role.Leader, null)]
     [InlineData("kbt", Role.Editor, "person.not_found")]
     [InlineData("varres", Role.Leader, "person.not_found")]
-    public void is_for_leaders_where_they_were_registered(string organisation, Role role, string? refused) =>
+    public void only_leaders_of_the_registering_organisation_can_read_a_new_person(string organisation, Role role, string? refused) =>
         Assert.Equal(refused, Refused(registered, By(organisation, role)));
 
     [Theory]
     [InlineData("kbt", Role.Leader, "person.not_found")]
     [InlineData("varres", Role.Leader, null)]
     [InlineData("varres", Role.Editor, "person.not_found")]
-    public void is_not_for_a_former_employer(string organisation, Role role, string? refused) =>
+    public void a_former_employers_leader_gets_not_found(string organisation, Role role, string? refused) =>
         Assert.Equal(refused, Refused(moved, By(organisation, role)));
 
     [Fact]
-    public void is_not_for_who_registered_somebody_that_became_an_operator() =>
+    public void the_registering_leader_gets_not_found_once_the_person_is_an_operator() =>
         Assert.Equal("person.not_found", Refused(registered, By("kbt", Role.Leader), operates: true));
 
     [Fact]
-    public void is_for_themself() => Assert.Null(Refused(moved, By("varres", Role.Reader, id)));
+    public void a_person_can_read_their_own_record() => Assert.Null(Refused(moved, By("varres", Role.Reader, id)));
 
     /// <summary>A leader of one organisation can make such a key.</summary>
     [Fact]
-    public void is_not_for_a_key_of_theirs_while_they_act_elsewhere()
+    public void a_personal_key_cannot_read_its_person_while_the_person_has_a_role_elsewhere()
     {
         Assert.Equal("person.acts_elsewhere", Refused(atBoth, By("kbt", Role.Reader, id)));
         Assert.Equal("person.acts_elsewhere", Refused(moved, By("varres", Role.Reader, id), operates: true));
@@ -52,12 +52,12 @@ public class KnowingAPerson
     }
 
     [Fact]
-    public void is_not_for_another_person() =>
+    public void a_colleague_who_is_not_a_leader_gets_not_found() =>
         Assert.Equal("person.not_found", Refused(moved, By("varres", Role.Editor, new PersonId("per-bbbbbbbb"))));
 
     [Fact]
-    public void is_not_for_the_public() => Assert.Equal("person.not_found", Refused(moved, Caller.Public));
+    public void the_public_gets_not_found_for_a_person() => Assert.Equal("person.not_found", Refused(moved, Caller.Public));
 
     [Fact]
-    public void who_is_none_is_for_nobody() => Assert.Equal("person.not_found", Refused(Person.None, Caller.System));
+    public void even_the_operator_gets_not_found_for_an_unknown_person() => Assert.Equal("person.not_found", Refused(Person.None, Caller.System));
 }

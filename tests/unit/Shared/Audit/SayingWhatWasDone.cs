@@ -33,7 +33,7 @@ public class SayingWhatWasDone
         select name;
 
     [Theory, MemberData(nameof(Events))]
-    public void has_a_sentence_for_every_event(string type)
+    public void every_event_has_a_well_formed_audit_sentence(string type)
     {
         var (sentence, _) = Show(type);
 
@@ -42,11 +42,11 @@ public class SayingWhatWasDone
     }
 
     [Fact]
-    public void says_something_else_of_every_event() =>
+    public void no_two_events_share_an_audit_sentence() =>
         Assert.Empty(Contracts.Twice(Names.Select(it => Show(it).Sentence)));
 
     [Theory, MemberData(nameof(Events))]
-    public void shows_what_the_event_has(string type)
+    public void every_events_audit_data_is_a_json_object(string type)
     {
         var data = JsonSerializer.Deserialize<JsonElement>(Show(type).Data);
 
@@ -54,7 +54,7 @@ public class SayingWhatWasDone
     }
 
     [Fact]
-    public void does_not_show_what_a_key_is_compared_with()
+    public void the_audit_data_of_an_issued_key_omits_its_hash_and_label()
     {
         var issued = JsonSerializer.Deserialize<JsonElement>(Show("key.issued").Data);
 
@@ -68,11 +68,11 @@ public class SayingWhatWasDone
     [InlineData("leader", "kbt", "per-aaaaaaaaaaaa", "A leader of kbt (per-aaaaaaaaaaaa)")]
     [InlineData("editor", "kbt", null, "A machine client of kbt, as editor,")]
     [InlineData("none", null, null, "Somebody who is not named")]
-    public void says_who_did_it(string role, string? organisation, string? person, string who) =>
+    public void the_actor_is_described_by_role_organisation_and_person(string role, string? organisation, string? person, string who) =>
         Assert.Equal(who, Actor.Describe(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
 
     [Fact]
-    public void reads_as_a_sentence() =>
+    public void an_invitation_event_gives_a_complete_audit_sentence() =>
         Assert.Equal(
             "An editor of kbt (per-aaaaaaaaaaaa) invited sagatun and a-larm to co-publish the update upd-aaaaaaaa.",
             Show("update.centres_invited", """{"centres":["sagatun","a-larm"]}""", "upd-aaaaaaaa").Sentence
@@ -80,7 +80,7 @@ public class SayingWhatWasDone
 
     /// <summary>The look-out itself: an event that nobody has words for fails.</summary>
     [Fact]
-    public void would_be_noticed_if_one_were_missing() =>
+    public void an_event_without_an_audit_sentence_throws() =>
         Assert.Throws<InvalidOperationException>(() =>
             new UpdateDefinition().AuditSentence("upd-aaaaaaaa", new Unheard())
         );

@@ -36,7 +36,7 @@ public sealed class HoldingALease : IDisposable
     }
 
     [Fact]
-    public async Task counts_from_the_call_and_not_from_its_answer()
+    public async Task a_lease_counts_from_the_request_and_not_from_the_reply()
     {
         Assert.Null(lease.CurrentResponseStore);
         clock.Elapsed = IPublicVersionGrain.Lease / 2;
@@ -48,7 +48,7 @@ public sealed class HoldingALease : IDisposable
     }
 
     [Fact]
-    public async Task keeps_responses_only_under_the_same_activation()
+    public async Task cached_responses_are_dropped_when_the_grain_activation_changes()
     {
         await grain.Answer(first);
         await Get(old);
@@ -60,7 +60,7 @@ public sealed class HoldingALease : IDisposable
     }
 
     [Fact]
-    public async Task serves_its_responses_again_when_nothing_changed_during_a_failure()
+    public async Task cached_responses_are_served_again_after_an_outage_without_changes()
     {
         await grain.Answer(first);
         await Get(old);
@@ -73,7 +73,7 @@ public sealed class HoldingALease : IDisposable
     }
 
     [Fact]
-    public async Task shares_a_slow_rendering_only_with_readers_from_before_a_write()
+    public async Task a_slow_rendering_is_shared_only_with_readers_from_before_a_write()
     {
         await grain.Answer(first);
         TaskCompletionSource<IResult> slow = new();
@@ -89,7 +89,7 @@ public sealed class HoldingALease : IDisposable
     }
 
     [Fact]
-    public async Task ends_when_the_gateway_stops()
+    public async Task the_lease_is_released_when_the_gateway_stops()
     {
         await grain.Answer(first);
         await stopping.CancelAsync();

@@ -18,11 +18,11 @@ public class GatewaysWithLeases
     }
 
     [Fact]
-    public void are_waited_for_only_where_there_are_some() =>
+    public void a_change_does_not_wait_when_no_gateway_holds_a_lease() =>
         Assert.True(followers.WaitUntilAllServe(5).IsCompletedSuccessfully);
 
     [Fact]
-    public void are_waited_for_until_each_has_come_back()
+    public void a_change_waits_until_every_gateway_has_seen_the_new_version()
     {
         Task? seen = null;
         place.Do(() =>
@@ -39,7 +39,7 @@ public class GatewaysWithLeases
     }
 
     [Fact]
-    public void are_not_waited_for_once_they_left()
+    public void a_change_stops_waiting_for_a_gateway_that_released_its_lease()
     {
         Task? seen = null;
         place.Do(() =>
@@ -53,7 +53,7 @@ public class GatewaysWithLeases
     }
 
     [Fact]
-    public void that_are_gone_hold_a_change_up_for_one_lease()
+    public void an_unresponsive_gateway_delays_a_change_by_one_lease_at_most()
     {
         Task? seen = null;
         place.Do(() => followers.Renew("a", 4));

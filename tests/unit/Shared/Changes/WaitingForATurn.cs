@@ -15,7 +15,7 @@ public sealed class WaitingForATurn : IDisposable
     public void Dispose() => room.Dispose();
 
     [Fact]
-    public async Task is_over_when_the_one_before_has_its_part()
+    public async Task a_waiting_client_enters_when_the_previous_client_finishes()
     {
         var first = await room.AcquireSlot(one, default);
         var second = room.AcquireSlot(other, default);
@@ -25,7 +25,7 @@ public sealed class WaitingForATurn : IDisposable
     }
 
     [Fact]
-    public async Task keeps_nobody_else_waiting_who_went_away_meanwhile()
+    public async Task a_cancelled_waiter_does_not_block_the_next_client()
     {
         using CancellationTokenSource gone = new();
         var first = await room.AcquireSlot(one, default);
@@ -38,7 +38,7 @@ public sealed class WaitingForATurn : IDisposable
     }
 
     [Fact]
-    public async Task is_refused_at_once_while_the_queue_is_full()
+    public async Task a_new_client_is_refused_at_once_while_the_queue_is_full()
     {
         using FairLimiter limiter = new(atOnce: 1, mostClients: 2) { MaximumWait = room.MaximumWait };
         var first = await limiter.AcquireSlot(one, default);
@@ -54,7 +54,7 @@ public sealed class WaitingForATurn : IDisposable
     }
 
     [Fact]
-    public async Task comes_before_all_that_somebody_else_asks_for()
+    public async Task a_second_client_goes_before_the_first_clients_backlog()
     {
         var first = await room.AcquireSlot(one, default);
         Task<IDisposable?>[] more = [.. Enumerable.Range(0, 50).Select(_ => room.AcquireSlot(one, default))];

@@ -21,7 +21,7 @@ public class DerivingFromDeclarations
     );
 
     [Fact]
-    public void refuses_a_changed_text_beyond_its_limit_and_never_a_stored_one() =>
+    public void a_changed_text_above_its_limit_is_refused_but_an_unchanged_one_is_accepted() =>
         Assert.All(CentreProfileFields.All, field =>
         {
             var fitting = field.With(house, new('x', field.MaxLength));
@@ -32,7 +32,7 @@ public class DerivingFromDeclarations
         });
 
     [Fact]
-    public void lets_a_list_that_is_too_long_shrink_but_not_grow()
+    public void a_list_above_its_limit_can_shrink_but_not_grow()
     {
         static CentreProfile WithValues(int count) =>
             CentreProfileFields.Values.With(house, string.Join('\n', Enumerable.Range(0, count)));
@@ -42,14 +42,14 @@ public class DerivingFromDeclarations
     }
 
     [Fact]
-    public void creates_a_missing_part_only_for_a_text()
+    public void a_missing_nested_record_is_created_only_when_a_text_is_set()
     {
         Assert.Null(CentreProfileFields.All.Erase(house).Board);
         Assert.Equal(new(Telephone: "116 123"), CentreProfileFields.ContactTelephone.With(house, "116 123").Contact);
     }
 
     [Fact]
-    public void keeps_omitted_tags_and_removes_emptied_ones()
+    public void omitted_tags_are_kept_and_emptied_tags_are_removed()
     {
         var tagged = Propose(Conference with { Profile = ActivityProfileFields.Tags.With(Profile, " tur \n\ntur") });
         var stored = tagged.Facts!.Profile;
@@ -66,7 +66,7 @@ public class DerivingFromDeclarations
     }
 
     [Fact]
-    public void limits_texts_in_the_decisions_of_an_activity()
+    public void an_activitys_summary_welcome_or_reason_above_2000_characters_is_refused()
     {
         string text = new('x', 2001);
         Assert.Equal(

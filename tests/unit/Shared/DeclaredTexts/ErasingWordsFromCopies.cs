@@ -31,7 +31,7 @@ public class ErasingWordsFromCopies
     )]
     [InlineData("Vi møter Kari.", "Vi møtes.", "Karis bil, Kari-gruppa, x.no/kari", "[…] bil, […], x.no/[…]")]
     [InlineData("Jo Navngitt kom.", "En kom.", "Jo Navngitt kan jo kjøre.", "[…] […] kan jo kjøre.")]
-    public void removes_what_was_copied_and_leaves_the_rest(
+    public void erased_words_are_removed_from_a_copy_and_other_words_are_kept(
         string erased,
         string remaining,
         string typed,
@@ -39,7 +39,7 @@ public class ErasingWordsFromCopies
     ) => Assert.Equal(expected, new ErasedWords([erased], [remaining]).RemoveFrom(typed));
 
     [Theory, InlineData(true, "lenke"), InlineData(false, "[…]")]
-    public void leaves_a_choice_whose_value_is_an_erased_word(bool isChoice, string expected)
+    public void a_choice_field_keeps_a_value_that_equals_an_erased_word(bool isChoice, string expected)
     {
         ErasedWords words = new(["Tur med Kari Lenke"], ["Tur"]);
         Assert.Equal(expected, words.RemoveFromField(new("synlig", ["lenke"], Before: null, isChoice)).Values[0]);

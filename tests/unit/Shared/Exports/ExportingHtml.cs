@@ -11,10 +11,10 @@ namespace NetworkBackend.Tests.Exports;
 public partial class ExportingHtml
 {
     [Fact]
-    public void is_as_it_was() => Golden.Check("response.html", HtmlExport.Render(AResponse.Rich));
+    public void the_html_export_matches_the_golden_file() => Golden.Check("response.html", HtmlExport.Render(AResponse.Rich));
 
     [Fact]
-    public void is_a_page_that_everybody_can_read() => PageRules.Check(HtmlExport.Render(AResponse.Rich));
+    public void the_html_export_passes_the_accessibility_rules() => PageRules.Check(HtmlExport.Render(AResponse.Rich));
 
     [
         Theory,
@@ -22,7 +22,7 @@ public partial class ExportingHtml
         InlineData("nn", "nn-NO", "Innhald"),
         InlineData("en", "en-GB", "Contents")
     ]
-    public void is_in_its_language(string language, string tag, string contents)
+    public void the_lang_attribute_and_headings_follow_the_responses_language(string language, string tag, string contents)
     {
         var page = PageRules.Check(HtmlExport.Render(AResponse.Rich with { Language = language }));
 
@@ -31,7 +31,7 @@ public partial class ExportingHtml
     }
 
     [Fact]
-    public void has_contents_of_all_chapters_and_what_is_right_below()
+    public void the_table_of_contents_links_to_every_h2_and_h3()
     {
         var page = PageRules.Check(HtmlExport.Render(AResponse.Rich));
 
@@ -42,7 +42,7 @@ public partial class ExportingHtml
     }
 
     [Fact]
-    public void names_the_rows_of_who_signs()
+    public void the_signatory_table_has_a_caption_and_scoped_headers()
     {
         var table = PageRules.Check(HtmlExport.Render(AResponse.Rich)).QuerySelector("#signatories + table")!;
 
@@ -54,7 +54,7 @@ public partial class ExportingHtml
     }
 
     [Fact]
-    public void quotes_dissent_in_full_under_its_name()
+    public void a_dissent_is_quoted_in_full_under_its_centres_name()
     {
         var quote = PageRules
             .Check(HtmlExport.Render(AResponse.Dissenting("En.\n\n# To\n\n> Tre")))
@@ -72,7 +72,7 @@ public partial class ExportingHtml
     [InlineData("\" onmouseover=\"alert(1)")]
     [InlineData("--></style></main></body><h1>")]
     [InlineData("*a* <b>b</b> &amp; `c`")]
-    public void shows_a_name_as_it_is(string name)
+    public void names_with_special_characters_are_shown_literally(string name)
     {
         var page = PageRules.Check(
             HtmlExport.Render(
@@ -96,7 +96,7 @@ public partial class ExportingHtml
     }
 
     [Fact]
-    public void is_valid_whatever_was_written()
+    public void random_markdown_always_gives_a_valid_page()
     {
         Random random = new(Trials.Seed);
         for (var i = 0; i < Trials.Size(100, 7_500, 50_000); i++)
@@ -123,7 +123,7 @@ public partial class ExportingHtml
     }
 
     [Fact]
-    public void says_the_words_that_were_written()
+    public void special_characters_code_and_alt_text_appear_as_written()
     {
         var page = new HtmlParser().ParseDocument(
             HtmlExport.Render(AResponse.With("a<b & c\n\n- `x > y`\n\n![æ](https://e.example/i.png)"))
@@ -137,7 +137,7 @@ public partial class ExportingHtml
 
     /// <summary>WCAG 2.2, 1.4.6: text at 7:1; 1.4.11: what is no text at 3:1.</summary>
     [Fact]
-    public void has_colours_that_can_be_told_apart()
+    public void text_and_border_colours_have_enough_contrast()
     {
         var rules = Rules().Matches(StyleSheet.Text).Select(it => it.Groups[1].Value).ToList();
         var papers = Colours(rules, "background").Append("#ffffff").Distinct().ToList();
@@ -159,11 +159,11 @@ public partial class ExportingHtml
     }
 
     [Fact]
-    public void asks_nothing_of_any_network() =>
+    public void the_style_sheet_loads_no_external_resource() =>
         Assert.DoesNotMatch("(?i)url\\(|@import|@font-face|javascript:", StyleSheet.Text);
 
     [Fact]
-    public void is_the_same_on_every_machine() => Elsewhere.AssertSame(() => HtmlExport.Render(AResponse.Rich));
+    public void the_html_export_is_identical_on_every_machine() => Elsewhere.AssertSame(() => HtmlExport.Render(AResponse.Rich));
 
     private static IEnumerable<string> Colours(IEnumerable<string> rules, string property) =>
         rules

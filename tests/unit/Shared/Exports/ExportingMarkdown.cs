@@ -14,20 +14,20 @@ namespace NetworkBackend.Tests.Exports;
 public class ExportingMarkdown(ITestOutputHelper output)
 {
     [Fact]
-    public void is_as_it_was() => Golden.Check("response.md", MarkdownExport.Render(AResponse.Rich));
+    public void the_markdown_export_matches_the_golden_file() => Golden.Check("response.md", MarkdownExport.Render(AResponse.Rich));
 
     [Fact]
-    public void is_the_same_on_every_machine() => Elsewhere.AssertSame(() => MarkdownExport.Render(AResponse.Rich));
+    public void the_markdown_export_is_identical_on_every_machine() => Elsewhere.AssertSame(() => MarkdownExport.Render(AResponse.Rich));
 
     [Fact]
-    public void puts_a_texts_own_headings_below_its_own() =>
+    public void headings_inside_a_section_are_nested_below_the_sections_heading() =>
         Assert.Equal(
             ["h1 T", "h2 Innhold", "h2 Tekst", "h3 En", "h4 To", "h3 Tre", "h4 Fire", "h2 Hvem som står bak"],
             Headings(MarkdownExport.Render(AResponse.With("# En\n\n#### To\n\n# Tre\n\n## Fire\n\n#") with { Title = "T" }))
         );
 
     [Fact]
-    public void has_contents_that_lead_to_headings()
+    public void every_table_of_contents_link_leads_to_its_own_heading()
     {
         var page = Page(
             MarkdownExport.Render(
@@ -55,7 +55,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     }
 
     [Fact]
-    public void shows_who_signs_as_a_table_with_dates()
+    public void signatories_are_shown_in_a_table_with_dates()
     {
         var rows = Page(MarkdownExport.Render(AResponse.Rich))
             .QuerySelectorAll("#hvem-som-står-bak + table tr")
@@ -74,7 +74,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     }
 
     [Fact]
-    public void quotes_dissent_in_full_under_its_name()
+    public void a_dissent_is_quoted_in_full_under_its_centres_name()
     {
         var page = Page(MarkdownExport.Render(AResponse.Dissenting("En.\n\n# To\n\n> Tre")));
 
@@ -91,7 +91,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("[Unntak]: https://example.org/\n\nx\n\n<script>")]
     [InlineData("tekst\n===")]
     [InlineData("| a |\n|---|\n| b")]
-    public void lets_no_text_reach_into_another(string text)
+    public void markup_in_one_section_does_not_leak_into_the_next(string text)
     {
         var page = Page(
             MarkdownExport.Render(
@@ -120,7 +120,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("# a ##")]
     [InlineData("a\u2028b\u0000c\u202Ed")]
     [InlineData("https://e.example/ ~~x~~ ==y==")]
-    public void shows_a_name_as_it_is(string name)
+    public void names_with_markdown_characters_are_shown_literally(string name)
     {
         var shown = PlainText.CleanName(name);
         var page = Page(
@@ -160,7 +160,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("`</main>``a``")]
     [InlineData("`a`</main>`b`")]
     [InlineData(">www.x.langtordlangtordlangtordlangtordlangtordlangtordlangtordpå")]
-    public void keeps_the_words_beside_odd_links_code_and_breaks(string text)
+    public void words_next_to_unusual_links_code_and_breaks_survive_the_export(string text)
     {
         var blocks = PassageParser.Parse(text, 2, "a");
 
@@ -174,7 +174,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     [InlineData("> - | a | b |\n>   |---|---|\n>   <p>Etter</p>")]
     [InlineData("- | a | b |\n  |---|---|\n  <!-- -->\n  | c | d |\n  |---|---|")]
     [InlineData("- > Før\n  <!-- -->\n  | a | b |\n  |---|---|")]
-    public void keeps_a_table_apart_from_its_neighbours_in_a_tight_list(string text)
+    public void a_table_in_a_tight_list_stays_a_table(string text)
     {
         var blocks = PassageParser.Parse(text, 2, "a");
 
@@ -189,7 +189,7 @@ public class ExportingMarkdown(ITestOutputHelper output)
     /// HTML tags, which are blanks there and breaks without the tags, and addresses that run into an emoji or a letter with an accent.
     /// </summary>
     [Fact]
-    public void says_the_same_whatever_was_written()
+    public void random_markdown_keeps_all_its_words_in_the_export()
     {
         Random random = new(Trials.Seed);
         int trials = Trials.Size(500, 30_000, 200_000),

@@ -20,7 +20,7 @@ public class ExportingOffice
         InlineData("docProps/core.xml"),
         InlineData("[Content_Types].xml")
     ]
-    public void is_as_it_was(string part)
+    public void each_docx_part_matches_its_golden_file(string part)
     {
         using ZipArchive zip = new(new MemoryStream(OfficeExport.Render(AResponse.Rich)));
         using var content = zip.GetEntry(part)!.Open();
@@ -28,18 +28,18 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void is_as_it_was_to_the_last_byte() =>
+    public void the_docx_matches_the_golden_sha256() =>
         Golden.Check(
             "response.docx.sha256",
             Convert.ToHexStringLower(SHA256.HashData(OfficeExport.Render(AResponse.Rich))) + "\n"
         );
 
     [Fact]
-    public void is_the_same_on_every_machine() =>
+    public void the_docx_is_identical_on_every_machine() =>
         Elsewhere.AssertSame(() => Convert.ToHexString(OfficeExport.Render(AResponse.Rich)));
 
     [Fact]
-    public void has_nothing_of_the_moment_in_it()
+    public void the_docx_has_fixed_entries_and_timestamps_and_no_compression()
     {
         using ZipArchive zip = new(new MemoryStream(OfficeExport.Render(AResponse.Rich)));
 
@@ -62,7 +62,7 @@ public class ExportingOffice
     }
 
     [Theory, InlineData("nb", "nb-NO"), InlineData("nn", "nn-NO"), InlineData("en", "en-GB")]
-    public void is_a_valid_document_in_its_language(string language, string tag)
+    public void the_docx_is_valid_and_declares_the_responses_language(string language, string tag)
     {
         using var document = Open(OfficeExport.Render(AResponse.Rich with { Language = language }));
 
@@ -74,7 +74,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void says_who_made_it_and_when()
+    public void the_document_properties_give_title_creator_date_and_language()
     {
         using var document = Open(OfficeExport.Render(AResponse.Rich));
 
@@ -95,7 +95,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void has_headings_that_the_contents_lead_to()
+    public void the_table_of_contents_links_to_every_heading()
     {
         using var document = Open(OfficeExport.Render(AResponse.Rich));
         var body = document.MainDocumentPart!.Document!.Body!;
@@ -116,7 +116,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void has_every_kind_of_block_in_a_style_that_exists()
+    public void every_kind_of_block_uses_a_defined_style()
     {
         using var document = Open(OfficeExport.Render(AResponse.Rich));
         var styles = document
@@ -153,7 +153,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void numbers_each_list_from_where_it_begins()
+    public void each_numbered_list_starts_at_its_own_first_number()
     {
         using var document = Open(
             OfficeExport.Render(AResponse.With("1. a\n2. b\n   1. c\n   2. d\n\ntekst\n\n7. e\n8. f\n\n- g"))
@@ -176,7 +176,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void repeats_the_header_of_who_signs_on_each_page()
+    public void the_signatory_table_repeats_its_header_row_on_each_page()
     {
         using var document = Open(OfficeExport.Render(AResponse.Rich));
         var table = document.MainDocumentPart!.Document!.Body!.Elements<Table>().ElementAt(1);
@@ -194,7 +194,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void has_the_numbers_of_pages_at_their_feet()
+    public void the_footer_has_the_page_number_and_page_count()
     {
         using var document = Open(OfficeExport.Render(AResponse.Rich));
 
@@ -226,7 +226,7 @@ public class ExportingOffice
     }
 
     [Fact]
-    public void is_valid_whatever_was_written()
+    public void random_markdown_always_gives_a_valid_docx_with_all_its_words()
     {
         Random random = new(Trials.Seed);
         for (var i = 0; i < Trials.Size(15, 750, 5_000); i++)

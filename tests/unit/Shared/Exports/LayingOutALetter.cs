@@ -16,7 +16,7 @@ public class LayingOutALetter
     [InlineData(1, "S1 (med forbehold)")]
     [InlineData(5, "S1 (med forbehold), S2, S3, S4 og S5")]
     [InlineData(60, "60 organisasjoner, 1 av dem med forbehold eller unntak. Se «Hvem som står bak» etter teksten.")]
-    public void the_head_names_or_counts_the_signers(int signers, string expected)
+    public void the_letterhead_names_or_counts_the_signers(int signers, string expected)
     {
         var letter = SignedBy(signers);
 
@@ -56,7 +56,7 @@ public class LayingOutALetter
     }
 
     [Fact]
-    public void the_drafts_title_stays_beside_a_second_section()
+    public void the_drafts_section_title_is_kept_when_there_is_a_second_section()
     {
         var letter = SignedBy(2) with { Sections = [new(1, "Svaret vårt", "Ja."), new(2, "Tvang", "Nei.")] };
 

@@ -10,7 +10,7 @@ public class BeginningAStream
     private readonly HeldStore _store = new();
 
     [Fact]
-    public async Task reads_nothing_before_or_after()
+    public async Task the_first_commands_on_a_new_stream_need_no_database_read()
     {
         SeatsGrain grain = new(_store);
         _store.FailingReads = 1;
@@ -21,7 +21,7 @@ public class BeginningAStream
     }
 
     [Fact]
-    public async Task decides_again_if_there_are_events()
+    public async Task a_command_is_decided_again_if_the_stream_already_has_events()
     {
         await new SeatsGrain(_store).Take("a");
 
@@ -30,7 +30,7 @@ public class BeginningAStream
     }
 
     [Fact]
-    public async Task repeats_the_first_result()
+    public async Task a_repeated_first_command_replays_its_result()
     {
         await Begin(new(_store), "a");
 
@@ -40,7 +40,7 @@ public class BeginningAStream
     }
 
     [Fact]
-    public async Task refuses_only_on_the_real_state()
+    public async Task a_refusal_based_on_the_assumed_empty_state_is_decided_again_on_the_stored_state()
     {
         await new SeatsGrain(_store).Take("a");
 
@@ -50,7 +50,7 @@ public class BeginningAStream
     }
 
     [Fact]
-    public async Task lets_the_next_command_wait_for_it()
+    public async Task a_second_command_waits_for_the_first_append()
     {
         SeatsGrain grain = new(_store);
         _store.IsHolding = true;

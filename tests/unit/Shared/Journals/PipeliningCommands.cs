@@ -13,7 +13,7 @@ public class PipeliningCommands
     public PipeliningCommands() => _grain = new(_store);
 
     [Fact]
-    public void continues_on_the_thread_that_lets_the_append_through()
+    public void a_command_continues_on_the_thread_that_completes_its_append()
     {
         var taking = _grain.Take("a");
         var thread = 0;
@@ -30,7 +30,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task hands_both_to_the_store_at_once()
+    public async Task two_commands_are_appended_without_waiting_for_each_other()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("b");
@@ -41,7 +41,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task answers_each_with_its_own_state()
+    public async Task each_pipelined_command_returns_the_state_after_its_own_event()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("b");
@@ -52,7 +52,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task answers_nobody_before_it_is_durable()
+    public async Task a_command_completes_only_after_its_event_is_durable()
     {
         var first = _grain.Take("a");
         Assert.Equal((false, 0), (first.IsCompleted, _grain.Journal.DurableState.Version));
@@ -62,7 +62,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task lets_a_refusal_wait_for_what_it_rests_on()
+    public async Task a_refusal_waits_until_the_events_behind_the_refusal_are_durable()
     {
         Task<Outcome<Versioned<Seats>>>[] taking = [_grain.Take("a"), _grain.Take("b"), _grain.Take("c")];
         _store.Let();
@@ -72,7 +72,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task decides_a_refusal_again_when_what_it_rests_on_is_lost()
+    public async Task a_refusal_is_decided_again_when_an_earlier_append_fails()
     {
         Task<Outcome<Versioned<Seats>>>[] taking = [_grain.Take("a"), _grain.Take("b"), _grain.Take("c")];
         _store.IsHolding = false;
@@ -82,7 +82,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task decides_everything_again_that_rests_on_a_lost_append()
+    public async Task a_command_based_on_a_failed_append_is_decided_again()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("b");
@@ -97,7 +97,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task decides_everything_again_when_another_activation_came_first()
+    public async Task pipelined_commands_are_decided_again_when_another_activation_wrote_first()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("b");
@@ -110,7 +110,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task appends_nothing_onto_an_event_that_it_was_not_decided_on()
+    public async Task a_command_is_never_appended_after_an_event_that_its_decision_did_not_see()
     {
         // The first is overtaken at version 1; the second expects version 1, and finds one, but not the one it knows.
         var first = _grain.Take("a");
@@ -123,7 +123,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task knows_what_is_untold_in_whichever_order_the_results_come()
+    public async Task the_outbox_is_complete_when_appends_finish_out_of_order()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("b");
@@ -133,7 +133,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task knows_what_is_untold_although_an_answer_was_lost()
+    public async Task the_outbox_is_complete_when_a_commits_reply_is_lost()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("b");
@@ -145,7 +145,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task lets_who_heard_of_a_commit_wait_until_it_is_known_here()
+    public async Task a_reader_waits_for_the_result_of_a_pending_append()
     {
         var taking = _grain.Take("a");
         var looking = HeldStore.Turn(Look);
@@ -156,7 +156,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task looks_at_the_database_after_an_answer_was_lost()
+    public async Task a_reader_reloads_from_the_database_after_a_commits_reply_is_lost()
     {
         var taking = _grain.Take("a");
         _store.Fail(afterCommit: true);
@@ -165,7 +165,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task lets_an_already_so_rest_on_what_is_under_way()
+    public async Task a_no_op_based_on_a_failed_append_is_decided_again()
     {
         var first = _grain.Take("a");
         var second = _grain.Take("a", "again");
@@ -177,7 +177,7 @@ public class PipeliningCommands
     }
 
     [Fact]
-    public async Task gives_up_waiting_without_giving_up_the_command()
+    public async Task cancelling_the_caller_does_not_cancel_the_append()
     {
         using CancellationTokenSource impatience = new();
         var taking = HeldStore.Turn(() =>

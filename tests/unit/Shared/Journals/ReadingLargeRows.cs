@@ -5,7 +5,7 @@ namespace NetworkBackend.Tests.Journals;
 public class ReadingLargeRows
 {
     [Fact]
-    public async Task takes_a_few_connections_also_after_callers_have_left()
+    public async Task large_reads_use_a_limited_number_of_connections_even_after_callers_cancel()
     {
         HeldReadModel readModel = new();
         using LargeReads reads = new(readModel);

@@ -12,7 +12,7 @@ public class RecordingCommands
     public RecordingCommands() => _grain = new(_store);
 
     [Fact]
-    public async Task gives_the_state_and_the_position_of_the_event()
+    public async Task a_command_returns_the_new_state_version_and_event_position()
     {
         var outcome = await _grain.Take("a");
         Assert.Equal(
@@ -22,7 +22,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task again_gives_the_first_answer_with_the_state_of_then()
+    public async Task a_repeated_command_replays_its_original_result_and_state()
     {
         await _grain.Take("a");
         await _grain.Take("b");
@@ -32,7 +32,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task again_after_waking_up_gives_the_first_answer()
+    public async Task a_repeated_command_is_replayed_after_a_new_activation()
     {
         await _grain.Take("a");
         await _grain.Take("b");
@@ -45,7 +45,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task again_gives_the_first_answer_where_it_would_be_refused_now()
+    public async Task a_repeated_command_is_replayed_even_if_a_new_decision_would_refuse()
     {
         await _grain.Take("a");
         await _grain.Take("b");
@@ -54,7 +54,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task remembers_an_already_so()
+    public async Task a_command_that_changed_nothing_is_replayed_too()
     {
         await _grain.Take("a");
         var first = await _grain.Take("a", "second");
@@ -65,7 +65,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task remembers_no_refusal()
+    public async Task a_refused_command_is_not_stored()
     {
         await _grain.Take("a");
         await _grain.Take("b");
@@ -74,14 +74,14 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task refuses_the_same_id_for_something_else()
+    public async Task a_command_id_reused_with_another_fingerprint_is_refused()
     {
         await _grain.Take("a", "one", fingerprint: "a");
         Assert.Equal(CommonRefusals.Mismatch, (await _grain.Take("b", "one", fingerprint: "b")).Refusal);
     }
 
     [Fact]
-    public async Task refuses_an_id_that_was_used_on_another_stream()
+    public async Task a_command_id_used_on_another_stream_is_refused()
     {
         SeatsGrain elsewhere = new(_store, stream: "seats/s:2");
         await elsewhere.Take("a", "one");
@@ -90,7 +90,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task refuses_the_same_id_while_the_first_runs()
+    public async Task a_repeat_is_refused_while_the_first_attempt_is_in_progress()
     {
         _store.IsHolding = true;
         var first = _grain.Take("a");
@@ -100,7 +100,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task takes_the_same_id_again_after_the_first_failed()
+    public async Task a_command_id_can_be_retried_after_a_failed_append()
     {
         _store.IsHolding = true;
         var first = _grain.Take("a");
@@ -114,7 +114,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task gives_the_first_answer_when_a_failed_append_was_recorded_after_all()
+    public async Task a_retry_is_replayed_if_the_failed_append_was_committed()
     {
         _store.IsHolding = true;
         var first = _grain.Take("a");
@@ -128,7 +128,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task refuses_a_stale_version_and_names_the_current_one()
+    public async Task expecting_a_new_stream_that_exists_is_refused_with_the_current_version()
     {
         await _grain.Take("a");
         var refusal = (await _grain.Take("b", expected: 0)).Refusal;
@@ -139,7 +139,7 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task refuses_another_version_than_the_current_one()
+    public async Task a_stale_expected_version_is_refused_with_the_current_version()
     {
         await _grain.Take("a");
         await _grain.Take("b");
@@ -152,21 +152,21 @@ public class RecordingCommands
     }
 
     [Fact]
-    public async Task takes_the_version_that_it_is_at()
+    public async Task a_command_with_the_current_expected_version_succeeds()
     {
         await _grain.Take("a");
         Assert.True((await _grain.Take("b", expected: 1)).Succeeded);
     }
 
     [Fact]
-    public async Task answers_a_repeat_although_its_version_is_stale_by_now()
+    public async Task a_repeated_command_is_replayed_even_with_a_stale_expected_version()
     {
         await _grain.Take("a", expected: 0);
         Assert.True((await _grain.Take("a", expected: 0)).Replayed);
     }
 
     [Fact]
-    public async Task looks_again_when_somebody_knows_of_a_newer_version()
+    public async Task a_lagging_grain_reloads_when_a_command_expects_a_newer_version()
     {
         SeatsGrain other = new(_store);
         await other.Take("a");

@@ -11,7 +11,7 @@ public class StringsInEvents
     private const string Listed = "tests/unit/Shared/Journals/strings-that-stay.txt";
 
     [Fact]
-    public void can_be_erased_or_are_listed_as_staying()
+    public void every_string_in_an_event_is_erasable_or_listed_as_permanent()
     {
         var listed = File.ReadLines(Path.Combine(Repository.Root, Listed))
             .Where(it => it is not ("" or ['#', ..]))

@@ -18,7 +18,7 @@ public class TextsOfEvents
     );
 
     [Fact]
-    public void are_taken_out_of_the_payload_and_put_back()
+    public void texts_are_extracted_from_the_payload_and_restored_unchanged()
     {
         var (payload, taken) = texts.ExtractTexts(Payload);
 
@@ -34,7 +34,7 @@ public class TextsOfEvents
     }
 
     [Fact]
-    public void are_empty_once_they_are_erased()
+    public void erased_texts_are_read_as_empty_strings()
     {
         var (payload, _) = texts.ExtractTexts(Payload);
 
@@ -51,7 +51,7 @@ public class TextsOfEvents
     [InlineData("""{"other":"Fredag"}""")]
     [InlineData("""{"facts":{"title":"","place":"Oslo"}}""")]
     [InlineData("""{"facts":3}""")]
-    public void leave_a_payload_without_any_as_it_is(string payload)
+    public void a_payload_without_texts_is_unchanged(string payload)
     {
         Assert.Equal((payload, null), texts.ExtractTexts(payload));
         Assert.Equal(payload, EventTexts.WithTexts(payload, null));
@@ -59,6 +59,6 @@ public class TextsOfEvents
 
     /// <summary>Otherwise a list of names would tell what was erased.</summary>
     [Fact]
-    public void have_another_hash_each_time() =>
+    public void equal_texts_get_a_different_hash_each_time() =>
         Assert.NotEqual(texts.ExtractTexts(Payload).Texts!.Hash, texts.ExtractTexts(Payload).Texts!.Hash);
 }

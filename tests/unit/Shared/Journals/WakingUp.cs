@@ -9,14 +9,14 @@ public class WakingUp
     private readonly KeptSnapshot _snapshot = new();
 
     [Fact]
-    public async Task finds_everything_that_was_recorded()
+    public async Task a_new_activation_loads_all_recorded_events()
     {
         await new SeatsGrain(_store).Take("a");
         Assert.Equal(["a", "b"], (await new SeatsGrain(_store).Take("b")).Value!.State.Taken.ToArray());
     }
 
     [Fact]
-    public async Task finds_what_is_still_untold()
+    public async Task a_new_activation_loads_undelivered_outbox_messages()
     {
         await new SeatsGrain(_store).Take("a");
         SeatsGrain woken = new(_store);
@@ -25,7 +25,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task finds_nothing_that_was_told()
+    public async Task a_new_activation_loads_no_delivered_outbox_message()
     {
         SeatsGrain grain = new(_store);
         await grain.Take("a");
@@ -36,7 +36,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task tries_a_load_that_failed_again()
+    public async Task a_failed_load_is_retried_by_the_next_command()
     {
         SeatsGrain grain = new(_store);
         _store.FailingReads = 1;
@@ -45,7 +45,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task starts_from_the_snapshot()
+    public async Task a_new_activation_starts_from_the_snapshot()
     {
         await Fill();
         _snapshot.Saved = new()
@@ -61,7 +61,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task passes_a_snapshot_of_another_form_over()
+    public async Task a_snapshot_of_another_format_version_is_ignored()
     {
         await Fill();
         _snapshot.Saved = new()
@@ -76,7 +76,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task reads_a_long_stream_to_its_end()
+    public async Task a_stream_of_1100_events_is_loaded_completely()
     {
         await Fill(1_100);
         SeatsGrain woken = new(_store);
@@ -85,7 +85,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task asks_the_database_again_when_told_to()
+    public async Task a_refresh_loads_events_written_by_another_activation()
     {
         SeatsGrain lagging = new(_store);
         await lagging.Journal.Load(CancellationToken.None);
@@ -95,7 +95,7 @@ public class WakingUp
     }
 
     [Fact]
-    public async Task looks_back_at_any_version()
+    public async Task the_state_at_an_earlier_version_can_be_read()
     {
         SeatsGrain grain = new(_store);
         await grain.Take("a");
@@ -122,7 +122,7 @@ public class WakingUp
 public class TakingSnapshots
 {
     [Fact]
-    public async Task happens_every_hundred_events()
+    public async Task a_snapshot_is_saved_every_hundred_events()
     {
         HeldStore store = new();
         KeptSnapshot snapshot = new();

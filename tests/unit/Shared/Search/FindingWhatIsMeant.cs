@@ -12,7 +12,7 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
     private const double LowestPrecision = 0.90;
 
     [Fact]
-    public void finds_nearly_all_of_it_and_little_else()
+    public void recall_and_precision_on_the_corpus_meet_their_thresholds()
     {
         var wanted = 0;
         var found = 0;

@@ -44,7 +44,7 @@ public class FormsOfWords
     [InlineData("samtalar", "samtalen")]
     [InlineData("avtalar", "samarbeidsavtale")]
     [InlineData("dearvvasvuohta", "dearvvašvuohta")]
-    public void is_found_by(string query, string text) => Assert.True(Fits(query, text));
+    public void a_query_matches_inflections_compounds_and_nynorsk_forms_of_a_word(string query, string text) => Assert.True(Fits(query, text));
 
     [Theory]
     [InlineData("brukerstyrt", "bruker")]
@@ -71,7 +71,7 @@ public class FormsOfWords
     [InlineData("978", "1797813225")]
     [InlineData("123", "48123456")]
     [InlineData("123", "0123")]
-    public void is_not_found_by(string query, string text) => Assert.False(Fits(query, text));
+    public void a_query_does_not_match_a_similar_but_unrelated_word(string query, string text) => Assert.False(Fits(query, text));
 
     [Theory]
     [InlineData("brukermedvirkningsutvalget", "bruker medvirkning utvalg")]
@@ -83,7 +83,7 @@ public class FormsOfWords
     [InlineData("forening", "")]
     [InlineData("senterleder", "senter leder")]
     [InlineData("rusomsorg", "rus omsorg")]
-    public void comes_apart_where_every_part_is_a_word(string word, string parts) =>
+    public void a_compound_is_split_only_where_every_part_is_a_word(string word, string parts) =>
         Assert.Equal(parts, string.Join(' ', Compounds.SplitIntoKnownWords(word)));
 
     [Theory]
@@ -91,7 +91,7 @@ public class FormsOfWords
     [InlineData("a")]
     [InlineData("1234567890")]
     [InlineData("中文字符中文字符")]
-    public void is_found_by_itself_whatever_it_is(string word) => Assert.True(Fits(word, word));
+    public void every_word_matches_itself(string word) => Assert.True(Fits(word, word));
 
     private static bool Fits(string query, string text) =>
         WordForms.ForQueryWord(query).Intersect(WordForms.ForTextWord(text)).Any() || WordForms.PlainSpellings(query).Contains(text);

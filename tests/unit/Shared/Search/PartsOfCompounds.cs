@@ -14,7 +14,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
     private const double MostWrong = 0.10;
 
     [Fact]
-    public void are_found_in_everyday_words()
+    public void recall_for_parts_of_everyday_compounds_meets_its_threshold()
     {
         var asked = Corpus.Compounds.SelectMany(it => it.Parts.Select(part => (it.Word, Part: part))).ToArray();
         var missed = asked.Where(it => !Fits(it.Part, it.Word)).Select(it => $"{it.Word}:{it.Part}").ToArray();
@@ -27,7 +27,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
     }
 
     [Fact]
-    public void are_not_made_up()
+    public void look_alike_substrings_rarely_match_as_compound_parts()
     {
         var asked = Corpus.LookAlikes.SelectMany(it => it.Parts.Select(part => (it.Word, Part: part))).ToArray();
         var wrong = asked.Where(it => Fits(it.Part, it.Word)).Select(it => $"{it.Word}:{it.Part}").ToArray();
@@ -36,7 +36,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
     }
 
     [Fact]
-    public void were_not_known_before() =>
+    public void no_test_compound_is_in_the_lexicon() =>
         Assert.All(Corpus.Compounds, it => Assert.DoesNotContain(it.Word, Lexicon.CanonicalWordsByForm.Keys));
 
     [Theory]
@@ -59,7 +59,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
     [InlineData("blaabaertur", "blåbærturen")]
     [InlineData("groet", "julegrøt")]
     [InlineData("aaker", "potetåker")]
-    public void are_found_in_any_form_and_spelling(string query, string text) => Assert.True(Fits(query, text));
+    public void a_compound_part_matches_in_any_inflection_and_spelling(string query, string text) => Assert.True(Fits(query, text));
 
     [Theory]
     [InlineData("")]
@@ -68,7 +68,7 @@ public class PartsOfCompounds(ITestOutputHelper output)
     [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")]
     [InlineData("中文字符中文字符")]
     [InlineData("2027mars")]
-    public void make_up_the_word_whatever_it_is(string word) =>
+    public void the_parts_of_a_split_word_concatenate_to_the_word(string word) =>
         Assert.Equal(word, string.Concat(CompoundSplitter.Split(word)));
 
     private static bool Fits(string query, string text) =>

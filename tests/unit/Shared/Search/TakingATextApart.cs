@@ -22,11 +22,11 @@ public class TakingATextApart
     [InlineData("č đ ŋ š ž á ŧ", "č đ ŋ š ž á ŧ")]
     [InlineData("\uD83D alene \uDE00", "alene")]
     [InlineData("--- *** ...", "")]
-    public void gives_its_words(string text, string words) =>
+    public void a_text_is_split_into_normalised_search_words(string text, string words) =>
         Assert.Equal(words, string.Join(' ', SearchWords.Split(text).Select(it => it.Word)));
 
     [Fact]
-    public void says_where_they_stand()
+    public void each_search_word_has_its_position_in_the_text()
     {
         const string text = "Les e-posten: «Åpent\u00AD hus» i dag.";
         Assert.Equal(
@@ -36,14 +36,14 @@ public class TakingATextApart
     }
 
     [Fact]
-    public void keeps_the_beginning_of_what_is_longer_than_a_word() =>
+    public void an_overlong_word_is_truncated_to_the_maximum_length() =>
         Assert.Equal(
             new string('a', SearchWords.Longest),
             Assert.Single(SearchWords.Split(new string('a', 1_000_000))).Word
         );
 
     [Fact]
-    public void takes_random_text_apart_into_words_that_are_words()
+    public void random_text_gives_lower_case_words_with_valid_positions_and_lengths()
     {
         Random random = new(20261123);
         string[] pieces =
@@ -84,11 +84,11 @@ public class TakingATextApart
     [Theory]
     [InlineData("t", "høring", "thxf8xring")]
     [InlineData("b", "xyz9", "bx78xyz9")]
-    public void writes_terms_in_letters_and_digits_of_ascii(string what, string word, string term) =>
+    public void search_terms_are_encoded_in_ascii_letters_and_digits(string what, string word, string term) =>
         Assert.Equal(term, SearchTerms.EncodeTerm(what[0], word));
 
     [Fact]
-    public void writes_no_more_terms_than_a_database_takes()
+    public void the_terms_of_a_huge_text_stay_within_the_databases_size_limit()
     {
         var count = Trials.Size(8_000, 40_000, 40_000);
         var words = string.Join(' ', Enumerable.Range(0, count).Select(i => $"中{i:x}文字"));

@@ -6,7 +6,7 @@ namespace NetworkBackend.Tests.Search;
 public class TheLexicon
 {
     [Fact]
-    public void has_each_form_of_a_word_on_one_line_alone()
+    public void each_word_form_appears_on_only_one_line()
     {
         var twice = Lexicon
             .ReadLines("lexicon.txt")
@@ -19,11 +19,11 @@ public class TheLexicon
     }
 
     [Fact]
-    public void has_nothing_but_words() =>
+    public void every_lexicon_entry_and_stop_word_is_a_single_normalised_word() =>
         Assert.All(Lexicon.CanonicalWordsByForm.Keys.Concat(Lexicon.StopWords), it =>
             Assert.Equal(it, Assert.Single(SearchWords.Split(it)).Word)
         );
 
     [Fact]
-    public void has_no_word_that_stops_a_search() => Assert.Empty(Lexicon.CanonicalWordsByForm.Keys.Intersect(Lexicon.StopWords));
+    public void no_lexicon_word_is_also_a_stop_word() => Assert.Empty(Lexicon.CanonicalWordsByForm.Keys.Intersect(Lexicon.StopWords));
 }

@@ -15,7 +15,7 @@ public sealed class ChoosingDeliveries
     [InlineData(true, false, "published withdrawn", "", "withdrawn!")]
     [InlineData(false, false, "revised redacted", "", "redacted!")]
     [InlineData(false, true, "revised", "withdrawn", "")]
-    public void follows_from_entering_and_leaving(
+    public void delivered_changes_depend_on_the_item_entering_or_leaving_the_selection(
         bool? was,
         bool now,
         string happened,

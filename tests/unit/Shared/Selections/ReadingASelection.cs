@@ -9,13 +9,13 @@ public sealed class ReadingASelection
     [Theory]
     [InlineData("topic=Hope, empowerment&centre=KBT&centre=kbt", "centre=kbt&topic=empowerment,hope")]
     [InlineData("tag=unge&tag=mat,+drikke", "tag=mat%2C%20drikke&tag=unge")]
-    public void has_one_canonical_form(string query, string expected) =>
+    public void a_selection_query_is_normalised_to_one_canonical_form(string query, string expected) =>
         Assert.Equal(expected, string.Join('&', Read(query).Parts));
 
     [Theory]
     [InlineData("from=2026-10-25&to=2026-10-25", "2026-10-24T22:00Z", "2026-10-25T23:00Z")]
     [InlineData("from=2026-01-01T12:00:00+01:00&to=2026-01-02t00:00:00z", "2026-01-01T11:00Z", "2026-01-02T00:00Z")]
-    public void includes_whole_days_in_norway(string query, string from, string to) =>
+    public void a_date_range_covers_whole_days_in_norwegian_time(string query, string from, string to) =>
         Assert.Equal(
             new()
             {
@@ -39,11 +39,11 @@ public sealed class ReadingASelection
         InlineData("lang=de"),
         InlineData("kind=drop-in")
     ]
-    public void names_the_wrong_parameter(string query) =>
+    public void an_invalid_parameter_is_named_in_the_error(string query) =>
         Assert.Equal(query.Split('=')[0], Assert.Single(Read(query).Errors).Key);
 
     [Theory, InlineData(50, 0), InlineData(51, 1)]
-    public void takes_fifty_values(int number, int errors) =>
+    public void more_than_fifty_values_are_refused(int number, int errors) =>
         Assert.Equal(
             errors,
             Read(string.Join('&', Enumerable.Range(0, number).Select(it => $"tag={it}"))).Errors.Count
@@ -57,7 +57,7 @@ public sealed class ReadingASelection
     ]
     [InlineData("#pårørende", "pårørende"), InlineData(" # Pårørande", "pårørende"), InlineData("##tur", "tur")]
     [InlineData("#", "#"), InlineData("C#", "c#"), InlineData("kurs #2", "kurs #2")]
-    public void compares_tags_in_one_form(string typed, string key) => Assert.Equal(key, SuggestedTag.KeyOf(typed));
+    public void spellings_of_a_tag_are_normalised_to_one_key(string typed, string key) => Assert.Equal(key, SuggestedTag.KeyOf(typed));
 
     [Theory]
     [
@@ -75,7 +75,7 @@ public sealed class ReadingASelection
     [InlineData("/feeds/networks/nord/members.rss", null)]
     [InlineData("/v1/responses?tag=rus", null)]
     [InlineData("/feeds/all.rss?tags=rus", null)]
-    public void knows_the_addresses_of_public_lists(string address, string? list) =>
+    public void the_url_of_a_public_list_is_resolved_to_that_list(string address, string? list) =>
         Assert.Equal(list, SelectedList.Read(address).List?.List.Name);
 
     private static SelectionReader Read(string query) =>

@@ -41,7 +41,7 @@ public sealed class SelectingAnArea
     [InlineData("Troms,Finnmark", "", "Troms Finnmark")]
     [InlineData("Hedmark", "", "Innlandet")]
     [InlineData("Nord-Norge", "", "Troms Nordland Finnmark")]
-    public void guesses_one_town_only_as_a_last_resort(string text, string places, string counties)
+    public void an_area_text_resolves_to_its_towns_and_counties_with_guessing_as_a_last_resort(string text, string places, string counties)
     {
         var area = SelectedArea.FromText(text)!;
         Assert.Equal(
@@ -56,14 +56,14 @@ public sealed class SelectingAnArea
     [InlineData("Hamar, Bergen", false)]
     [InlineData("Os, Innlandet", false)]
     [InlineData("Evje og Hornnes", false)]
-    public void knows_when_a_name_adds_nothing(string text, bool hasFewer) =>
+    public void a_redundant_or_unknown_name_in_an_area_is_detected(string text, bool hasFewer) =>
         Assert.Equal(hasFewer, SelectedArea.FromText(text)!.OmitsPartOf(text));
 
     [Fact]
-    public void has_every_place_in_a_county() =>
+    public void every_place_has_a_county_and_every_county_has_a_place() =>
         Assert.Equal(Counties.All.Order(), PlaceList.Instance.Places.Select(PlaceList.Instance.CountyOf).Distinct().Order());
 
     [Fact]
-    public void takes_every_county_as_a_place() =>
+    public void every_county_name_except_oslo_selects_that_county() =>
         Assert.All(Counties.All.Remove("Oslo"), it => Assert.Equal(it, Assert.Single(SelectedArea.FromText(it)!.InCounties)));
 }

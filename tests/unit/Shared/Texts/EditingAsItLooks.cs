@@ -22,7 +22,7 @@ public partial class EditingAsItLooks
     }
 
     [Fact]
-    public void keeps_the_bytes_of_every_part_that_was_left_alone()
+    public void unedited_parts_keep_their_exact_markdown()
     {
         Assert.Equal(Written, Edit(Written, it => it));
         Assert.Equal(
@@ -40,19 +40,19 @@ public partial class EditingAsItLooks
     }
 
     [Fact]
-    public void keeps_the_level_of_a_corrected_heading() =>
+    public void a_corrected_heading_keeps_its_level() =>
         Assert.Equal("#### Programmet", Edit("#### Program", _ => [new(null, "<h4 data-part=\"0\">Programmet</h4>")]));
 
     /// <summary>A list with empty lines between its items is one part, and a paragraph beside it another.</summary>
     [Fact]
-    public void divides_a_text_only_where_it_looks_the_same() =>
+    public void a_text_is_split_into_one_part_per_top_level_block() =>
         Assert.Equal(
             ["h2", "ul", "p", "ol", "p"],
             EditableText.Of(Written).Html.Select(it => it.Split('<', '>', ' ')[1])
         );
 
     [Fact]
-    public void looks_in_parts_as_it_does_whole_and_changes_no_byte_unread()
+    public void random_texts_render_the_same_in_parts_and_keep_their_unedited_bytes()
     {
         foreach (var text in WrittenTexts.All(Trials.Size(100, 3_000, 20_000)))
         {
@@ -88,7 +88,7 @@ public partial class EditingAsItLooks
     }
 
     [Fact]
-    public void is_sent_beside_the_text_and_is_one_field_for_every_form()
+    public void the_editors_html_field_is_merged_into_its_markdown_form_field()
     {
         var form = new FormCollection(
             new()
@@ -106,7 +106,7 @@ public partial class EditingAsItLooks
     }
 
     [Fact]
-    public void is_converted_only_for_editors_and_within_their_limits()
+    public void editor_html_is_converted_only_for_rich_text_fields_and_within_size_limits()
     {
         static IFormCollection? Sent(string name, string text, IEnumerable<object> parts) =>
             EditedTexts.ApplyEditsToForm(
@@ -120,14 +120,14 @@ public partial class EditingAsItLooks
 
     /// <summary>Firefox takes the line feed in a list for an item.</summary>
     [Fact]
-    public void has_no_line_feed_that_does_not_show() =>
+    public void the_editors_html_contains_no_line_feed() =>
         Assert.DoesNotContain(
             '\n',
             EditedTexts.RenderEditableHtml("Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |")
         );
 
     [Fact]
-    public void numbers_each_part() =>
+    public void each_part_of_the_editors_html_has_its_number() =>
         Assert.Equal(
             "<p data-part=\"0\">En</p><ul data-part=\"1\"><li>to</li></ul><div data-part=\"2\"><p>Tre</p><ul><li>fire</li></ul></div>",
             Shown(EditedTexts.RenderEditableHtml("En\n\n- to\n\nTre\n- fire")).Replace("data", " data", StringComparison.Ordinal)

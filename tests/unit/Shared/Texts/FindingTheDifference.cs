@@ -26,11 +26,11 @@ public class FindingTheDifference
     [InlineData("e", "e\u0301", "{-e}{+e\u0301}")]
     [InlineData("linje\r\n", "linje\n", "linje{-\r\n}{+\n}")]
     [InlineData("- en\n- to\n- tre\n", "- en\n- tre\n", "- en\n- {-to\n- }tre\n")]
-    public void shows_whole_words(string before, string after, string shown) =>
+    public void a_difference_is_shown_in_whole_words(string before, string after, string shown) =>
         Assert.Equal(shown, Shown(Difference.RunsBetween(before, after)));
 
     [Fact]
-    public void gives_both_texts_back()
+    public void a_difference_of_random_texts_reconstructs_both_texts()
     {
         for (var seed = 0; seed < 400; seed++)
         {
@@ -42,7 +42,7 @@ public class FindingTheDifference
     }
 
     [Fact]
-    public void of_what_is_the_same_is_nothing()
+    public void identical_texts_have_no_difference()
     {
         var text = new RandomTexts(7).Text(500);
         Assert.Empty(Difference.ReplacementsBetween(text, text));
@@ -51,7 +51,7 @@ public class FindingTheDifference
 
     /// <summary>Against the longest common subsequence, found the slow way.</summary>
     [Fact]
-    public void keeps_as_much_as_can_be_kept_of_a_short_text()
+    public void a_difference_of_short_texts_keeps_the_longest_common_subsequence()
     {
         for (var seed = 0; seed < 300; seed++)
         {
@@ -67,7 +67,7 @@ public class FindingTheDifference
     }
 
     [Fact]
-    public void finds_its_way_past_long_insertions()
+    public void long_insertions_give_only_a_few_changes()
     {
         RandomTexts texts = new(3);
         var one = texts.Text(6000);
@@ -86,7 +86,7 @@ public class FindingTheDifference
     [InlineData("of one line")]
     [InlineData("of emoji")]
     [InlineData("of one character")]
-    public void of_200_kB_is_found(string how)
+    public void the_difference_of_200_kb_texts_finishes_and_is_correct(string how)
     {
         var (before, after) = Large(how);
         IsRight(before, after); // without a bound on the search this takes minutes each

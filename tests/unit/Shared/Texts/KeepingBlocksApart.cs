@@ -13,11 +13,11 @@ public class KeepingBlocksApart
     [InlineData("Se <img alt=Utsikt><img alt=Toppen>.", "Se Utsikt Toppen.")]
     [InlineData("<div><p>Utsikt</p></div><div><p>Toppen</p></div>", "<p>Utsikt</p><p>Toppen</p>")]
     [InlineData("<span>Ut</span><span>sikt</span>", "Utsikt")]
-    public void separates_words_where_a_browser_does(string html, string expected) =>
+    public void html_blocks_separate_words_as_in_a_browser(string html, string expected) =>
         Assert.Equal(expected, HtmlSanitizer.SanitizeHtml(html));
 
     [Fact]
-    public void names_pasted_pictures_but_no_emoji_or_tracker() =>
+    public void pasted_pictures_are_named_but_emoji_and_tracking_pixels_are_not() =>
         Assert.Equal(
             ["Et bål", "på tur.jpg", ""],
             HtmlPictures.DisplayNamesIn(

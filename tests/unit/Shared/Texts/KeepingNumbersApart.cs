@@ -16,7 +16,7 @@ public class KeepingNumbersApart
     [InlineData("<sup>1</sup>363 svarte", "¹363 svarte")]
     [InlineData("the 21<sup>st</sup> time", "the 21st time")]
     [InlineData("50<sup>1 Prisen gjelder i 2027</sup>", "50¹ Prisen gjelder i 2027")]
-    public void shifted_digits_stay_shifted_in_texts_titles_and_summaries(string html, string expected)
+    public void superscript_and_subscript_digits_are_kept_in_texts_titles_and_summaries(string html, string expected)
     {
         AssertReads(expected, html);
         Assert.Equal(expected, FeedHeading.FromHtml(html));
@@ -27,15 +27,15 @@ public class KeepingNumbersApart
     [InlineData("style='vertical-align:\n sub'", "363₁")]
     [InlineData("class='MsoFootnoteReference'", "363¹")]
     [InlineData("style='vertical-align:baseline'", "3631")]
-    public void a_style_shifts_digits_like_an_element(string attribute, string expected) =>
+    public void a_css_style_makes_superscript_or_subscript_digits_like_an_element(string attribute, string expected) =>
         AssertReads(expected, $"363<span {attribute}>1</span>");
 
     [Fact]
-    public void an_edited_paragraph_keeps_its_reference() =>
+    public void an_edited_paragraph_keeps_its_superscript_digits() =>
         Assert.Equal("363¹ på 40 m²", ClipboardText.ToMarkdown(HtmlSanitizer.RenderMarkdown("363^1^ på 40 m^2^")));
 
     [Fact]
-    public void a_formula_stays_one_word_for_the_search() =>
+    public void a_formula_with_a_subscript_stays_one_word_for_the_search() =>
         Assert.Equal("CO2", HtmlSanitizer.RenderMarkdownAsPlainText("CO~2~").Trim());
 
     private static void AssertReads(string expected, string html)

@@ -15,7 +15,7 @@ public class MergingAList
     [InlineData("- Staten skal¹\n  - stenge\n  -² ta betalt\n- Takk")]
     [InlineData("Vi vil¹ at\n\n- staten\n  -² tar betalt")]
     [InlineData("Vi vil¹ at\nkommunen\n\n* stenger\n  huset\n* tar\n  heller² betalt")]
-    public void changes_to_an_item_and_its_introduction_collide(string marked)
+    public void changes_to_a_list_item_and_its_introduction_conflict(string marked)
     {
         var (before, one, other) = Edits(marked);
 

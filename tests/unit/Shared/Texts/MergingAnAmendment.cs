@@ -32,7 +32,7 @@ public class MergingAnAmendment
     [InlineData("Vi ber.\n", "Vi ber.\n\nTakk.\n", "Vi ber nå.\n", "Vi ber nå.\n\nTakk.\n")]
     [InlineData("En. To.", "En.\n\nTo.", "En. Tvo.", "En.\n\nTvo.")]
     [InlineData("En.  To. Tre.", "En. To. Tre.", "En.  To. Tri.", "En. To. Tri.")]
-    public void keeps_both_changes_once_in_either_order(string basedOn, string one, string other, string expected)
+    public void compatible_changes_are_each_applied_once_in_either_order(string basedOn, string one, string other, string expected)
     {
         Assert.Equal(new(expected, Conflict: null), Amendment.MergeThreeWay(basedOn, one, other));
         Assert.Equal(new(expected, Conflict: null), Amendment.MergeThreeWay(basedOn, other, one));
@@ -49,14 +49,14 @@ public class MergingAnAmendment
     [InlineData("En. To. Tre. Ni.", "To. Tre. Ni. En.", "To. Tre. Ni.")]
     [InlineData("En. To.", "Takk. En. To.", "En. To. Takk.")]
     [InlineData("Vi ber.", "Vi ber ikke", "Vi ber. NAV betaler.")]
-    public void collides_in_either_order(string basedOn, string one, string other)
+    public void conflicting_changes_conflict_in_either_order(string basedOn, string one, string other)
     {
         Assert.NotNull(Amendment.MergeThreeWay(basedOn, one, other).Conflict);
         Assert.NotNull(Amendment.MergeThreeWay(basedOn, other, one).Conflict);
     }
 
     [Fact]
-    public void offers_the_authors_sentence_among_the_changes_of_others()
+    public void a_conflict_proposes_the_authors_sentence_and_keeps_other_changes()
     {
         var merged = Amendment.MergeThreeWay("Ja. Gi oss 20 dager.", "Ja. Gi oss 30 dager.", "Nei. Gi dem 20 dager.");
 
@@ -64,7 +64,7 @@ public class MergingAnAmendment
     }
 
     [Fact]
-    public void merges_a_long_text_that_was_rewritten()
+    public void an_amendment_that_rewrites_5000_sentences_is_merged()
     {
         var old = string.Join(' ', Enumerable.Range(0, 5000).Select(it => $"Sak {it} haster."));
         var rewritten = old.Replace("haster", "venter", StringComparison.Ordinal);
@@ -76,7 +76,7 @@ public class MergingAnAmendment
 
     /// <summary>The test knows its sentences from making them, and does not ask the splitter.</summary>
     [Fact]
-    public void writes_no_sentence_of_its_own_in_any_order()
+    public void random_merges_contain_only_sentences_that_somebody_wrote()
     {
         foreach (var seed in Seeds())
         {
@@ -102,7 +102,7 @@ public class MergingAnAmendment
     }
 
     [Fact]
-    public void gives_the_same_text_in_any_order_for_different_sentences()
+    public void amendments_to_different_sentences_give_the_same_text_in_any_order()
     {
         foreach (var seed in Seeds())
         {

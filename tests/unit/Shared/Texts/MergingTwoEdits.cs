@@ -43,11 +43,11 @@ public class MergingTwoEdits
         "Sentrene mener at loven er god. Den bør nok vedtas.\n",
         "= Sentrene mener at loven er god.|!  Den bør vedtas.><\u0020Den bør nok vedtas.|= \n"
     )]
-    public void shows_who_did_what(string mine, string theirs, string parts) =>
+    public void each_part_of_a_merge_is_attributed_to_the_side_that_changed_the_part(string mine, string theirs, string parts) =>
         Assert.Equal(parts, string.Join('|', ThreeWayComparison.Of(Base, mine, theirs).Parts.Select(Shown)));
 
     [Fact]
-    public void proposes_the_text_with_both() =>
+    public void the_proposal_contains_both_edits() =>
         Assert.Equal(
             "Vi mener at loven er god. Den bør ikke vedtas.\n",
             ThreeWayComparison
@@ -60,7 +60,7 @@ public class MergingTwoEdits
         );
 
     [Fact]
-    public void proposes_nothing_where_they_collide() =>
+    public void conflicting_edits_give_no_proposal() =>
         Assert.Null(
             ThreeWayComparison
                 .Of(
@@ -72,11 +72,11 @@ public class MergingTwoEdits
         );
 
     [Fact]
-    public void takes_changes_side_by_side_for_two() =>
+    public void adjacent_changes_merge_without_conflict() =>
         Assert.Equal("en,To!\n", ThreeWayComparison.Of("en to\n", "en,to\n", "en To!\n").Proposal());
 
     [Fact]
-    public void gives_all_three_texts_back()
+    public void the_parts_of_a_merge_reconstruct_all_three_texts()
     {
         for (var seed = 0; seed < 400; seed++)
         {
@@ -90,7 +90,7 @@ public class MergingTwoEdits
     }
 
     [Fact]
-    public void comes_to_the_same_from_either_side()
+    public void the_proposal_is_the_same_when_the_sides_are_swapped()
     {
         var proposed = 0;
         for (var seed = 0; seed < 400; seed++)
@@ -108,7 +108,7 @@ public class MergingTwoEdits
 
     /// <summary>Each writes words that nobody else has, and takes some out that nobody else has.</summary>
     [Fact]
-    public void loses_nothing_that_either_wrote()
+    public void a_proposal_keeps_every_insertion_and_deletion_of_both_sides()
     {
         var proposed = 0;
         for (var seed = 0; seed < 400; seed++)

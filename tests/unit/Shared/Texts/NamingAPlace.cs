@@ -12,7 +12,7 @@ public class NamingAPlace
     [InlineData(2, 4)]
     [InlineData(7, 7)]
     [InlineData(6, 7)]
-    public void counts_utf_16_code_units(int from, int to) => Assert.Null(new Replacement(from, to, "ny").CheckAppliesTo(Text));
+    public void a_replacement_range_is_counted_in_utf16_code_units(int from, int to) => Assert.Null(new Replacement(from, to, "ny").CheckAppliesTo(Text));
 
     [Theory]
     [InlineData(-1, 0)]
@@ -20,7 +20,7 @@ public class NamingAPlace
     [InlineData(5, 4)]
     [InlineData(8, 8)]
     [InlineData(int.MinValue, int.MaxValue)]
-    public void is_refused_outside_the_text(int from, int to)
+    public void a_replacement_range_outside_the_text_is_refused(int from, int to)
     {
         var refusal = new Replacement(from, to, "ny").CheckAppliesTo(Text);
         Assert.Equal("text.range", refusal?.Code);
@@ -31,10 +31,10 @@ public class NamingAPlace
     [InlineData(3, 3)]
     [InlineData(0, 3)]
     [InlineData(3, 7)]
-    public void is_refused_inside_a_surrogate_pair(int from, int to) =>
+    public void a_replacement_range_inside_a_surrogate_pair_is_refused(int from, int to) =>
         Assert.Equal("text.inside_character", new Replacement(from, to, "ny").CheckAppliesTo(Text)?.Code);
 
     [Fact]
-    public void is_refused_with_half_a_character_to_put_there() =>
+    public void a_replacement_with_a_lone_surrogate_is_refused() =>
         Assert.Equal("text.unwritable", new Replacement(0, 0, "\ud83d").CheckAppliesTo(Text)?.Code);
 }

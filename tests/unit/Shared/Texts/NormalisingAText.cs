@@ -18,7 +18,7 @@ public class NormalisingAText
     [InlineData("A\u030apen", "\u00c5pen\n")]
     [InlineData("\u212b", "\u00c5\n")]
     [InlineData("    kode\n\ttab", "    kode\n\ttab\n")]
-    public void gives_its_one_form(string written, string text) => Assert.Equal(text, Normalised(written).Text);
+    public void a_text_is_normalised_to_one_canonical_form(string written, string text) => Assert.Equal(text, Normalised(written).Text);
 
     [Theory]
     [InlineData("en  \nto", "en  \nto\n")]
@@ -30,7 +30,7 @@ public class NormalisingAText
     [InlineData("en  \n  \nto", "en\n\nto\n")]
     [InlineData("en  \n\n", "en\n")]
     [InlineData("  \nen", "\nen\n")]
-    public void keeps_white_space_at_a_lines_end_only_where_it_breaks_the_line(string written, string text) =>
+    public void trailing_whitespace_is_kept_only_as_a_markdown_line_break(string written, string text) =>
         Assert.Equal(text, Normalised(written).Text);
 
     /// <summary>As numbers: an attribute's string cannot have half a character.</summary>
@@ -40,7 +40,7 @@ public class NormalisingAText
     [InlineData(2, 0xd83d, 0xde42, 0xde42, 0xd83d)]
     [InlineData(2, 97, 98, 0)]
     [InlineData(1, 97, 0xfffe)]
-    public void is_refused_when_something_in_it_is_no_character(int place, params int[] units)
+    public void an_invalid_character_is_refused_with_its_offset(int place, params int[] units)
     {
         var (text, refusal) = NormalisedText.Normalise(string.Concat(units.Select(it => (char)it)));
         Assert.Equal((null, "text.unwritable"), (text, refusal?.Code));
@@ -50,18 +50,18 @@ public class NormalisingAText
     [Theory]
     [InlineData("\uffff\ufdd0\u0378")]
     [InlineData("🙂👩‍👩‍👧‍👦\ud83f\udffe")]
-    public void takes_whatever_else_unicode_has(string written) =>
+    public void other_unicode_characters_are_kept_unchanged(string written) =>
         Assert.Equal($"{written}\n", Normalised(written).Text);
 
     /// <summary>The digest is that of <c>printf 'Å\n' | sha256sum</c>.</summary>
     [Fact]
-    public void has_the_hash_that_any_tool_gives() =>
+    public void equivalent_spellings_have_the_same_known_sha256() =>
         Assert.All(["A\u030a", "\u00c5\r\n", "\u212b  "], it =>
             Assert.Equal("c588cb708cf95f799873fb55a285a62d54916ed5cddbd603ccb64dd17bc06406", Normalised(it).Hash)
         );
 
     [Fact]
-    public void again_changes_nothing()
+    public void normalising_random_texts_is_idempotent()
     {
         for (var seed = 0; seed < 300; seed++)
         {

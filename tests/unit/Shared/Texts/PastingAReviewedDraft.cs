@@ -29,7 +29,7 @@ public class PastingAReviewedDraft
         "Nei."
     )]
     [InlineData("<p>Nei<a href='applewebdata://1#_msocom_1'>[K1]</a></p><div class=msocomtxt><p>Tør vi?</div>", "Nei")]
-    public void changes_are_accepted_and_comments_are_removed(string html, string expected)
+    public void tracked_changes_are_accepted_and_comments_are_removed(string html, string expected)
     {
         Assert.Equal(expected, ClipboardText.ToMarkdown(html));
         Assert.True(ClipboardText.HasReviewMarks(html));
@@ -40,7 +40,7 @@ public class PastingAReviewedDraft
     [InlineData("<p><del datetime='2026-11-02'>Mandag</del> tirsdag", "~~Mandag~~ tirsdag")]
     [InlineData("<p class=MsoCommentText>Vi <span class=MsoCommentReference>mener</span> det", "Vi mener det")]
     [InlineData("<div style='mso-element:footnote-list'><p>Se side 4.</div>", "Se side 4.")]
-    public void the_authors_own_text_stays(string html, string expected)
+    public void a_text_without_review_marks_is_kept_and_not_flagged(string html, string expected)
     {
         Assert.Equal(expected, ClipboardText.ToMarkdown(html));
         Assert.False(ClipboardText.HasReviewMarks(html));

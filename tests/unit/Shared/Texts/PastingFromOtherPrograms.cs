@@ -61,14 +61,14 @@ public class PastingFromOtherPrograms
         "<table><tr><td><p>&nbsp;<td><p><b><span>Kr</span></b><o:p></o:p><tr><td>Hamar<td>5</table>",
         "| | **Kr** |\n|---|---|\n| Hamar | 5 |"
     )]
-    public void keeps_its_shape(string html, string typed) =>
+    public void pasted_html_keeps_its_structure_as_markdown(string html, string typed) =>
         Assert.Equal(
             typed,
             ClipboardText.ToMarkdown($"<html><body><!--StartFragment-->{html}<!--EndFragment--></body></html>")
         );
 
     [Fact]
-    public void keeps_the_lists_of_Word()
+    public void bulleted_nested_and_numbered_lists_from_word_are_kept()
     {
         var number = Bullet.Replace("·", "1.", StringComparison.Ordinal);
         var styles = string.Concat(Enumerable.Repeat("<w:LsdException Name='x'/>", 400));
@@ -87,6 +87,6 @@ public class PastingFromOtherPrograms
     }
 
     [Fact]
-    public void gives_up_on_what_nobody_wrote() =>
+    public void html_nested_10000_levels_deep_is_not_converted() =>
         Assert.Null(ClipboardText.ToMarkdown(string.Concat(Enumerable.Repeat("<div>", 10_000))));
 }

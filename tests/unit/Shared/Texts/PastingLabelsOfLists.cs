@@ -26,11 +26,11 @@ public class PastingLabelsOfLists
     [InlineData("§ 3", "§ 4"), InlineData("Tiltak 1:", "Tiltak 2:"), InlineData("[1]", "[2]"), InlineData("A", "B")]
     [InlineData("3.", "4."), InlineData("3.", "7."), InlineData("1.", "1."), InlineData("n)", "o)")]
     [InlineData("α", "β"), InlineData("①", "②")]
-    public void keeps_those_of_word(string first, string second) =>
+    public void list_labels_pasted_from_word_are_kept(string first, string second) =>
         AssertShown(FromWord(first, "bolig") + FromWord(second, "tvang"), $"{first} bolig {second} tvang");
 
     [Fact]
-    public void keeps_letters_between_numbers() =>
+    public void lettered_sub_items_between_numbered_items_keep_their_labels() =>
         AssertShown(
             FromWord("1.", "Krav")
                 + FromWord("a)", "bolig", 2)
@@ -68,18 +68,18 @@ public class PastingLabelsOfLists
         "<ol type=A><li>x<ol><li data-leveltext='%2)'>y<li data-leveltext='%2)'>z</ol><li>æ</ol>",
         "A. x \u2003\u20031) y \u2003\u20032) z B. æ"
     )]
-    public void keeps_those_of_pages_and_online_editors(string html, string expected) => AssertShown(html, expected);
+    public void list_labels_from_web_pages_and_online_editors_are_kept(string html, string expected) => AssertShown(html, expected);
 
     [Theory]
     [InlineData("1) x\n2) y", "1) x 2) y")]
     [InlineData("Krav:\r\n1)\tx\r\n\r\n2)\ty", "Krav: 1) x 2) y")]
     [InlineData("1. x\n   1) y\n   2) z\n2. æ", "1. x 1) y 2) z 2. æ")]
     [InlineData("a) x\n    i. y\nb) z", "a) x \u2003\u2003i. y b) z")]
-    public void keeps_those_of_plain_text(string text, string expected) =>
+    public void list_labels_in_plain_text_are_kept(string text, string expected) =>
         AssertShown(HtmlSanitizer.RenderMarkdown(PlainClipboardText.ToMarkdown(text)), expected);
 
     [Fact]
-    public void does_not_join_long_items_as_if_they_were_wrapped()
+    public void long_list_items_are_not_joined_as_wrapped_lines()
     {
         const string Line = "kommunen skal sørge for at alle som trenger det, får en egen bolig";
         string[] pasted =

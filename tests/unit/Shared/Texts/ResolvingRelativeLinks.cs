@@ -13,11 +13,11 @@ public sealed class ResolvingRelativeLinks
     [InlineData("[x](//b.example/)", "[x](https://b.example/)")]
     [InlineData("[x](?side=2)", "[x](https://a.example/nytt/kurs/?side=2)")]
     [InlineData("[x][1]\n\n[1]: /om", "[x][1]\n\n[1]: https://a.example/om")]
-    public void makes_a_path_absolute(string text, string expected) =>
+    public void a_relative_link_is_made_absolute(string text, string expected) =>
         Assert.Equal(expected, RelativeLinks.MakeAbsolute(text, Page));
 
     [Theory]
     [InlineData("[x](#mer) [x](www.b.example) [x](post@b.example) [x](22 33 44 55) [x](javascript:a)")]
     [InlineData("[1]: Hansen, 2020. Se /om og href=/om")]
-    public void leaves_everything_else(string text) => Assert.Equal(text, RelativeLinks.MakeAbsolute(text, Page));
+    public void a_text_without_a_relative_link_is_unchanged(string text) => Assert.Equal(text, RelativeLinks.MakeAbsolute(text, Page));
 }

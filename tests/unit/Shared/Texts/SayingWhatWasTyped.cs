@@ -13,7 +13,7 @@ public class SayingWhatWasTyped
     private const string After = "Etteretter";
 
     [Fact]
-    public void holds_on_every_path_for_whatever_people_type()
+    public void random_typed_text_keeps_its_words_in_every_output_format()
     {
         Random random = new(Trials.Seed);
         var trials = Trials.Size(50, 7_500, 50_000);
@@ -51,7 +51,7 @@ public class SayingWhatWasTyped
     [InlineData("1. Kaffe\n3. Te", "<p>1. Kaffe<br>3. Te</p>")]
     [InlineData("1. Innledning\n\nTekst\n\n2. Formål", "<p>1. Innledning</p><p>Tekst</p><p>2. Formål</p>")]
     [InlineData("+ 50 kr for lunsj\n+ 20 kr for kaffe", "<p>+ 50 kr for lunsj<br>+ 20 kr for kaffe</p>")]
-    public void numbers_only_what_is_numbered(string typed, string html) => Shows(typed, html);
+    public void only_a_real_numbered_list_is_rendered_as_a_list_and_dates_are_not(string typed, string html) => Shows(typed, html);
 
     [Theory]
     [InlineData("Vi trenger:\n•\tro\n•\u00A0tid", "<p>Vi trenger:</p><ul><li>ro</li><li>tid</li></ul>")]
@@ -74,7 +74,7 @@ public class SayingWhatWasTyped
     [InlineData("[NB]: husk matpakke", "<p>[NB]: husk matpakke</p>")]
     [InlineData("~~~~~\nhei\n~~~~~", "<p>~~~~~<br>hei<br>~~~~~</p>")]
     [InlineData("10\u009612 og \u0093ja\u0094, en\vto", "<p>10–12 og “ja”, en<br>to</p>")]
-    public void reads_plain_text_as_plain_text(string typed, string html) => Shows(typed, html);
+    public void plain_text_bullets_indents_and_signatures_render_as_typed(string typed, string html) => Shows(typed, html);
 
     [Theory]
     [InlineData(
@@ -90,11 +90,11 @@ public class SayingWhatWasTyped
         "<p><a href=\"https://x.example/\" rel=\"nofollow noopener\">a</a></p>"
     )]
     [InlineData("```\n• a\n    b\n```", "<pre><code>• a    b</code></pre>")]
-    public void keeps_markdown_for_those_who_write_it(string typed, string html) => Shows(typed, html);
+    public void deliberate_markdown_is_rendered_as_markdown(string typed, string html) => Shows(typed, html);
 
     /// <summary>Seventy letters to a line, as programs wrap mail: the paragraph is one, and an address in it is not.</summary>
     [Fact]
-    public void joins_lines_that_a_program_wrapped() =>
+    public void hard_wrapped_lines_are_joined() =>
         Assert.DoesNotContain(
             "<br>",
             HtmlSanitizer.RenderMarkdown(

@@ -20,20 +20,20 @@ public class AddingAnException
     private static readonly ImmutableArray<TimeOfDay> noon = [new(new(12, 0), new(16, 0))];
 
     [Fact]
-    public void opens_a_weekend() => Assert.Equal([6, 7], AtNoon(Added(week, Open(6, 7))));
+    public void added_hours_for_a_weekend_open_both_days() => Assert.Equal([6, 7], AtNoon(Added(week, Open(6, 7))));
 
     [Fact]
-    public void opens_all_of_easter() => Assert.Equal([25, 26, 27, 28, 29], AtNoon(Added(week, Open(25, 29))));
+    public void added_hours_for_easter_open_all_five_days() => Assert.Equal([25, 26, 27, 28, 29], AtNoon(Added(week, Open(25, 29))));
 
     [Fact]
-    public void is_not_what_a_stored_one_does() => Assert.Empty(AtNoon(week.With(Open(6, 7))));
+    public void a_stored_weekend_exception_without_the_closed_days_flag_opens_no_day() => Assert.Empty(AtNoon(week.With(Open(6, 7))));
 
     [Fact]
-    public void opens_no_weekend_in_a_longer_period() =>
+    public void added_hours_for_a_longer_period_leave_the_weekend_closed() =>
         Assert.Equal([4, 5, 8, 9, 10, 11], AtNoon(Added(week, Open(4, 11))));
 
     [Fact]
-    public void asks_about_a_few_days_of_which_some_are_closed()
+    public void hours_for_a_short_period_with_closed_days_need_an_explicit_choice()
     {
         Assert.Equal(WeeklyRefusals.ClosedDays, week.Add(Open(5, 7), Overlap.Ask, March(1)).Refusal);
         Assert.Equal([5, 6, 7], AtNoon(Added(week, Open(5, 7) with { OnClosedDays = true })));
@@ -41,7 +41,7 @@ public class AddingAnException
     }
 
     [Fact]
-    public void asks_about_a_shorter_one_that_would_keep_the_door_open()
+    public void a_closing_over_a_shorter_opening_needs_a_choice_to_keep_or_replace()
     {
         var earlier = week.With(Closed(2, 2)).With(Open(10, 10));
         Assert.Equal(
@@ -60,40 +60,40 @@ public class AddingAnException
 
     /// <summary>What is left of the earlier one is a Saturday, which it never opened.</summary>
     [Fact]
-    public void leaves_the_other_days_of_what_it_replaces_as_they_were()
+    public void replacing_an_overlap_leaves_the_earlier_exceptions_other_days_unchanged()
     {
         Assert.Equal([4, 5], AtNoon(Added(week.With(Open(4, 9)), Closed(8, 19), Overlap.Replace)));
         Assert.Empty(AtNoon(Added(week.With(Open(6, 9)), Closed(7, 19), Overlap.Replace)));
     }
 
     [Fact]
-    public void replaces_one_that_lies_under_another() =>
+    public void a_closing_replaces_all_nested_and_overlapping_openings() =>
         Assert.Empty(
             Added(week.With(Open(8, 10)).With(Open(9, 9)).With(Open(10, 12)), Closed(8, 14), Overlap.Replace)
                 .ScheduledDaysBetween(March(8), March(14))
         );
 
     [Fact]
-    public void closes_days_that_were_confirmed_without_asking() =>
+    public void a_closing_overrides_days_confirmed_as_usual_without_asking() =>
         Assert.Empty(
             Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14)).ScheduledDaysBetween(March(8), March(14))
         );
 
     [Fact]
-    public void confirms_days_without_opening_a_closed_one() =>
+    public void confirming_a_period_as_usual_does_not_reopen_a_closed_day() =>
         Assert.Empty(
             Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace).ScheduleOn(March(9)).Times
         );
 
     [Fact]
-    public void changes_nothing_the_second_time()
+    public void adding_the_same_exception_twice_changes_nothing()
     {
         var once = Added(week.With(Open(4, 9)), Closed(8, 19), Overlap.Replace);
         Assert.Equal(once, Added(once, Closed(8, 19)));
     }
 
     [Fact]
-    public void refuses_days_that_have_passed_or_make_no_sense()
+    public void an_exception_with_past_reversed_or_extreme_dates_is_refused()
     {
         Assert.Equal(WeeklyRefusals.ExceptionPast, week.Add(Closed(2, 3), Overlap.Ask, March(4)).Refusal);
         Assert.Equal("weekly.exception_days", week.Add(Open(9, 8), Overlap.Ask, March(1)).Refusal?.Code);

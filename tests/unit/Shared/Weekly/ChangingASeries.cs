@@ -17,45 +17,45 @@ public class ChangingASeries
     };
 
     [Fact]
-    public void keeps_both_for_another_time_of_day() =>
+    public void a_new_time_of_day_keeps_the_changed_date_and_the_extra_date() =>
         Assert.Equal([16, 20], OwnDates(before with { Times = [tuesdays with { Starts = new(17, 0) }] }));
 
     [Fact]
-    public void drops_the_changed_date_for_another_weekday() => Assert.Equal([20], OwnDates(wednesdays));
+    public void a_new_weekday_drops_the_changed_date_and_keeps_the_extra_date() => Assert.Equal([20], OwnDates(wednesdays));
 
     [Fact]
-    public void drops_it_for_another_rhythm() =>
+    public void a_new_rhythm_drops_the_changed_date_and_keeps_the_extra_date() =>
         Assert.Equal([20], OwnDates(before with { Times = [tuesdays with { Every = 2 }], From = Day(9) }));
 
     [Fact]
-    public void drops_it_without_fixed_times() => Assert.Equal([20], OwnDates(before with { Times = [] }));
+    public void removing_all_fixed_times_drops_the_changed_date_and_keeps_the_extra_date() => Assert.Equal([20], OwnDates(before with { Times = [] }));
 
     [Fact]
-    public void drops_both_after_a_new_last_day() => Assert.Empty(OwnDates(before with { Until = Day(9) }));
+    public void a_new_last_day_drops_later_changed_and_extra_dates() => Assert.Empty(OwnDates(before with { Until = Day(9) }));
 
     [Fact]
-    public void drops_both_before_a_new_first_day() => Assert.Empty(OwnDates(before with { From = Day(23) }));
+    public void a_new_first_day_drops_earlier_changed_and_extra_dates() => Assert.Empty(OwnDates(before with { From = Day(23) }));
 
     [Fact]
-    public void keeps_a_date_that_comes_with_the_change() =>
+    public void an_extra_date_added_together_with_a_new_last_day_is_kept() =>
         Assert.Equal([25], OwnDates(before.With(new(Day(25), null, [later])) with { Until = Day(9) }));
 
     [Fact]
-    public void changes_nothing_the_second_time()
+    public void applying_the_same_series_change_twice_changes_nothing()
     {
         var once = wednesdays.AfterSeriesChange(before, Day(1));
         Assert.Equal(once, wednesdays.AfterSeriesChange(once, Day(1)));
     }
 
     [Fact]
-    public void brings_the_date_back_with_the_series()
+    public void returning_to_the_old_weekday_restores_the_changed_date()
     {
         var moved = wednesdays.AfterSeriesChange(before, Day(1));
         Assert.Equal(later, Assert.Single((moved with { Times = [tuesdays] }).AfterSeriesChange(moved, Day(1)).ScheduleOn(Day(16)).Times));
     }
 
     [Fact]
-    public void adds_a_time_to_the_usual_one_once()
+    public void an_extra_time_is_added_to_the_usual_time_only_once()
     {
         TimeOfDay morning = new(new(10, 0), new(12, 0));
         var added = before.With(before.ExceptionAddingTime(Day(9), morning));
@@ -64,7 +64,7 @@ public class ChangingASeries
     }
 
     [Fact]
-    public void can_cancel_an_extra_date_and_no_empty_day() =>
+    public void an_extra_date_can_be_cancelled_but_a_day_without_times_cannot() =>
         Assert.Equal(
             (true, true, false),
             (

@@ -9,14 +9,14 @@ public class CheckingTimes
     private static readonly DateOnly day = new(2027, 2, 1);
 
     [Fact]
-    public void accepts_a_week() =>
+    public void weekly_and_monthly_times_are_accepted() =>
         Assert.Null((valid with { Times = [monday, monday with { OfMonth = WeekOfMonth.Last }] }).Check());
 
     [Fact]
-    public void accepts_no_times_at_all() => Assert.Null(WeeklyTimes.None.Check());
+    public void a_schedule_without_times_is_accepted() => Assert.Null(WeeklyTimes.None.Check());
 
     [Fact]
-    public void names_the_time_that_ends_before_it_starts() =>
+    public void a_time_that_ends_before_its_start_is_refused_with_its_index() =>
         Assert.Equal(
             WeeklyRefusals.EndsTooEarly with
             {
@@ -26,7 +26,7 @@ public class CheckingTimes
         );
 
     [Fact]
-    public void refuses_times_without_any_date() =>
+    public void a_time_with_no_date_in_its_period_is_refused() =>
         Assert.Equal(
             WeeklyRefusals.NoDate with
             {
@@ -36,12 +36,12 @@ public class CheckingTimes
         );
 
     [Fact]
-    public void refuses_the_default_date_as_the_last_day() =>
+    public void the_minimum_date_as_the_last_day_is_refused() =>
         Assert.Equal(WeeklyRefusals.NoDate with { Elements = [0] }, (valid with { Until = DateOnly.MinValue }).Check());
 
     /// <summary>The only Monday of the period is 17 May.</summary>
     [Fact]
-    public void counts_no_holiday_as_a_date() =>
+    public void a_time_whose_only_date_is_a_holiday_is_refused() =>
         Assert.Equal(
             WeeklyRefusals.NoDate with
             {
@@ -51,11 +51,11 @@ public class CheckingTimes
         );
 
     [Fact]
-    public void refuses_a_last_day_before_the_first() =>
+    public void a_last_day_before_the_first_day_is_refused() =>
         Assert.Equal(WeeklyRefusals.EndsBeforeItBegins, (valid with { From = day, Until = day.AddDays(-1) }).Check());
 
     [Fact]
-    public void needs_a_first_week_for_every_second_one()
+    public void a_fortnightly_time_needs_a_first_day()
     {
         var other = valid with { Times = [monday with { Every = 2 }] };
         Assert.Equal(WeeklyRefusals.NoFirstWeek with { Elements = [0] }, other.Check());
@@ -63,7 +63,7 @@ public class CheckingTimes
     }
 
     [Fact]
-    public void refuses_two_rhythms_at_once() =>
+    public void a_time_that_is_both_fortnightly_and_monthly_is_refused() =>
         Assert.Equal(
             WeeklyRefusals.TwoRhythms with
             {
@@ -73,7 +73,7 @@ public class CheckingTimes
         );
 
     [Fact]
-    public void checks_exceptions()
+    public void a_reversed_contradictory_or_duplicate_exception_is_refused()
     {
         Assert.Equal(
             WeeklyRefusals.ExceptionDays with

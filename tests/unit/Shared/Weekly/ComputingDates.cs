@@ -13,7 +13,7 @@ public class ComputingDates
     };
 
     [Fact]
-    public void leaves_out_public_holidays()
+    public void public_holidays_are_skipped_unless_the_schedule_includes_holidays()
     {
         var dates = Dates(spring);
         Assert.Equal(23, dates.Length);
@@ -24,14 +24,14 @@ public class ComputingDates
     [Theory]
     [InlineData("2027-03-23", "2027-03-23T17:00Z")]
     [InlineData("2027-03-30", "2027-03-30T16:00Z")]
-    public void follows_the_clocks_in_norway(string day, string starts) =>
+    public void weekly_times_keep_their_norwegian_local_hour_across_clock_changes(string day, string starts) =>
         Assert.Equal(
             DateTimeOffset.Parse(starts, CultureInfo.InvariantCulture),
             WeeklyDates.StartAndEndInstants(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).ScheduleOn(Day(day)).Times)).Starts
         );
 
     [Fact]
-    public void counts_every_second_week_from_the_first_one()
+    public void a_fortnightly_time_counts_from_its_first_week()
     {
         var times = Times([DayOfWeek.Monday], every: 2) with { From = Day("2026-12-14") };
         Assert.Equal(
@@ -42,7 +42,7 @@ public class ComputingDates
 
     /// <summary>A first day in the middle of a week belongs to that week.</summary>
     [Fact]
-    public void counts_weeks_and_not_days()
+    public void a_first_day_in_midweek_makes_that_week_the_first_fortnightly_week()
     {
         var times = Times([DayOfWeek.Monday, DayOfWeek.Friday], every: 2) with { From = Day("2027-01-13") };
         Assert.Equal(["2027-01-15", "2027-01-25", "2027-01-29"], Dates(times, "2027-01-01", "2027-01-31"));
@@ -52,14 +52,14 @@ public class ComputingDates
     [InlineData(WeekOfMonth.First, "2027-02-02", "2027-03-02")]
     [InlineData(WeekOfMonth.Fourth, "2027-02-23", "2027-03-23")]
     [InlineData(WeekOfMonth.Last, "2027-02-23", "2027-03-30")]
-    public void finds_a_week_of_each_month(WeekOfMonth week, string inFebruary, string inMarch) =>
+    public void a_monthly_time_falls_in_the_chosen_week_of_each_month(WeekOfMonth week, string inFebruary, string inMarch) =>
         Assert.Equal(
             [inFebruary, inMarch],
             Dates(Times([DayOfWeek.Tuesday], ofMonth: week), "2027-02-01", "2027-03-31")
         );
 
     [Fact]
-    public void cancels_one_date_alone_and_takes_it_back()
+    public void a_single_date_can_be_cancelled_and_restored()
     {
         var cancelled = spring.With(new(Day("2027-04-05"), null, []));
         Assert.Equal(["2027-04-05"], Dates(spring).Except(Dates(cancelled)));
@@ -68,7 +68,7 @@ public class ComputingDates
     }
 
     [Fact]
-    public void applies_the_exception_for_the_fewest_days()
+    public void the_shortest_of_overlapping_exceptions_applies()
     {
         var christmas = Times([DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday])
             .With(new(Day("2026-12-21"), Day("2027-01-03"), [], Reason: "Stengt i jula"))
@@ -78,7 +78,7 @@ public class ComputingDates
 
     /// <summary>"Open 10 to 13 in July" opens no Saturday.</summary>
     [Fact]
-    public void shortens_only_days_that_have_times_anyway()
+    public void shorter_hours_for_a_period_apply_only_to_days_with_usual_times()
     {
         var may = Times([DayOfWeek.Monday, DayOfWeek.Friday])
             .With(new(Day("2027-05-14"), Day("2027-05-21"), [new(new(10, 0), new(13, 0))]));
@@ -87,14 +87,14 @@ public class ComputingDates
     }
 
     [Fact]
-    public void opens_a_holiday_for_an_exception_of_its_own() =>
+    public void a_single_day_exception_opens_a_public_holiday() =>
         Assert.Equal(
             ["2027-05-17"],
             Dates(spring.With(new(Day("2027-05-17"), null, [new(new(9, 0), new(12, 0))])), "2027-05-15", "2027-05-18")
         );
 
     [Fact]
-    public void joins_times_that_overlap()
+    public void adjoining_times_on_a_day_are_joined()
     {
         WeeklyTimes times = WeeklyTimes.None with
         {

@@ -17,7 +17,7 @@ public class PassingMidnight
     [InlineData("22:00-10:00", false)]
     [InlineData("09:00-03:00", false)]
     [InlineData("10:00-10:00", false)]
-    public void needs_a_confirmation_only_for_what_looks_like_a_slip(string times, bool isPlain)
+    public void only_an_overnight_time_that_looks_like_a_typo_needs_confirmation(string times, bool isPlain)
     {
         var week = Daily(times);
         Assert.Equal(isPlain ? null : "weekly.ends", week.Check()?.Code);
@@ -31,7 +31,7 @@ public class PassingMidnight
     [InlineData("00:00-12:00 12:00-00:00", "00:00-00:00")]
     [InlineData("00:00-00:00 09:00-15:00", "00:00-00:00")]
     [InlineData("00:00-00:00 22:00-02:00", "00:00-22:00 22:00-02:00")]
-    public void joins_the_times_that_start_on_a_day(string times, string joined) =>
+    public void overlapping_times_that_start_on_the_same_day_are_joined(string times, string joined) =>
         Assert.Equal(joined.Split(' ').Select(Time), Daily(times).ScheduleOn(new(2027, 2, 5)).Times);
 
     [Theory]
@@ -41,7 +41,7 @@ public class PassingMidnight
     [InlineData("2027-03-28", "00:00-00:00", 23)]
     [InlineData("2026-10-25", "00:00-00:00", 25)]
     [InlineData("2027-03-28", "02:30-03:00", 0.5)]
-    public void follows_the_clocks(string day, string time, double hours)
+    public void the_length_of_an_overnight_time_follows_clock_changes(string day, string time, double hours)
     {
         var (starts, ends) = WeeklyDates.StartAndEndInstants(DateOnly.Parse(day, CultureInfo.InvariantCulture), Time(time));
         Assert.Equal(hours, (ends - starts).TotalHours);
@@ -53,7 +53,7 @@ public class PassingMidnight
     [InlineData("2027-02-06T01:59", DoorState.Open, "2027-02-06T02:00")]
     [InlineData("2027-02-06T02:00", DoorState.HasClosed, "2027-02-07T00:00")]
     [InlineData("2027-02-07T01:00", DoorState.ClosedToday, "2027-02-08T00:00")]
-    public void keeps_a_door_open_that_opened_yesterday(string now, DoorState state, string changesAt)
+    public void a_centre_that_opened_yesterday_evening_is_open_after_midnight(string now, DoorState state, string changesAt)
     {
         var week = Daily("20:00-02:00");
         var door = DoorAt(week with { Times = [week.Times[0] with { Days = [DayOfWeek.Friday] }] }, now);
@@ -61,7 +61,7 @@ public class PassingMidnight
     }
 
     [Fact]
-    public void closes_no_door_at_midnight_that_opens_again_then()
+    public void hours_that_end_and_resume_at_midnight_count_as_one_opening()
     {
         var door = DoorAt(Daily("00:00-03:00 18:00-00:00"), "2027-02-05T23:00");
         Assert.Equal(
@@ -71,7 +71,7 @@ public class PassingMidnight
     }
 
     [Fact]
-    public void is_open_around_the_clock_until_a_closed_day()
+    public void a_24_hour_centre_stays_open_until_the_next_closed_day()
     {
         var door = DoorAt(Daily("00:00-00:00").With(new(new(2027, 2, 8), null, [])), "2027-02-05T00:00");
         Assert.Equal(
@@ -85,7 +85,7 @@ public class PassingMidnight
     [InlineData("2026-12-31T23:00", DoorState.RingFirst)]
     [InlineData("2027-01-01T01:00", DoorState.RingFirst)]
     [InlineData("2027-01-01T03:00", DoorState.ClosedToday)]
-    public void doubts_the_whole_night_of_an_eve(string now, DoorState state) =>
+    public void the_whole_night_of_new_years_eve_shows_ring_first(string now, DoorState state) =>
         Assert.Equal(state, DoorAt(Daily("20:00-02:00"), now).State);
 
     private static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) DoorAt(

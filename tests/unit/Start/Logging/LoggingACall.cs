@@ -13,7 +13,7 @@ public sealed class LoggingACall : IDisposable
     public void Dispose() => kept.Dispose();
 
     [Fact]
-    public void leaves_out_what_was_said_in_it()
+    public void a_logged_grain_call_omits_its_arguments()
     {
         var message = Late();
         Assert.Contains(Said, message.ToString(), StringComparison.Ordinal);
@@ -28,7 +28,7 @@ public sealed class LoggingACall : IDisposable
     }
 
     [Fact]
-    public void leaves_it_out_of_the_exception_too()
+    public void a_logged_timeout_exception_omits_the_calls_arguments()
     {
         TimeoutException late = new($"Response did not arrive on time in 00:00:30 for message: {Late()}. ");
         AggregateException failure = new("It failed", new InvalidOperationException("because of this", late));
@@ -46,7 +46,7 @@ public sealed class LoggingACall : IDisposable
     }
 
     [Fact]
-    public void keeps_every_other_exception_as_it_is()
+    public void other_exceptions_are_logged_unchanged()
     {
         InvalidOperationException failure = new("Request failed [1]");
 

@@ -16,7 +16,7 @@ public sealed class RepeatingALine : IDisposable
     private ILogger? log;
 
     [Fact]
-    public void writes_ten_and_then_one_a_minute_with_how_many_were_left_out()
+    public void a_repeated_line_is_logged_ten_times_and_then_once_a_minute_with_the_suppressed_count()
     {
         Fail(1_000);
         Assert.Equal(10, kept.Lines.Count);
@@ -33,7 +33,7 @@ public sealed class RepeatingALine : IDisposable
     }
 
     [Fact]
-    public void is_as_usual_once_it_is_over()
+    public void a_line_is_logged_normally_again_after_the_burst_ends()
     {
         Fail(11);
         clock.Step(TimeSpan.FromMinutes(1));
@@ -47,7 +47,7 @@ public sealed class RepeatingALine : IDisposable
     }
 
     [Fact]
-    public void holds_up_no_other_line_and_nothing_critical()
+    public void suppression_does_not_affect_other_lines_or_critical_entries()
     {
         Fail(1_000);
         kept.Lines.Clear();

@@ -12,7 +12,7 @@ public class HavingSignedUpTwice(RunningGateway gateway)
         of.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
 
     [Fact]
-    public async Task takes_two_seats_and_is_a_task_only_for_those_who_may_read_the_list()
+    public async Task a_duplicate_sign_up_takes_two_seats_and_creates_a_task_for_editors_only()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         using var first = await gateway.SignUp(there, "Kari Prøve", "912 34 567");
@@ -40,7 +40,7 @@ public class HavingSignedUpTwice(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_not_needed_for_a_lost_link_which_comes_again_once_a_day()
+    public async Task a_lost_private_link_is_emailed_again_at_most_once_a_day()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var hers = gateway.Mailbox("kari");

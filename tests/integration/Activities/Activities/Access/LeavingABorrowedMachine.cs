@@ -10,7 +10,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     public const string Leave = "Steng lenken og gå ut";
 
     [Fact]
-    public async Task the_seat_stays_and_only_the_mailbox_gets_the_new_link()
+    public async Task revoking_the_private_link_keeps_the_seat_and_sends_the_new_link_only_by_email()
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 1);
         var address = gateway.Mailbox("solveig");
@@ -35,7 +35,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Theory, InlineData(Leave), InlineData("Lag ny lenke"), InlineData("Lagre det jeg har rettet")]
-    public async Task a_page_that_is_still_open_gets_no_new_link(string button)
+    public async Task a_page_left_open_after_the_link_is_revoked_gets_no_new_link(string button)
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 1);
         using var solveig = await gateway.SignUp(there, "Solveig", "912 34 567");
@@ -49,7 +49,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_participant_without_an_address_reads_whom_to_ring()
+    public async Task a_participant_without_an_email_address_is_shown_the_centres_phone_number()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 1);
         var contact = new { telephone = "62 00 00 00" };
@@ -63,7 +63,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_seat_link_ends_alone_and_promises_no_email()
+    public async Task revoking_a_seat_link_keeps_the_participants_own_link_and_promises_no_email()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 1);
         var email = gateway.Mailbox("solveig");
@@ -87,7 +87,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_mailed_seat_link_is_replaced_by_email()
+    public async Task revoking_an_emailed_seat_link_sends_a_new_link_by_email()
     {
         var partner = await gateway.Member();
         var (_, _, there) = await RegisteringByName.Open(gateway, 1, new { id = partner, role = "co-organiser" });
@@ -111,7 +111,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task the_explanation_does_not_reveal_an_address_from_an_organisers_list()
+    public async Task the_text_on_revoking_a_link_reveals_no_email_address_from_an_organisers_list()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         using var stranger = await gateway.SignUp(there, "Kari Hansen", "912 34 567");
@@ -132,7 +132,7 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task no_form_about_a_person_allows_autofill_or_puts_words_into_the_address()
+    public async Task forms_with_personal_data_use_post_and_disable_autofill()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var id = there.Split('/')[^1];

@@ -19,7 +19,7 @@ public class LimitedGatewayWithoutMail : RunningGateway
 public class LeavingAtABusyLibrary(LimitedGatewayWithoutMail gateway) : IClassFixture<LimitedGatewayWithoutMail>
 {
     [Fact]
-    public async Task the_link_ends_over_the_limit_and_no_email_is_promised()
+    public async Task a_rate_limited_participant_can_revoke_the_link_but_is_promised_no_email()
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 5);
         using var solveig = await gateway.SignUp(there, "Solveig", gateway.Mailbox("solveig"));

@@ -16,7 +16,7 @@ public partial class LookingForSomebody(RunningGateway gateway)
     private const string KarisNumber = "912 34 567";
 
     [Theory, OnDatabases]
-    public Task shows_the_same_whether_she_comes_or_not(DatabaseKind kind) =>
+    public Task outsiders_get_the_same_responses_whether_or_not_a_person_is_registered(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var without = await Seen(on, "Per Annen", "900 00 000", "m-2", Leaving.Stays);
@@ -24,14 +24,14 @@ public partial class LookingForSomebody(RunningGateway gateway)
         });
 
     [Theory, InlineData(Leaving.SignsOff), InlineData(Leaving.ErasesHerself), InlineData(Leaving.IsTakenOff)]
-    public async Task shows_the_same_when_she_leaves(Leaving leaving) =>
+    public async Task outsiders_cannot_detect_that_a_given_person_cancels_or_is_erased(Leaving leaving) =>
         Assert.Equal(
             await Seen(gateway, "Per Annen", "900 00 000", "m-2", leaving),
             await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", leaving)
         );
 
     [Fact]
-    public async Task shows_the_same_at_the_last_seat() =>
+    public async Task outsiders_cannot_detect_that_a_given_person_frees_the_last_seat() =>
         Assert.Equal(
             await Seen(gateway, "Per Annen", "900 00 000", "m-2", Leaving.SignsOff, seats: 2),
             await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", Leaving.SignsOff, seats: 2)

@@ -15,7 +15,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     private const string Note = "Går på metadon";
 
     [Theory, OnDatabases]
-    public Task happens_to_a_stranger_at_a_mistyped_address(DatabaseKind kind) =>
+    public Task correcting_a_mistyped_email_address_revokes_the_link_sent_to_the_wrong_address(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var (_, _, there) = await RegisteringByName.Open(on, 5);
@@ -32,7 +32,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task is_not_undone_by_staff_who_had_the_list_open()
+    public async Task saving_an_outdated_participant_list_keeps_the_participants_corrected_address()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var right = gateway.Mailbox("rett");
@@ -47,7 +47,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_not_needed_to_hide_what_a_list_adds_to_a_sign_up()
+    public async Task details_from_an_organisers_list_stay_hidden_from_the_sign_ups_private_link()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
@@ -70,7 +70,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_happen_to_somebody_who_clicks_twice()
+    public async Task a_double_click_on_new_link_returns_the_same_link_but_only_to_the_same_form()
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 5);
         using var kari = await gateway.SignUp(there, "Kari", "912 34 567");
@@ -94,7 +94,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
         """{ "phone": "+47 90000000", "email": "KARI@senteret.example", "name": "Kari Nes", "note": "Tolk" }""",
         false
     )]
-    public async Task happens_with_another_address_or_number_only(string correction, bool isReplaced)
+    public async Task a_correction_replaces_the_private_link_only_if_email_or_phone_changes(string correction, bool isReplaced)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var made = await editor.Post(
@@ -121,7 +121,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task happens_through_the_API_once_for_each_request_and_is_in_the_audit_log()
+    public async Task replacing_a_private_link_through_the_api_is_idempotent_and_audited()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
@@ -151,7 +151,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_a_partner_the_seat_and_nothing_about_the_person()
+    public async Task a_partners_seat_link_manages_the_seat_but_reveals_no_personal_details()
     {
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
@@ -205,7 +205,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_happen_to_the_participant_when_only_the_seat_link_is_replaced()
+    public async Task replacing_the_seat_link_leaves_the_participants_own_link_working()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
@@ -230,7 +230,7 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
     /// <summary>Before 0.4.0, only the person id stood for the link of somebody who signed up.</summary>
     [Fact]
-    public async Task happens_to_a_link_of_an_earlier_release_at_the_desk()
+    public async Task the_desk_can_replace_a_private_link_from_an_earlier_release()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         using var kari = await gateway.SignUp(there, "Kari", "912 34 567", Note);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Activities.Access;
 public class SharingAMailbox(RunningGateway gateway)
 {
     [Fact]
-    public async Task gets_all_its_lost_links_in_one_message()
+    public async Task all_lost_links_of_one_email_address_arrive_in_one_message()
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("hansen");
@@ -29,7 +29,7 @@ public class SharingAMailbox(RunningGateway gateway)
     [Theory]
     [InlineData("kari", true, true), InlineData("Kari Anne", true, false)]
     [InlineData("Kari", false, false), InlineData("Ola", true, false)]
-    public async Task is_needed_to_hear_of_the_sign_up_that_remains(string name, bool isShared, bool isMentioned)
+    public async Task a_cancellation_email_mentions_a_remaining_sign_up_only_with_the_same_name_and_address(string name, bool isShared, bool isMentioned)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");

@@ -19,7 +19,7 @@ public class WritingWithoutReading(RunningGateway gateway)
     };
 
     [Theory, OnDatabases]
-    public Task changes_only_its_own_people_also_after_a_rotation(DatabaseKind kind) =>
+    public Task a_write_only_key_changes_only_its_own_registrations_also_after_rotation(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var (editor, centre, there) = await RegisteringByName.Open(on, 5);
@@ -57,7 +57,7 @@ public class WritingWithoutReading(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task gives_a_seat_of_its_own_and_leaves_the_organisers_list_working()
+    public async Task a_write_only_key_gets_a_separate_registration_for_a_person_on_the_organisers_list()
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         var writer = await gateway.KeyFor(centre, "editor", "registrations.write");
@@ -71,7 +71,7 @@ public class WritingWithoutReading(RunningGateway gateway)
 
     /// <summary>Earlier releases recorded no key, like this caller without one.</summary>
     [Fact]
-    public async Task knows_whom_programs_of_its_organisation_registered_earlier_since_it_exists()
+    public async Task only_an_older_write_only_key_can_change_registrations_from_an_earlier_release()
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var older = await gateway.KeyFor(centre, "editor", "registrations.write");

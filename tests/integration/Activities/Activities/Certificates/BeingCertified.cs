@@ -13,7 +13,7 @@ public class BeingCertified
     private static readonly CancellationToken none = CancellationToken.None;
 
     [Theory, OnDatabases]
-    public async Task is_for_who_was_there_alone_and_for_organisers_until_it_is_forgotten(DatabaseKind kind)
+    public async Task only_the_attendee_and_organisers_get_a_certificate_until_the_retention_period_ends(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
@@ -55,7 +55,7 @@ public class BeingCertified
     }
 
     [Theory, OnDatabases]
-    public async Task says_on_how_many_days_somebody_was_there_if_these_are_enough(DatabaseKind kind)
+    public async Task a_certificate_needs_the_minimum_attendance_and_states_the_days_attended(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
@@ -94,7 +94,7 @@ public class BeingCertified
     }
 
     [Theory, OnDatabases]
-    public async Task ends_when_the_person_is_erased(DatabaseKind kind)
+    public async Task erasing_the_person_makes_the_certificate_unavailable(DatabaseKind kind)
     {
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 public class AnsweringQuestions(RunningGateway gateway)
 {
     [Fact]
-    public async Task tells_the_organisers_how_many_beds_and_what_food()
+    public async Task organisers_see_a_summary_of_food_overnight_and_transport_answers()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);

@@ -17,7 +17,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     public void Dispose() => staff?.Dispose();
 
     [Fact]
-    public async Task asks_at_once_about_all_that_is_missing_or_contradictory()
+    public async Task the_form_reports_all_missing_and_contradictory_answers_together()
     {
         await Begin();
         await staff.Press("Publiser", ("tittel", "Lesestund"));
@@ -38,7 +38,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     [Theory]
     [InlineData("adgang", "SignUp", "open"), InlineData("adgang", "WalkIn", "confirmed")]
     [InlineData("senere", "on", "confirmed"), InlineData("pamelding", "kurs.example", "confirmed")]
-    public async Task opens_sign_up_as_the_answers_say(string field, string answer, string state)
+    public async Task publishing_opens_sign_up_only_if_the_form_asks_for_sign_up_here_and_now(string field, string answer, string state)
     {
         await Publish((field, answer));
         Assert.Equal(state, await Stored("state"));
@@ -46,7 +46,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
 
     [Theory]
     [InlineData("WalkIn", "2099-01-19T18:00"), InlineData("Referral", "2099-02-02T10:00")]
-    public async Task closes_and_reopens_sign_up_when_the_answer_changes(string access, string start)
+    public async Task changing_the_access_answer_closes_and_reopens_sign_up(string access, string start)
     {
         await Publish();
         await staff.Press("Lagre", ("adgang", access), ("fra", start));
@@ -57,7 +57,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task keeps_a_sign_up_that_staff_opened_for_a_drop_in()
+    public async Task saving_a_drop_in_keeps_a_sign_up_that_staff_opened_manually()
     {
         await Publish(("adgang", "WalkIn"));
         await staff.Press("Åpne påmeldingen");
@@ -67,7 +67,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task makes_sign_up_optional_and_unlimited_if_a_new_drop_in_has_participants()
+    public async Task changing_to_a_drop_in_with_participants_keeps_sign_up_open_without_a_seat_limit()
     {
         await Publish(("plasser", "1"));
         using var guest = await SignUp();
@@ -81,7 +81,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task moves_without_a_question_and_keeps_the_rest_if_nobody_is_affected()
+    public async Task a_move_without_participants_needs_no_confirmation_and_keeps_the_other_fields()
     {
         await Publish(("program", "18.00–19.00 Te"), ("format", "Hybrid"), ("nettplasser", "40"));
         await staff.Press("Lagre", ("fra", "2099-04-02T10:00"));
@@ -93,7 +93,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task saves_text_time_programme_and_format_together_and_only_with_a_reason()
+    public async Task a_change_that_affects_participants_saves_all_fields_together_and_needs_a_reason()
     {
         await Publish(("program", "18.00–20.00 Te"), ("sporsmal", "Food"));
         using var guest = await SignUp();
@@ -118,7 +118,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task does_not_move_if_another_part_of_the_save_is_refused()
+    public async Task a_refused_field_also_prevents_the_move_in_the_same_save()
     {
         await Publish();
         await staff.Press("Lagre", ("fra", "2099-02-02T10:00"), ("bevis", "9"));
@@ -128,7 +128,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task stays_cancelled_while_the_reason_is_corrected_and_until_that_is_undone()
+    public async Task a_cancelled_activity_stays_cancelled_after_a_corrected_reason_until_staff_undo_it()
     {
         await Publish(("ganger", "3"));
         await staff.Press("Avlys");
@@ -146,7 +146,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task ends_the_postponement_of_a_course_with_a_new_date_and_adds_a_day()
+    public async Task a_new_date_reopens_a_postponed_course_and_the_programme_can_add_a_day()
     {
         await Publish(("ganger", "2"));
         await staff.Press("Utsett");
@@ -164,7 +164,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task asks_again_if_a_colleague_has_cancelled_it_meanwhile()
+    public async Task a_move_asks_for_confirmation_again_if_a_colleague_cancelled_the_activity_meanwhile()
     {
         await Publish();
         using var guest = await SignUp();
@@ -181,7 +181,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task moves_the_hours_of_a_draft_with_its_programme()
+    public async Task moving_a_draft_shifts_the_times_in_its_programme()
     {
         await Begin();
         await staff.Press("Lagre utkastet", ("tittel", "Te"), ("fra", "2099-01-19T18:00"), ("program", "18–19 Te"));
@@ -192,7 +192,7 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task brings_back_unsaved_answers_that_only_the_earlier_form_offered()
+    public async Task unsaved_answers_from_an_earlier_version_of_the_form_are_restored()
     {
         var host = $"hos-{await gateway.Centre()}";
         await Begin("?ganger=flere");

@@ -39,7 +39,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_beside_each_field_of_the_form_what_is_missing()
+    public async Task the_sign_up_form_marks_each_missing_field_and_focuses_the_first()
     {
         var (organiser, _, activity) = await Open("5");
         using var disposed = organiser;
@@ -55,7 +55,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
     /// <summary>As after a double click, or Back and sending again. The link is the only way to what is stored.</summary>
     [Fact]
-    public async Task leads_a_form_that_is_sent_again_to_the_same_private_page()
+    public async Task a_resubmitted_sign_up_form_registers_once_and_opens_the_same_private_page()
     {
         var (organiser, path, activity) = await Open("5");
         using var disposed = organiser;
@@ -87,7 +87,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_a_seat_that_becomes_free_to_whoever_waits()
+    public async Task a_freed_seat_is_offered_to_the_first_person_on_the_waiting_list()
     {
         var (organiser, path, activity) = await Open("1");
         using var disposed = organiser;
@@ -111,7 +111,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_the_seat_to_whoever_says_yes_on_the_telephone()
+    public async Task staff_can_accept_a_seat_offer_for_a_person_reached_by_phone()
     {
         var (organiser, path, activity) = await Open("1");
         using var disposed = organiser;
@@ -128,7 +128,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task publishes_what_was_typed_last()
+    public async Task publishing_includes_the_unsaved_changes_in_the_form()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -141,7 +141,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
     [Theory]
     [InlineData("vet ikke"), InlineData("kari@"), InlineData("12")]
-    public async Task takes_nobody_who_cannot_be_reached(string contact)
+    public async Task a_sign_up_without_valid_contact_details_gets_422_and_keeps_the_name(string contact)
     {
         var (organiser, _, activity) = await Open("1");
         using var disposed = organiser;
@@ -151,7 +151,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task moves_to_another_day_with_everybody_who_signed_up()
+    public async Task a_move_to_another_day_shows_participants_the_new_date_and_the_reason()
     {
         var (organiser, path, activity) = await Open("10");
         using var disposed = organiser;
@@ -168,7 +168,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_a_date_that_suits_both_centres()
+    public async Task two_centres_choose_a_date_through_a_date_poll()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);
@@ -198,7 +198,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task goes_from_a_proposal_by_two_centres_and_a_partner_to_the_report()
+    public async Task two_centres_and_a_partner_take_an_activity_from_proposal_to_published_report()
     {
         var (centre, other, partner) = (await gateway.Centre(), await gateway.Centre(), await gateway.Member());
         using var organiser = await Visitor.For(gateway, centre);
@@ -236,7 +236,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_seats_in_the_room_and_online()
+    public async Task a_hybrid_activity_keeps_separate_seat_counts_for_the_room_and_online()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -257,7 +257,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_the_programme_and_the_seats_of_each_centre()
+    public async Task a_typed_programme_is_normalised_and_an_invalid_one_stays_in_the_form()
     {
         var (organiser, path, _) = await Open("10");
         using var disposed = organiser;
@@ -281,7 +281,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task moves_the_programme_along_with_a_draft()
+    public async Task moving_a_draft_to_another_day_keeps_its_programme()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -305,7 +305,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task saves_a_programme_that_was_begun_in_another_language(bool inOldWindow)
+    public async Task a_programme_begun_in_another_desk_language_saves_without_a_conflict(bool inOldWindow)
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -332,7 +332,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
     /// <summary>As many as a popular course gets in its first minutes.</summary>
     [Fact]
-    public async Task gives_each_place_once_when_everybody_signs_up_at_once()
+    public async Task concurrent_sign_ups_get_each_seat_and_waiting_list_position_exactly_once()
     {
         var (many, seats) = Trials.Size((60, 40), (120, 80), (500, 300));
         var (organiser, path, activity) = await Open(seats.ToString(CultureInfo.InvariantCulture));
@@ -366,7 +366,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     private static partial Regex Queue();
 
     [Fact]
-    public async Task shows_names_to_nobody_but_organisers()
+    public async Task participant_names_are_hidden_from_public_pages_and_other_centres()
     {
         var (organiser, path, activity) = await Open("10");
         using var disposed = organiser;
@@ -388,7 +388,7 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_whom_a_change_touches_before_it_is_made()
+    public async Task moving_online_previews_the_effect_and_shows_the_meeting_link_only_to_participants()
     {
         var (organiser, path, activity) = await Open("10");
         using var disposed = organiser;

@@ -35,7 +35,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
         "19.3 17-20, 26.3 17-20"
     )]
     [InlineData("program=19.3. 18–20 A\n27.3. 18–20 B&dag-2099-03-26=2099-03-27", "19.3 18-20, 27.3 18-20")]
-    public async Task one_save_gives_the_typed_days(string typed, string days)
+    public async Task one_save_stores_all_edited_course_days(string typed, string days)
     {
         await Publish();
         Assert.Null(staff.Page.QuerySelector("[name=til]"));
@@ -50,7 +50,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     [InlineData("dag-2099-03-26=2020-03-26", "se på årstallet"), InlineData("dag-2099-03-26=", "trykk «Avlys»")]
     [InlineData("start-2099-03-26=21:00", "etter starttiden"), InlineData("dag-ny=2099-03-26", "sin egen dato")]
     [InlineData("dag-2099-03-19=9999-12-31&senere-dager=on", "Skriv dato"), InlineData("program=", "minst én")]
-    public async Task a_mistake_is_explained_and_stays_in_the_form(string typed, string message)
+    public async Task an_invalid_course_day_is_explained_and_stays_in_the_form(string typed, string message)
     {
         await Publish();
 
@@ -86,7 +86,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task a_course_in_a_past_year_asks_first_and_invites_nobody()
+    public async Task a_course_in_the_past_needs_confirmation_and_is_shown_as_over()
     {
         await Publish(("fra", "2020-03-05T18:00"), ("adgang", "WalkIn"));
         Says("Starten har allerede vært");
@@ -99,7 +99,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Theory, InlineData("Ja, det stemmer", "9.4"), InlineData("Nei, hopp over fridagene", "16.4")]
-    public async Task staff_decide_on_a_holiday_in_a_new_course(string answer, string lastDay)
+    public async Task staff_choose_whether_a_new_course_keeps_a_day_on_a_public_holiday(string answer, string lastDay)
     {
         await Publish(("ganger", "4"));
         Says("torsdag 9. april 2099 (Skjærtorsdag)");
@@ -110,7 +110,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task a_move_onto_a_holiday_asks_first()
+    public async Task a_move_onto_a_public_holiday_needs_confirmation()
     {
         await Publish();
 
@@ -122,7 +122,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task a_copy_asks_about_its_holiday_and_can_lose_that_day()
+    public async Task a_copied_course_warns_of_a_public_holiday_and_staff_can_remove_that_day()
     {
         await Publish();
         await staff.Press("Lag den", ("dag", "2099-05-07"));
@@ -136,7 +136,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task a_proposed_start_moves_all_days_of_a_draft()
+    public async Task choosing_a_proposed_start_date_moves_all_days_of_a_draft()
     {
         await Publish();
         await staff.Press("Lag den", ("dag", "2099-09-03"));
@@ -167,7 +167,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task a_short_programme_leaves_the_hours_of_every_day()
+    public async Task a_programme_shorter_than_the_course_day_does_not_change_the_hours()
     {
         await Publish(("program", "19.00–19.30 Te"));
 
@@ -177,7 +177,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     [Theory]
     [InlineData("start-2099-03-19=17:00", "Lagret", "19.3 17-20, 27.3 18-20, 2.4 18-20")]
     [InlineData("start-2099-03-26=17:00", "lista over dager er endret", "19.3 18-20, 27.3 18-20, 2.4 18-20")]
-    public async Task a_colleagues_move_stays_and_drops_no_input_silently(string typed, string message, string days)
+    public async Task an_outdated_form_keeps_a_colleagues_move_and_drops_no_input_silently(string typed, string message, string days)
     {
         await Publish();
         using var colleague = await Visitor.For(gateway, centre);
@@ -191,7 +191,7 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     }
 
     [Fact]
-    public async Task hours_that_leave_a_session_outside_show_the_programme()
+    public async Task hours_that_exclude_a_session_are_refused_and_the_programme_field_opens()
     {
         await Publish(
             ("ganger", ""),

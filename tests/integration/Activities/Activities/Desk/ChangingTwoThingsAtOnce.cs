@@ -23,7 +23,7 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Fact]
-    public async Task gives_a_colleague_the_missing_link()
+    public async Task retrying_a_half_finished_colleague_creation_returns_the_sign_in_link()
     {
         var (centre, command, id) = (await gateway.Centre(), NewCommand(), Guid.NewGuid().ToString("N")[..24]);
         NewColleague colleague = new(
@@ -49,7 +49,7 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task records_the_missing_attendance_but_none_for_a_day_to_come()
+    public async Task retrying_a_half_finished_admission_records_attendance_but_not_for_a_future_day()
     {
         var (centre, command, starts) = (await gateway.Centre(), NewCommand(), TestClock.Now.AddHours(2));
         var physical = new { capacity = 5, shares = new[] { new { centre, seats = 2 } } };
@@ -96,7 +96,7 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
 
     [Theory]
     [InlineData("note", "Rullestol", 1), InlineData("phone", "912 34 568", 2)]
-    public async Task corrects_details_and_party_together_or_not_at_all(string field, string value, int events)
+    public async Task a_patch_of_contact_details_and_party_size_is_atomic(string field, string value, int events)
     {
         var (editor, _, path) = await RegisteringByName.Open(gateway, seats: 3);
         (await editor.Post($"{path}/registrations", new { mode = "physical", name = "Ola" })).IsStatus(201);

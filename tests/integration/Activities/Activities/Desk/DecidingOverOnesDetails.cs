@@ -52,7 +52,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
             : null;
 
     [Fact]
-    public async Task shows_who_reads_it_and_whom_to_call()
+    public async Task sign_up_pages_name_the_centre_that_sees_the_details_and_its_phone_number()
     {
         var (centre, activity) = await Open();
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
@@ -66,7 +66,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_and_erases_it_with_the_private_link()
+    public async Task a_participant_corrects_and_erases_their_details_with_the_private_link()
     {
         var (centre, activity) = await Open();
         using var eva = await SignUp(activity, "eva", "Bruker rullestol");
@@ -91,7 +91,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_and_erases_it_at_the_desk_also_after_somebody_signed_off()
+    public async Task staff_correct_and_erase_a_participants_details_also_after_a_cancellation()
     {
         var (centre, activity) = await Open();
         using var eva = await SignUp(activity, "eva", "Bruker rullestol");
@@ -114,7 +114,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
 
     /// <summary>Earlier releases gave no link to people whom organisers entered.</summary>
     [Theory, InlineData(false), InlineData(true)]
-    public async Task says_yes_or_no_to_a_free_seat_whoever_registered_the_person(bool isFromEarlierRelease)
+    public async Task a_person_registered_by_staff_answers_a_seat_offer_through_the_emailed_link(bool isFromEarlierRelease)
     {
         var (_, activity) = await Open(seats: 1);
         var there = $"/v1/activities/{activity}/registrations";
@@ -160,7 +160,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task reads_there_whom_to_call_because_an_email_did_not_arrive_and_sends_it_to_the_corrected_address()
+    public async Task an_undelivered_email_is_shown_on_both_pages_and_resent_to_the_corrected_address()
     {
         var (centre, activity) = await Open();
         var (typo, right) = ($"{gateway.Name("eva")}@gmial.example", $"{gateway.Name("eva")}@gmail.example");
@@ -186,7 +186,7 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_nobody_the_link_of_another_who_sent_the_same_without_our_form()
+    public async Task a_sign_up_posted_without_the_sites_form_gets_422_and_no_private_link()
     {
         var (_, activity) = await Open();
         async Task<Visitor> Send()

@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 public class GivingAPrivateLinkAgain(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_for_organisers_who_see_the_details()
+    public async Task only_organisers_with_access_to_the_details_can_show_a_seat_link_again()
     {
         var (centre, later) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);

@@ -47,7 +47,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_names_and_who_has_come_and_nothing_else()
+    public async Task the_check_in_link_shows_only_names_and_attendance()
     {
         var (organiser, activity) = await Open(isSoon: true);
         using var disposed = organiser;
@@ -81,7 +81,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_when_the_link_is_replaced_or_withdrawn_or_its_maker_leaves()
+    public async Task a_check_in_link_stops_working_when_replaced_revoked_or_its_creator_leaves()
     {
         var (organiser, _) = await Open(isSoon: false);
         using var disposed = organiser;
@@ -108,7 +108,7 @@ public class HelpingAtTheDoor(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task can_be_asked_for_by_programs_that_may_read_names()
+    public async Task creating_a_check_in_link_needs_a_key_that_may_read_registrations()
     {
         var (organiser, activity) = await Open(isSoon: false);
         using var disposed = organiser;

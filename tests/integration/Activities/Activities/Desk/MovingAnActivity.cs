@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 public class MovingAnActivity(RunningGateway gateway)
 {
     [Fact]
-    public async Task says_when_it_was_and_who_has_not_answered()
+    public async Task a_move_shows_the_former_date_and_counts_participants_without_an_answer()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -37,7 +37,7 @@ public class MovingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task reaches_somebody_who_waits_and_promises_them_no_seat()
+    public async Task a_person_on_the_waiting_list_is_notified_of_a_move_and_promised_no_seat()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -76,7 +76,7 @@ public class MovingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_a_task_for_the_other_organisers_until_they_have_seen_it()
+    public async Task a_move_or_cancellation_is_a_task_for_the_other_organisers_until_dismissed()
     {
         const string Changed = "En aktivitet dere arrangerer, er endret";
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
@@ -125,7 +125,7 @@ public class MovingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_the_last_day_for_signing_up_along_and_the_desk_refuses_a_past_one()
+    public async Task a_move_shifts_the_sign_up_deadline_and_the_desk_refuses_a_past_deadline()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -152,7 +152,7 @@ public class MovingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_visitors_the_number_of_its_owner_under_that_name()
+    public async Task the_call_button_shows_a_centres_phone_number_with_that_centres_name()
     {
         var other = await gateway.Centre();
         var owner = await gateway.Centre();
@@ -190,7 +190,7 @@ public class MovingAnActivity(RunningGateway gateway)
 
     /// <summary>It may still say no, and nothing else.</summary>
     [Fact]
-    public async Task is_for_those_who_organise_it()
+    public async Task an_invited_centre_can_publish_the_activity_only_after_accepting()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);
@@ -216,7 +216,7 @@ public class MovingAnActivity(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_each_of_a_group_a_certificate_without_storing_their_names()
+    public async Task each_person_in_a_group_gets_a_certificate_without_the_name_being_stored()
     {
         var soon = TypedTime.Soon;
         string Local(int hours) => TypedTime.Of(soon.AddHours(hours));

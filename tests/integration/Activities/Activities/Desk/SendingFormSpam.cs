@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Activities.Desk;
 public sealed class SendingFormSpam(RunningGateway gateway)
 {
     [Fact]
-    public async Task a_filled_hidden_field_takes_no_seat_until_the_returned_form_is_sent()
+    public async Task a_filled_honeypot_field_takes_no_seat_until_the_returned_form_is_submitted()
     {
         var (editor, _, activity) = await RegisteringByName.Open(gateway, 5);
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);

@@ -44,7 +44,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_a_group_which_can_change_its_number()
+    public async Task a_group_can_shrink_and_keeps_its_seats_if_a_larger_size_does_not_fit()
     {
         var (organiser, path, activity) = await Open("4");
         using var disposed = organiser;
@@ -70,7 +70,7 @@ public class SigningUp(RunningGateway gateway)
         InlineData("Kari Prøve", "kari@senteret.example", "kari prøve", "Kari@Senteret.example"),
         InlineData("Kari Prøve", "912 34 567", "Kari", "+4791234567")
     ]
-    public async Task asks_the_organisers_about_somebody_who_signs_up_again(
+    public async Task a_repeated_sign_up_is_flagged_to_organisers_and_reveals_nothing_of_the_first(
         string name,
         string contact,
         string laterName,
@@ -101,7 +101,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_about_an_address_that_looks_wrong()
+    public async Task a_likely_typo_in_an_email_address_gets_a_suggested_correction()
     {
         var (organiser, _, activity) = await Open("2");
         using var disposed = organiser;
@@ -118,7 +118,7 @@ public class SigningUp(RunningGateway gateway)
     [InlineData("lise@gmail", "Mente du lise@gmail.com?")]
     [InlineData("lise@senteret", "E-postadressen er ikke hel.")]
     [InlineData("lise@senteret..no", "E-postadressen er ikke hel.")]
-    public async Task says_what_an_address_lacks(string typed, string said)
+    public async Task an_incomplete_email_address_gets_a_specific_error_and_stays_in_the_form(string typed, string said)
     {
         var (organiser, _, activity) = await Open("2");
         using var disposed = organiser;
@@ -130,7 +130,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task cleans_pasted_addresses_and_asks_staff_about_impossible_ones()
+    public async Task pasted_email_addresses_are_cleaned_and_the_desk_refuses_invalid_ones()
     {
         var (organiser, path, activity) = await Open("5");
         using var disposed = organiser;
@@ -162,7 +162,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_seat_that_is_held_for_a_centre_when_the_activity_moves_online()
+    public async Task a_seat_reserved_for_a_centre_is_kept_when_the_activity_moves_online()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);
@@ -203,7 +203,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_two_organisers_change_in_different_fields()
+    public async Task concurrent_edits_of_different_fields_by_two_organisers_are_merged()
     {
         var (organiser, path, _) = await Open("8");
         using var disposed = organiser;
@@ -225,7 +225,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_programme_of_two_days_by_date()
+    public async Task a_two_day_programme_is_shown_under_a_heading_for_each_date()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -251,7 +251,7 @@ public class SigningUp(RunningGateway gateway)
 
     [Theory]
     [InlineData("2099-03-29T02:30", "klokka stilt fram"), InlineData("2099-10-25T02:30", "klokka stilt tilbake")]
-    public async Task explains_the_nights_when_the_clocks_change(string begins, string explanation)
+    public async Task a_start_time_in_a_daylight_saving_change_gets_an_explanation(string begins, string explanation)
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -262,7 +262,7 @@ public class SigningUp(RunningGateway gateway)
 
     /// <summary>Nobody else tells them, and after two days the seat goes to the next.</summary>
     [Fact]
-    public async Task asks_the_organisers_to_call_somebody_without_email_who_gets_a_seat()
+    public async Task a_seat_offer_to_a_person_without_email_creates_a_task_to_call()
     {
         var (organiser, path, activity) = await Open("1");
         using var disposed = organiser;
@@ -280,7 +280,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task sends_what_the_organisers_write_to_all()
+    public async Task a_message_to_all_participants_is_emailed_and_the_rest_are_listed_for_calling()
     {
         var (organiser, path, activity) = await Open("9");
         using var disposed = organiser;
@@ -304,7 +304,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_a_date_before_there_is_any()
+    public async Task a_date_poll_works_for_a_draft_without_a_date()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);
@@ -329,7 +329,7 @@ public class SigningUp(RunningGateway gateway)
 
     /// <summary>It begins in an hour, and is full.</summary>
     [Fact]
-    public async Task counts_somebody_who_is_added_at_the_door_as_arrived()
+    public async Task a_person_added_at_check_in_is_marked_as_attended()
     {
         var soon = TypedTime.Soon;
         string Local(int hours) => TypedTime.Of(soon.AddHours(hours));
@@ -357,7 +357,7 @@ public class SigningUp(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lists_people_by_name_at_the_door()
+    public async Task the_participant_list_shows_names_on_screen_and_paper_and_downloads_for_excel()
     {
         var (organiser, path, activity) = await Open("9");
         using var disposed = organiser;

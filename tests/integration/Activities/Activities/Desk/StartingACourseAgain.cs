@@ -8,7 +8,7 @@ public class StartingACourseAgain(RunningGateway gateway)
 {
     /// <summary>Two clicks, of which the first opens the section, and a date.</summary>
     [Fact]
-    public async Task takes_a_date_and_can_be_at_another_centre_of_the_same_person()
+    public async Task a_course_is_copied_to_a_new_date_also_at_another_centre_of_the_same_editor()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);

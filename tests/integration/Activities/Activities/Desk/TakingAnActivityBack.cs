@@ -40,7 +40,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     [InlineData("undo", $"Den blir noe av likevel. {Counts}", "Meld deg på|!Avlyst|!STATUS:CANCELLED")]
     [InlineData("erase", "Lagret. Det som sto før, er slettet for godt.", "!Torunn|!Torunn|=STATUS:CANCELLED")]
     [InlineData("leave", "Dere står ikke som arrangør, og vi ber folk ringe", "ikke avklart|Ring først|TENTATIVE")]
-    public async Task the_action_survives_every_question_and_is_public(string action, string says, string shows)
+    public async Task cancelling_postponing_and_undoing_reach_page_feed_and_calendar_after_all_confirmations(string action, string says, string shows)
     {
         await PublishCourse();
         if (action is "undo" or "erase")
@@ -70,7 +70,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task only_saving_gives_a_begun_cancellation_up()
+    public async Task choosing_only_save_abandons_a_begun_cancellation_and_keeps_the_edits()
     {
         await PublishCourse();
         await staff.Press("Avlys", ("pris", "50 kroner"));
@@ -84,7 +84,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task an_old_session_gets_the_numbers_without_the_names()
+    public async Task an_old_session_previews_the_number_of_affected_participants_without_names()
     {
         await PublishCourse();
         var old = Caller.System with { IsOldSession = true };
@@ -100,7 +100,7 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task an_emptied_field_is_removed_or_refused()
+    public async Task an_emptied_field_is_cleared_or_refused_but_never_silently_kept()
     {
         (string Name, object? Value)[] filled =
         [

@@ -23,7 +23,7 @@ namespace NetworkBackend.Tests.Activities.Year;
 public class TellingTheTruthForAYear
 {
     [Theory, OnDatabases]
-    public async Task holds_after_each_step(DatabaseKind kind)
+    public async Task agenda_calendars_pages_and_emails_are_correct_after_each_random_change(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
         AgreeingOnWhatIsOn.MondayMorning gateway = new(database, new(2027, 1, 4));

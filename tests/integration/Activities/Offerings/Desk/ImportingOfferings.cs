@@ -13,7 +13,7 @@ public class ImportingOfferings(RunningGateway gateway)
         "Ukeplan\n\nNavn\tDag\tTid\tSted\nÅpen kafé\tmandag og torsdag\t10-14\tStorgata 5, Hamar\nTurgruppe\ttirsdag\tkl. 12\tHamar";
 
     [Fact]
-    public async Task stores_nothing_before_somebody_says_so_and_asks_about_what_is_not_clear()
+    public async Task the_import_preview_stores_nothing_and_asks_about_unclear_rows()
     {
         var centre = await gateway.Centre();
         using var writer = await Read(centre, List);
@@ -25,7 +25,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task publishes_the_rows_that_are_clear_and_the_others_after_their_answer()
+    public async Task clear_rows_are_published_first_and_unclear_rows_after_an_answer()
     {
         var centre = await gateway.Centre();
         using var writer = await Read(centre, List);
@@ -39,7 +39,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task adds_nothing_twice()
+    public async Task an_already_imported_offering_is_recognised_and_not_added_again()
     {
         var centre = await gateway.Centre();
         using (var first = await Read(centre, List))
@@ -59,7 +59,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task loses_no_row_to_a_new_first_line_and_can_be_sent_twice()
+    public async Task a_leading_blank_line_loses_no_row_and_a_resubmitted_import_is_idempotent()
     {
         const string TwoRows = "Navn;Når;Sted\nKafé;mandag 10-14;Hamar\nKor;tirsdag 18-20;Hamar";
         var centre = await gateway.Centre();
@@ -76,7 +76,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task reads_a_file_of_excel_and_leaves_rows_out()
+    public async Task a_windows_1252_csv_file_is_imported_without_the_excluded_rows()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -99,7 +99,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_about_personal_data_and_keeps_the_corrections()
+    public async Task the_personal_data_check_stops_an_import_and_keeps_the_corrections()
     {
         var centre = await gateway.Centre();
         using var writer = await Read(centre, "Navn\tNår\tSted\tKontakt\nKafé\tmandag 10-14\tHamar\tKari, 912 34 567");
@@ -115,7 +115,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_every_fact_and_what_is_left_out()
+    public async Task the_import_preview_shows_every_parsed_field_and_the_skipped_rows()
     {
         using var writer = await Read(
             await gateway.Centre(),
@@ -142,7 +142,7 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_which_place_of_a_name_and_keeps_its_county()
+    public async Task an_ambiguous_place_name_must_be_chosen_and_is_stored_with_its_county()
     {
         var centre = await gateway.Centre();
         using var writer = await Read(centre, "Navn;Når;Kommune\nKafé;tirsdag 11-13;Våler");
@@ -160,7 +160,7 @@ public class ImportingOfferings(RunningGateway gateway)
         InlineData("liste", "Navn;Når;Sted\nKor;mandag 18-20;Hamar"),
         InlineData("nar-4", "mandag i partallsuker 10-14 fra 1.6.2100")
     ]
-    public async Task shows_a_new_text_or_a_new_assumption_before_it_publishes(string field, string value)
+    public async Task a_changed_list_or_default_is_previewed_again_before_publishing(string field, string value)
     {
         var centre = await gateway.Centre();
         using var writer = await Read(centre, List);
@@ -175,7 +175,7 @@ public class ImportingOfferings(RunningGateway gateway)
     [Theory]
     [InlineData("", "Velg en fil, eller lim inn en tabell.")]
     [InlineData("Kafé\tmandag", "Vi fant ikke overskriftene.")]
-    public async Task says_what_is_missing(string list, string said)
+    public async Task an_empty_list_or_missing_headings_get_an_error_and_the_text_stays(string list, string said)
     {
         using var writer = await Read(await gateway.Centre(), list);
 

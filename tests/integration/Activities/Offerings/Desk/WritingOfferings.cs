@@ -20,7 +20,7 @@ public class WritingOfferings(RunningGateway gateway)
     ];
 
     [Fact]
-    public async Task yearly_sums_are_at_the_desk_and_not_on_the_site()
+    public async Task an_offerings_yearly_visit_totals_show_at_the_desk_but_not_on_the_site()
     {
         var owner = await gateway.Centre();
         var times = new[]
@@ -60,7 +60,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task needs_a_name_a_day_and_a_time()
+    public async Task a_name_a_weekday_and_a_time_are_enough_to_publish_an_offering()
     {
         var centre = await Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -81,7 +81,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_for_the_day_and_keeps_what_was_typed()
+    public async Task an_offering_without_a_weekday_is_refused_and_the_form_keeps_its_input()
     {
         var centre = await Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -104,7 +104,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task counts_every_second_week_from_the_next_time()
+    public async Task a_fortnightly_offering_starts_on_its_chosen_weekday()
     {
         var centre = await Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -124,7 +124,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task cancels_one_date_and_no_other()
+    public async Task cancelling_one_date_leaves_the_other_dates_and_can_be_undone()
     {
         var centre = await Centre();
         using var kari = await Published(centre);
@@ -142,7 +142,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task notes_how_many_came()
+    public async Task a_head_count_must_be_a_number_and_is_not_public()
     {
         var centre = await Centre();
         using var kari = await Published(centre);
@@ -163,7 +163,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task makes_an_activity_of_a_date_that_needs_seats()
+    public async Task one_date_of_an_offering_can_become_an_activity_with_seats()
     {
         var centre = await Centre();
         using var kari = await Published(centre);
@@ -192,7 +192,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_reason_that_was_typed_and_not_sent()
+    public async Task an_unsaved_cancellation_reason_is_restored_in_an_open_form()
     {
         var centre = await Centre();
         using var kari = await Published(centre);
@@ -205,7 +205,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_the_changes_of_two_colleagues()
+    public async Task concurrent_edits_of_an_offering_are_merged_and_a_conflict_is_shown()
     {
         var centre = await Centre();
         using var one = await Published(centre);
@@ -222,7 +222,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_asked_after_90_days_whether_all_is_right_and_answers_with_one_tap()
+    public async Task an_offering_unchecked_for_90_days_is_a_task_that_one_button_completes()
     {
         var centre = await Centre();
         var old = new
@@ -255,7 +255,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_for_editors_of_the_same_centre()
+    public async Task only_editors_of_the_owning_centre_can_change_an_offering()
     {
         var (centre, elsewhere) = (await Centre(), await Centre());
         using var kari = await Published(centre);
@@ -283,7 +283,7 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task pauses_publishes_again_and_asks_before_the_end()
+    public async Task an_offering_can_be_paused_and_resumed_and_ending_needs_confirmation()
     {
         var centre = await Centre();
         using var kari = await Published(centre);

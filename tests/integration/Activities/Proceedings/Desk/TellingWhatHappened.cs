@@ -39,7 +39,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
 
     [Theory]
     [InlineData("", "5", 5), InlineData("70", "4", 4), InlineData("70", "", 0), InlineData("70", "ca. 80", 70)]
-    public async Task figures_follow_the_corrected_head_count(string first, string corrected, int people)
+    public async Task the_report_and_attendance_statistics_follow_a_corrected_head_count(string first, string corrected, int people)
     {
         await Publish();
         await Report(first);
@@ -53,7 +53,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     }
 
     [Fact]
-    public async Task news_from_the_minutes_names_the_activity_only_while_it_is_listed()
+    public async Task news_made_from_minutes_links_to_the_activity_only_while_the_activity_is_listed()
     {
         await Publish();
         await staff.Open($"{AtDesk}/referat");
@@ -71,7 +71,7 @@ public sealed class TellingWhatHappened(RunningGateway gateway) : IDisposable
     }
 
     [Theory, InlineData("2020-01"), InlineData("2020-01-06/2020-01-07")]
-    public async Task a_past_period_has_no_button_for_signing_up_elsewhere(string period)
+    public async Task an_activity_in_a_past_period_shows_no_external_sign_up_link(string period)
     {
         var course = new
         {

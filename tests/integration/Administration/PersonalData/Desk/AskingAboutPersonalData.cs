@@ -15,7 +15,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     private const string Diagnosis = "Kari Hansen fra Hamar har schizofreni.";
 
     [Fact]
-    public async Task comes_before_an_item_is_published_and_loses_nothing()
+    public async Task the_personal_data_warning_precedes_publishing_and_keeps_text_and_picture()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -43,7 +43,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task returns_only_for_what_is_new()
+    public async Task the_personal_data_warning_returns_only_for_new_findings()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -66,7 +66,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_not_about_drafts_nor_about_numbers_that_the_centre_gives_to_everybody()
+    public async Task drafts_and_the_centres_public_contact_details_trigger_no_personal_data_warning()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -95,7 +95,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task comes_before_a_centre_and_a_page_describe_somebody()
+    public async Task centre_profiles_opening_hours_and_pages_get_the_personal_data_warning()
     {
         var centre = await gateway.Centre("regional");
         using var writer = await Visitor.For(gateway, centre);
@@ -120,7 +120,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task comes_before_an_activity_and_its_minutes_are_public()
+    public async Task an_activity_and_its_minutes_get_the_personal_data_warning_before_becoming_public()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -159,7 +159,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task comes_before_centres_spend_time_on_signing()
+    public async Task a_joint_text_gets_the_personal_data_warning_before_signing_begins()
     {
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
@@ -193,7 +193,7 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_a_locked_text_be_corrected()
+    public async Task a_locked_joint_text_can_be_corrected_from_the_personal_data_warning()
     {
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");

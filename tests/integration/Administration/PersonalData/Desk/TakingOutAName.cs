@@ -17,7 +17,7 @@ public class TakingOutAName(RunningGateway gateway)
         Unnamed = "Du møter oss i døra.";
 
     [Fact]
-    public async Task keeps_it_out_of_what_an_open_page_sends_afterwards()
+    public async Task an_erased_name_is_removed_from_unsaved_text_sent_by_an_older_page()
     {
         var (centre, resource, page) = await Offering();
         using var kari = await Visitor.For(gateway, centre);
@@ -52,7 +52,7 @@ public class TakingOutAName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_it_out_of_an_open_programme()
+    public async Task an_erased_name_is_removed_from_an_unsaved_programme_sent_by_an_older_page()
     {
         var (centre, id) = await Activity();
         var page = $"/desk/{centre}/aktiviteter/{id}";
@@ -70,7 +70,7 @@ public class TakingOutAName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_an_offering_that_stays_ended()
+    public async Task an_ended_offering_can_be_corrected_and_stays_ended()
     {
         var (centre, resource, page) = await Offering();
         (await gateway.Operator.Put($"{resource}/dates/2098-03-03", new { reason = "Navngitt er syk" })).IsStatus(200);
@@ -92,7 +92,7 @@ public class TakingOutAName(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_a_gap_in_an_answer()
+    public async Task words_erased_from_an_evaluation_answer_are_replaced_by_an_ellipsis()
     {
         const string Answer = "Per Navngitt og Åse\r\nlyttet til Ola.";
         var (centre, id) = await Activity();

@@ -13,7 +13,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     private const string Named = "Kari Navngitt har blitt rusfri.";
 
     [Fact]
-    public async Task keeps_the_old_text_unless_people_choose_otherwise()
+    public async Task a_correction_keeps_the_earlier_text_by_default()
     {
         var (writer, update) = await Published();
         using (writer)
@@ -25,7 +25,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_all_earlier_texts_and_pictures_with_one_tick()
+    public async Task the_erase_checkbox_erases_all_earlier_texts_and_pictures_of_an_update()
     {
         var (writer, update) = await Published();
         using (writer)
@@ -55,7 +55,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_no_tags_of_an_erased_version()
+    public async Task an_erased_version_shows_no_tags()
     {
         var (writer, update) = await Published();
         using (writer)
@@ -70,7 +70,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_one_earlier_version()
+    public async Task erasing_one_earlier_version_keeps_the_other_versions()
     {
         var (writer, update) = await Published();
         using (writer)
@@ -91,7 +91,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_an_earlier_version_of_a_published_item_back()
+    public async Task a_published_update_can_be_reverted_to_an_earlier_version()
     {
         var (writer, update) = await Published();
         using (writer)
@@ -115,7 +115,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_pictures_of_drafts_below_the_desk_alone()
+    public async Task a_drafts_picture_is_served_only_at_the_owning_centres_desk()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -143,7 +143,7 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erases_earlier_minutes_with_one_tick()
+    public async Task the_erase_checkbox_erases_earlier_versions_of_the_minutes()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Versions.Desk;
 public class TakingBackAVersion(RunningGateway gateway)
 {
     [Fact]
-    public async Task is_offered_to_a_centre_whose_text_another_one_replaced()
+    public async Task a_centre_whose_section_was_overwritten_is_notified_and_can_revert()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var lead = await Visitor.For(gateway, centre, "leader");
@@ -46,7 +46,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_who_wrote_minutes_and_what_changed_but_nothing_that_was_erased()
+    public async Task the_history_of_minutes_shows_authors_and_differences_but_no_erased_text()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -91,7 +91,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task brings_back_what_a_centre_said_about_itself()
+    public async Task a_centres_profile_can_be_reverted_to_an_earlier_version()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -111,7 +111,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_the_seats_of_an_activity_as_they_are()
+    public async Task reverting_an_activity_restores_its_texts_and_keeps_the_seat_count()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
@@ -149,7 +149,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_possible_for_pages_of_the_site_unless_their_text_was_erased()
+    public async Task a_site_page_can_be_reverted_unless_the_version_was_erased()
     {
         var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
         (
@@ -184,7 +184,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_possible_for_a_draft_of_news()
+    public async Task a_draft_update_can_be_reverted_to_an_earlier_version()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -200,7 +200,7 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_about_personal_data_before_a_planned_item_gets_them_back()
+    public async Task reverting_a_scheduled_update_to_personal_data_shows_the_personal_data_warning()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");

@@ -29,7 +29,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task names_a_quorum_that_may_be_missed_as_an_agreement()
+    public async Task a_non_binding_quorum_is_worded_as_an_agreement_and_not_a_requirement()
     {
         var (lead, other, _) = await Begun();
         using var disposed = lead;
@@ -40,7 +40,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_suggestion_that_comes_when_the_others_sign()
+    public async Task a_suggestion_sent_during_signing_is_refused_and_its_text_stays_on_the_page()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -64,7 +64,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task warns_of_a_comment_that_signing_would_leave_unanswered()
+    public async Task the_lead_is_warned_of_an_unanswered_comment_before_signing()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -82,7 +82,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_with_a_file_that_all_have_signed()
+    public async Task two_centres_write_sign_and_publish_a_joint_response()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -142,7 +142,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_carried_by_two_centres_and_a_partner_who_are_told_what_waits()
+    public async Task two_centres_and_a_member_follow_their_tasks_to_a_response_with_three_signatures()
     {
         var organisation = gateway.Name("kommune");
         Assert.Equal(
@@ -203,7 +203,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_written_by_those_whom_the_lead_chooses()
+    public async Task only_the_parties_chosen_by_the_lead_can_write_a_section()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -236,7 +236,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_what_stands_against_each_other_where_two_wrote_the_same_words()
+    public async Task conflicting_edits_of_one_paragraph_show_both_versions_to_choose_from()
     {
         var (lead, other, _) = await Begun();
         using var disposed = lead;
@@ -261,7 +261,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_both_texts_and_titles_where_two_began_the_same_section()
+    public async Task two_colleagues_starting_the_same_new_section_lose_neither_text_nor_title()
     {
         var (lead, other, _) = await Begun();
         using var disposed = lead;
@@ -282,7 +282,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task joins_a_changed_title_and_a_changed_text()
+    public async Task concurrent_edits_of_a_sections_title_and_text_are_merged()
     {
         var (lead, other, _) = await Begun();
         using var disposed = lead;
@@ -299,7 +299,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_about_a_hearing_that_can_be_corrected_by_two()
+    public async Task concurrent_corrections_of_different_consultation_fields_are_merged()
     {
         var centre = await gateway.Centre();
         using var one = await Visitor.For(gateway, centre);
@@ -322,7 +322,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_with_a_letter_that_says_who_sent_it()
+    public async Task the_final_letter_has_the_ordered_sections_and_the_contact_person()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;
@@ -385,7 +385,7 @@ public class AnsweringAHearing(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_a_centre_disagree_in_its_own_words()
+    public async Task a_dissent_needs_a_statement_and_is_otherwise_shown_as_an_abstention()
     {
         var (lead, other, path) = await Begun();
         using var disposed = lead;

@@ -36,7 +36,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task one_tick_asks_no_closed_centre_former_member_or_other_organisation()
+    public async Task inviting_a_whole_network_skips_closed_centres_former_members_and_non_centres()
     {
         var closed = await gateway.Centre();
         var former = await gateway.Centre();
@@ -53,7 +53,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     [Theory]
     [InlineData("ny", true, true), InlineData("ny-muntlig", true, true)]
     [InlineData("ny-kronikk", true, false), InlineData("ny", false, false)]
-    public async Task only_centres_see_the_lead_and_only_of_a_public_hearing(string kind, bool isCentre, bool seesLead)
+    public async Task only_centres_see_the_lead_and_only_for_a_public_consultation(string kind, bool isCentre, bool seesLead)
     {
         var outsiderId = isCentre ? await gateway.Centre() : await gateway.Member();
         using var outsider = await Visitor.For(gateway, outsiderId, "reader");
@@ -68,7 +68,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_draft_that_comes_second_is_kept_beside_the_leads_name()
+    public async Task a_second_centres_draft_is_refused_but_stays_on_the_page_with_the_leads_name()
     {
         await Register("ny");
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
@@ -94,7 +94,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_party_hears_who_asks_and_once_that_the_text_is_given_up()
+    public async Task a_party_is_notified_of_the_request_and_once_of_the_abandoned_text()
     {
         await party.Open($"/desk/{partyId}/meg");
         await party.Press("Lagre", ("epost", $"{partyId}@senteret.example"), ("epostvalg", "AtOnce"));
@@ -117,7 +117,7 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory, InlineData("en", false), InlineData("alle", true)]
-    public async Task a_silent_party_is_taken_off_with_a_warning_about_the_quorum(string quorum, bool isWarned)
+    public async Task the_lead_can_remove_an_unresponsive_party_and_is_warned_about_the_quorum(string quorum, bool isWarned)
     {
         await Ask(quorum: quorum);
         Assert.Equal(isWarned, lead.Text.Contains("blir dere for få", StringComparison.Ordinal));

@@ -39,7 +39,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     [Theory]
     [InlineData("ny", Finish, Sent), InlineData("ny-muntlig", "Lag det ferdige notatet", "Vi har sendt notatet")]
     [InlineData("ny-kronikk", "Kronikken står på trykk")]
-    public async Task a_renewed_reservation_is_printed_and_a_silent_lead_is_not(string kind, params string[] buttons)
+    public async Task the_letter_prints_a_renewed_reservation_and_omits_a_lead_that_did_not_sign(string kind, params string[] buttons)
     {
         await Ask(kind);
         await Reload();
@@ -86,7 +86,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_new_headline_asks_again_and_an_op_ed_names_no_critic()
+    public async Task a_new_headline_needs_new_answers_and_a_printed_op_ed_names_no_dissenter()
     {
         await Ask("ny-kronikk");
         await Reload();
@@ -103,7 +103,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task personal_data_is_confirmed_before_any_party_is_asked_about_it()
+    public async Task personal_data_in_a_draft_must_be_confirmed_before_the_parties_are_asked()
     {
         await Ask(draft: "Ring 912 34 567.");
         (await gateway.Operator.Get($"/v1/consultations/{id}/response")).IsStatus(404);
@@ -173,7 +173,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_lapsed_no_loses_its_words_before_the_letter_is_made()
+    public async Task the_statement_of_a_lapsed_dissent_can_be_erased_before_the_letter_is_made()
     {
         await Ask();
         await Reload();
@@ -193,7 +193,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_signature_does_not_return_without_its_erased_reservation()
+    public async Task reverting_the_text_does_not_revive_a_signature_whose_reservation_was_erased()
     {
         await Ask();
         await Reload();
@@ -226,7 +226,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task an_unsent_answer_warns_of_a_later_correction()
+    public async Task an_unsaved_answer_shows_a_warning_if_the_text_was_corrected_since()
     {
         const string Warning = "endret siden du fylte ut svaret";
         await Ask();
@@ -243,7 +243,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task no_countdown_runs_past_the_day_of_the_notes()
+    public async Task an_oral_hearing_shows_no_countdown_that_ends_after_the_notes_are_due()
     {
         await Ask("ny-muntlig");
         lead.Shows("dager igjen");
@@ -255,7 +255,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_yes_from_before_a_replaced_reference_is_refused()
+    public async Task a_signature_from_a_page_with_an_outdated_case_reference_is_refused()
     {
         await Ask();
         await lead.Follow("Rett høringen");
@@ -313,7 +313,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         InlineData("Godta", "har godtatt forslaget deres")
     ]
     [InlineData("Avvis", "har avvist forslaget deres.*For kort tid", Finish, Sent)]
-    public async Task the_author_of_a_suggestion_hears_the_decision(
+    public async Task the_author_of_a_suggestion_is_notified_of_the_decision(
         string decision,
         string notice,
         params string[] next
@@ -336,7 +336,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory, InlineData(""), InlineData("Det tar vi neste gang")]
-    public async Task the_author_of_a_comment_hears_that_its_thread_is_closed(string reply)
+    public async Task the_author_of_a_comment_is_notified_when_the_thread_is_resolved(string reply)
     {
         await Ask();
         await Reload();
@@ -352,7 +352,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task closing_ones_own_thread_tells_nobody()
+    public async Task resolving_ones_own_thread_creates_no_notice()
     {
         await Ask();
         await Reload();
@@ -364,7 +364,7 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task missing_answers_are_folded_and_only_the_lead_sees_who_gets_no_mail()
+    public async Task missing_answers_are_collapsed_and_only_the_lead_sees_the_parties_without_email()
     {
         await Ask();
         await Reload();

@@ -11,7 +11,7 @@ public class CorrectingAnOpEd(RunningGateway gateway)
     private const string Name = "Gunnvor";
 
     [Fact]
-    public async Task refuses_a_signature_from_a_page_with_the_earlier_headline()
+    public async Task a_signature_from_a_page_with_the_earlier_headline_is_refused()
     {
         var network = await SmallNetwork.Start(gateway);
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
@@ -31,7 +31,7 @@ public class CorrectingAnOpEd(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task corrects_the_network_and_erases_the_headline_after_printing()
+    public async Task a_printed_op_ed_can_get_a_network_and_have_its_headline_erased_everywhere()
     {
         var network = await SmallNetwork.Start(gateway);
         using var leader = await Visitor.For(gateway, network.Centre, "leader");

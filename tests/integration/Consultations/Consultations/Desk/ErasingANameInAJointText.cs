@@ -29,7 +29,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
     private string DeskPage => $"/desk/{leadId}/svar/{id}";
 
     [Theory, OnDatabases]
-    public Task the_name_stays_only_in_the_hearings_description_in_the_event_log(DatabaseKind kind) =>
+    public Task after_erasing_every_hit_the_name_remains_only_in_the_description_in_the_event_log(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             gateway = on;
@@ -71,7 +71,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
         });
 
     [Fact]
-    public async Task an_erased_section_takes_only_its_own_suggestions_along()
+    public async Task erasing_a_section_version_erases_only_the_suggestions_for_that_section()
     {
         await Begin("Sommerbakk");
         await Discuss();
@@ -101,7 +101,7 @@ public class ErasingANameInAJointText(RunningGateway shared)
     }
 
     [Fact]
-    public async Task the_file_stays_until_a_part_of_it_is_erased()
+    public async Task the_submitted_file_stays_available_until_one_of_its_parts_is_erased()
     {
         await Begin("Høstbakk");
         await Sign();

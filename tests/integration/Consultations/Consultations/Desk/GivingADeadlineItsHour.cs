@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 public sealed class GivingADeadlineItsHour(RunningGateway gateway)
 {
     [Fact]
-    public async Task the_hour_is_shown_everywhere_until_it_is_cleared()
+    public async Task the_deadlines_hour_is_shown_at_the_desk_and_in_the_calendar_until_cleared()
     {
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
@@ -46,7 +46,7 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
     [InlineData("2099-03-02", "12:00", "skriftlig notat: mandag 2. mars 2099 kl. 12")]
     [InlineData("2099-03-02", "25:00", "la klokkeslettet stå tomt")]
     [InlineData("", "12:00", "la klokkeslettet stå tomt")]
-    public async Task an_hour_for_notes_is_stored_or_refused(string day, string hour, string expected)
+    public async Task the_hour_of_the_notes_deadline_is_stored_if_valid_and_otherwise_refused(string day, string hour, string expected)
     {
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");

@@ -16,7 +16,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     private const string OnlyStaffConfirm = "Bare en som er logget inn med sitt eget navn";
 
     [Theory, InlineData(TextStage.Discussed), InlineData(TextStage.Asked)]
-    public async Task offers_an_operator_to_correct_personal_data_but_not_to_confirm_it(TextStage stage)
+    public async Task an_operator_can_correct_but_not_confirm_personal_data_in_a_joint_text(TextStage stage)
     {
         var lead = await gateway.Centre();
         StagedJointText texts = new(gateway, new(lead), new(await gateway.Centre())) { LeadFinishes = true };
@@ -41,7 +41,7 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task succeeds_while_the_file_is_fixed() =>
+    public async Task every_offered_button_succeeds_while_the_finished_file_awaits_sending() =>
         await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.FileFixed]);
 
     internal static async Task PressAll(
@@ -187,6 +187,6 @@ public class PressingTheButtonsOfEveryStage(AgeingSessions gateway) : IClassFixt
     [InlineData(JointTextKind.Response, false, false), InlineData(JointTextKind.Response, false, true)]
     [InlineData(JointTextKind.Response, true, false), InlineData(JointTextKind.OralHearing, true, true)]
     [InlineData(JointTextKind.OpEd, true, true)]
-    public Task succeeds_in_every_role(JointTextKind kind, bool leadFinishes, bool isLate) =>
+    public Task every_offered_button_succeeds_at_every_stage_and_in_every_role(JointTextKind kind, bool leadFinishes, bool isLate) =>
         PressingEveryOfferedButton.PressAll(gateway, kind, leadFinishes, isLate, Enum.GetValues<TextStage>());
 }

@@ -17,7 +17,7 @@ public class SendingAFinishedText(RunningGateway gateway)
 
     [Theory, InlineData(JointTextKind.Response, Finish, Sent)]
     [InlineData(JointTextKind.OralHearing, "Lag det ferdige notatet", "Vi har sendt notatet")]
-    public async Task the_downloaded_file_is_public_only_after_the_confirmation(
+    public async Task the_finished_file_is_public_only_after_the_lead_confirms_sending(
         JointTextKind kind,
         string finish,
         string sent
@@ -104,7 +104,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Theory, OnDatabases, Trait("Size", "long")]
-    public async Task a_restore_keeps_only_the_undiscarded_file_which_is_confirmed_months_later(DatabaseKind kind)
+    public async Task a_restore_repeats_the_discarding_of_a_file_and_a_kept_file_can_be_sent_months_later(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         var discarded = await Staged.On(server.Gateway, TextStage.FileFixed);
@@ -132,7 +132,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_program_confirms_with_a_receipt_and_ends_the_task()
+    public async Task an_api_client_confirms_sending_with_a_receipt_and_the_task_ends()
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var program = await gateway.KeyFor(text.Lead, "editor");
@@ -153,7 +153,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task only_the_leads_submitting_keys_read_an_unsent_file()
+    public async Task only_the_leads_keys_with_the_submit_scope_can_read_an_unsent_file()
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var path = $"{text.Api}/submission";
@@ -184,7 +184,7 @@ public class SendingAFinishedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_program_cannot_report_a_discarded_file()
+    public async Task an_api_client_cannot_mark_a_discarded_file_as_sent()
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var path = $"{text.Api}/submission";

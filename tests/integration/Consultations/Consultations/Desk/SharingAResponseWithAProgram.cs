@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 public class SharingAResponseWithAProgram(RunningGateway gateway)
 {
     [Fact]
-    public async Task waits_for_the_review_and_loses_nothing_to_an_incomplete_form()
+    public async Task an_api_client_can_require_the_personal_data_review_and_a_partial_form_keeps_its_data()
     {
         await gateway.Centre(); // The form asks about parties only if another centre exists.
         var centre = await gateway.Centre();

@@ -17,7 +17,7 @@ public class SigningInAnOldSession(AgeingSessions gateway)
     private const string Objection = "Tilskuddet er for lavt.";
 
     [Fact]
-    public async Task a_leader_answers_after_three_days_and_still_cannot_look_people_up()
+    public async Task a_three_day_old_session_can_give_a_verdict_but_not_search_for_people()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -33,7 +33,7 @@ public class SigningInAnOldSession(AgeingSessions gateway)
     }
 
     [Theory, InlineData("leader", true), InlineData("editor", false)]
-    public async Task the_obsolete_links_permit_only_a_leaders_session_to_answer(string role, bool isPermitted)
+    public async Task the_obsolete_mailed_links_grain_permits_only_a_leaders_session_to_answer(string role, bool isPermitted)
     {
         using var visitor = await Visitor.For(gateway, await gateway.Centre(), role);
         var key = PastedLink.ExtractCode(visitor.Cookies);

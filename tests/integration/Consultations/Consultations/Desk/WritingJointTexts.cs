@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Consultations.Desk;
 public class WritingJointTexts(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_an_op_ed_only_to_its_parties_until_it_is_printed()
+    public async Task an_op_ed_is_visible_only_to_its_parties_until_printed()
     {
         var (lead, critic, former) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var changes = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
@@ -52,7 +52,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_an_erased_op_ed_off_its_cached_page()
+    public async Task an_erased_op_ed_text_disappears_from_its_cached_page()
     {
         var lead = await gateway.Centre();
         var (id, text) = await Begin("op-ed", lead);
@@ -79,7 +79,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_who_stands_behind_a_response_and_finds_it_by_network_and_topic()
+    public async Task a_response_lists_signers_dissenters_and_abstainers_and_is_found_by_network_and_topic()
     {
         var (lead, critic, silent) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var network = gateway.Name("nettverk");
@@ -134,7 +134,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_partners_follow_what_is_open()
+    public async Task the_consultation_feed_and_calendar_list_open_hearings_but_no_op_eds()
     {
         var lead = await gateway.Centre();
         var (id, hearing) = await Begin("oral-hearing", lead);
@@ -169,7 +169,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_the_parties_of_each_new_time_of_a_hearing()
+    public async Task the_parties_are_notified_of_each_new_time_of_an_oral_hearing()
     {
         var (lead, speaker) = (await gateway.Centre(), await gateway.Centre());
         var (_, hearing) = await Begin("oral-hearing", lead, speaker);
@@ -185,7 +185,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Theory, InlineData("sign", true), InlineData("dissent", false)]
-    public async Task announces_an_op_ed_only_in_the_name_of_its_signers(string verdictOfLead, bool isPublished)
+    public async Task an_op_ed_is_announced_only_in_the_name_of_its_signers(string verdictOfLead, bool isPublished)
     {
         var lead = await gateway.Centre();
         var member = gateway.Name("lag");
@@ -202,7 +202,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task passes_the_lead_to_a_successor_once_it_takes_part()
+    public async Task a_closed_leads_successor_becomes_the_lead_once_it_is_a_party()
     {
         var (lead, successor) = (await gateway.Centre(), await gateway.Centre());
         var (_, shared) = await Begin("response", lead, successor);
@@ -219,7 +219,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task adds_hands_over_leaves_and_resumes_at_the_desk()
+    public async Task the_lead_can_resume_add_a_party_hand_over_and_leave_at_the_desk()
     {
         var (first, late) = (await gateway.Centre(), await gateway.Centre());
         var (id, _) = await Begin("response", first);
@@ -242,7 +242,7 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [Theory, InlineData(false), InlineData(true)]
-    public async Task proposes_again_after_a_collision_without_retyping(bool isRejected)
+    public async Task the_author_can_renew_a_colliding_amendment_without_retyping(bool isRejected)
     {
         var (lead, other) = (await gateway.Centre(), await gateway.Centre());
         var (id, text) = await Begin("response", lead, other);
@@ -277,17 +277,17 @@ public class WritingJointTexts(RunningGateway gateway)
     }
 
     [PostgresFact, Trait("Size", "long")]
-    public Task works_on_postgres_too() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
+    public Task the_joint_text_scenarios_also_pass_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
         {
             WritingJointTexts texts = new(other);
-            await texts.shows_an_op_ed_only_to_its_parties_until_it_is_printed();
-            await texts.says_who_stands_behind_a_response_and_finds_it_by_network_and_topic();
-            await texts.lets_partners_follow_what_is_open();
-            await texts.tells_the_parties_of_each_new_time_of_a_hearing();
-            await texts.announces_an_op_ed_only_in_the_name_of_its_signers("sign", isPublished: true);
-            await texts.passes_the_lead_to_a_successor_once_it_takes_part();
-            await texts.adds_hands_over_leaves_and_resumes_at_the_desk();
-            await texts.proposes_again_after_a_collision_without_retyping(isRejected: false);
+            await texts.an_op_ed_is_visible_only_to_its_parties_until_printed();
+            await texts.a_response_lists_signers_dissenters_and_abstainers_and_is_found_by_network_and_topic();
+            await texts.the_consultation_feed_and_calendar_list_open_hearings_but_no_op_eds();
+            await texts.the_parties_are_notified_of_each_new_time_of_an_oral_hearing();
+            await texts.an_op_ed_is_announced_only_in_the_name_of_its_signers("sign", isPublished: true);
+            await texts.a_closed_leads_successor_becomes_the_lead_once_it_is_a_party();
+            await texts.the_lead_can_resume_add_a_party_hand_over_and_leave_at_the_desk();
+            await texts.the_author_can_renew_a_colliding_amendment_without_retyping(isRejected: false);
         });
 
     private static async Task<bool> Has(Client caller, string path, string text) =>

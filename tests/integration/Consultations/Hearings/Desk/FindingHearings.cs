@@ -67,7 +67,7 @@ public sealed class AnnouncedHearings : RunningGateway
 public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<AnnouncedHearings>
 {
     [Fact]
-    public async Task offers_them_to_each_coordinating_centre_with_their_deadline()
+    public async Task a_discovered_consultation_is_offered_with_its_deadline_to_each_coordinating_centre()
     {
         gateway.Announce("01.03.2099");
         var (centre, other, local) = (

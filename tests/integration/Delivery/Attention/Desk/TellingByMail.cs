@@ -29,7 +29,7 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_of_each_thing_once_with_a_link_to_the_answer()
+    public async Task an_invitation_is_emailed_once_with_a_link_to_its_desk_page()
     {
         var (centre, other, address) = await Somebody("AtOnce");
         var asked = await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
@@ -58,7 +58,7 @@ public class TellingByMail(RunningGateway gateway)
             });
 
     [Fact]
-    public async Task tries_again_what_the_server_refused()
+    public async Task a_notification_refused_by_the_mail_server_is_retried_later()
     {
         var (centre, other, address) = await Somebody("AtOnce");
         await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
@@ -76,7 +76,7 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_staff_whose_address_does_not_exist_to_correct_it()
+    public async Task staff_with_an_undeliverable_address_are_asked_at_the_desk_to_correct_the_address()
     {
         var (centre, address) = (await gateway.Centre(), $"{gateway.Name("typo")}@senteret.example");
         using var person = await Visitor.For(gateway, centre);
@@ -98,7 +98,7 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_nobody_who_did_not_choose_it()
+    public async Task staff_with_notifications_turned_off_get_no_email()
     {
         var (centre, other, address) = await Somebody("Never");
         await RunningGateway.Draft(gateway.Operator, other, "Bålkveld", [centre]);
@@ -107,7 +107,7 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_request_goes_once_to_the_public_address_also_after_a_refusal()
+    public async Task an_invitation_is_emailed_once_to_the_centres_public_address_also_after_a_retry()
     {
         var (centre, address) = await CentreWithPublicAddress();
         using var staff = await Visitor.For(gateway, centre);
@@ -127,7 +127,7 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Theory, InlineData(false, 0), InlineData(true, 1)]
-    public async Task notifications_replace_the_public_address_unless_they_fail(bool fail, int publicMails)
+    public async Task the_centres_public_address_is_emailed_only_if_the_staff_notifications_fail(bool fail, int publicMails)
     {
         var (centre, address) = await CentreWithPublicAddress();
         using var staff = await Visitor.For(gateway, centre);
@@ -146,7 +146,7 @@ public class TellingByMail(RunningGateway gateway)
     }
 
     [Theory, InlineData(false, 0), InlineData(true, 1)]
-    public async Task the_lead_gets_the_number_of_a_centre_without_staff_or_a_working_address(
+    public async Task the_lead_sees_the_phone_number_of_a_centre_without_staff_or_a_working_email(
         bool hasStaff,
         int attempts
     )

@@ -24,7 +24,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_mistyped_address_gives_its_reader_nothing()
+    public async Task the_recipient_of_a_mistyped_sign_in_address_can_neither_confirm_nor_sign_in()
     {
         using var kari = await StaffMember.SignedIn(gateway);
         using var otherSession = await StaffMember.SignedIn(gateway, kari.Centre, person: kari.Person);
@@ -52,7 +52,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_former_employees_address_and_link_stay_ended_when_the_role_returns()
+    public async Task a_former_employees_sign_in_address_and_link_stay_revoked_when_the_role_returns()
     {
         using var kari = await StaffMember.WithAddress(gateway, role: "editor");
         var link = await kari.Link();
@@ -96,7 +96,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_used_link_and_one_of_15_minutes_ago_are_refused()
+    public async Task a_used_or_15_minute_old_sign_in_link_is_refused()
     {
         using var kari = await StaffMember.WithAddress(gateway);
         var used = await kari.Link();
@@ -111,7 +111,7 @@ public class RefusingWrongWaysIn(AgeingSessions gateway)
     }
 
     [Theory, InlineData("https://other.example/desk/"), InlineData("//other.example")]
-    public async Task a_return_address_on_another_site_leads_to_the_first_page(string page)
+    public async Task a_return_url_on_another_site_redirects_to_the_desks_home_page(string page)
     {
         using var kari = await StaffMember.WithAddress(gateway);
         await kari.Computer.Open("/logg-inn");

@@ -11,7 +11,7 @@ namespace NetworkBackend.Tests.Attention.SignInByMail;
 public class RestartingWithSignInAddresses
 {
     [Theory, OnDatabases]
-    public async Task ended_addresses_stay_ended_after_a_restore_and_others_work(DatabaseKind kind)
+    public async Task revoked_sign_in_addresses_stay_revoked_after_a_restore_and_others_work(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         using var kept = await StaffMember.WithAddress(server.Gateway);
@@ -48,7 +48,7 @@ public class RestartingWithSignInAddresses
     }
 
     [Fact]
-    public async Task the_option_ends_links_that_were_sent_and_keeps_sessions()
+    public async Task disabling_mail_sign_in_invalidates_sent_links_and_keeps_sessions()
     {
         await using var server = await RestartedServer.Start(DatabaseKind.Sqlite);
         using var kari = await StaffMember.WithAddress(server.Gateway);

@@ -32,7 +32,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_refused_form_has_its_text_after_the_sign_in()
+    public async Task a_form_refused_for_an_old_session_keeps_its_text_after_signing_in_again()
     {
         using var kari = await StaffMember.WithAddress(gateway);
         gateway.Clock.Now += TimeSpan.FromDays(2);
@@ -96,7 +96,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task her_session_gets_a_link_after_strangers_have_used_up_the_daily_limit()
+    public async Task a_signed_in_person_gets_a_link_after_strangers_have_used_up_the_daily_limit()
     {
         using var kari = await StaffMember.WithAddress(gateway);
         for (var mails = 0; mails < 10; mails++)
@@ -113,7 +113,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Theory, InlineData("en", "Do not forward"), InlineData("nn", "Ikkje send denne e-posten vidare")]
-    public async Task one_e_mail_in_her_language_has_a_link_for_each_organisation(string language, string warning)
+    public async Task one_email_in_the_persons_language_has_a_link_for_each_organisation(string language, string warning)
     {
         using var kari = await StaffMember.WithAddress(gateway);
         gateway.Clock.Now += TimeSpan.FromMinutes(1);
@@ -132,7 +132,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_replaced_address_works_until_the_confirmation_and_is_then_told_and_erased()
+    public async Task a_replaced_address_works_until_the_new_one_is_confirmed_and_is_then_notified_and_erased()
     {
         using var kari = await StaffMember.WithAddress(gateway);
         await StaffMember.Use(kari.Phone, await kari.Link());
@@ -176,7 +176,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_reopened_confirmation_says_that_the_address_works()
+    public async Task a_reopened_confirmation_link_says_that_the_address_already_works()
     {
         using var kari = await StaffMember.SignedIn(gateway);
         await kari.Propose(kari.Inbox.Address);
@@ -223,7 +223,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task the_centres_form_refuses_a_colleagues_sign_in_address()
+    public async Task the_centres_profile_form_refuses_a_colleagues_sign_in_address()
     {
         using var kari = await StaffMember.WithAddress(gateway);
         using var ola = await Visitor.For(gateway, kari.Centre);
@@ -249,7 +249,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task a_shared_address_is_refused_as_a_new_one_but_a_confirmed_one_works(bool isOfColleague)
+    public async Task an_address_used_by_others_cannot_be_set_for_sign_in_but_keeps_working_if_confirmed(bool isOfColleague)
     {
         using var kari = await StaffMember.WithAddress(gateway);
         using var ola = await Visitor.For(gateway, isOfColleague ? kari.Centre : await gateway.Centre());
@@ -276,7 +276,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task her_own_address_for_notifications_is_accepted_and_exported()
+    public async Task a_persons_own_notification_address_is_accepted_for_sign_in_and_exported()
     {
         using var kari = await StaffMember.SignedIn(gateway);
         kari.Phone.Shows("Kollegene dine kan se adressen");
@@ -293,7 +293,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_members_published_addresses_are_found_in_its_text()
+    public async Task a_members_published_email_addresses_are_extracted_from_its_contact_text()
     {
         var id = gateway.Name("member");
         var profile = new
@@ -310,7 +310,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task an_operator_cannot_set_an_address()
+    public async Task an_operator_cannot_set_a_sign_in_address()
     {
         using var kari = await StaffMember.SignedIn(gateway);
         await StaffMember.Use(kari.Computer, await gateway.Services.GetRequiredService<FirstOperatorKey>().IssueSignInLink(default));
@@ -323,7 +323,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task removing_even_a_reader_lists_the_colleagues_addresses()
+    public async Task the_page_for_removing_a_reader_lists_the_colleagues_sign_in_addresses()
     {
         using var kari = await StaffMember.WithAddress(gateway);
         using var leaving = await StaffMember.SignedIn(gateway, kari.Centre, "reader");
@@ -350,7 +350,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task failing_mail_warns_everybody_alike_and_the_link_comes_later()
+    public async Task a_mail_outage_warns_known_and_unknown_addresses_alike_and_the_link_comes_later()
     {
         const string Warning = "Vi får ikke sendt e-post akkurat nå";
         using var kari = await StaffMember.WithAddress(gateway);
@@ -369,7 +369,7 @@ public class SigningInByMail(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_skipped_card_leaves_a_line_with_the_deadline_and_later_with_who_can_help()
+    public async Task skipping_the_sign_in_setup_shows_its_deadline_and_later_a_person_to_ask_for_a_link()
     {
         using var kari = await StaffMember.SignedIn(gateway, role: "editor");
 

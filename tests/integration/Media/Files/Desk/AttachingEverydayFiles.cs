@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.Files.Desk;
 public class AttachingEverydayFiles(RunningGateway gateway)
 {
     [Fact]
-    public async Task asks_nothing_about_a_title_that_the_first_page_has_on_two_lines() =>
+    public async Task a_pdf_title_on_two_lines_triggers_no_personal_data_warning() =>
         Assert.Contains(
             "Saken er publisert",
             await PublishWith("files", "naer-nokon-som-strevar.pdf"),
@@ -16,7 +16,7 @@ public class AttachingEverydayFiles(RunningGateway gateway)
         );
 
     [Fact]
-    public async Task says_that_a_photograph_belongs_among_the_pictures() =>
+    public async Task a_photograph_attached_as_a_file_is_identified_as_a_picture() =>
         Assert.Contains(
             "«bal-480.jpg» er et bilde",
             await PublishWith("pictures", "bal-480.jpg"),

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Files.Desk;
 public class SeeingWhatOthersAttach(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_a_centre_every_file_and_names_what_changed()
+    public async Task an_invited_centre_sees_every_attachment_and_a_list_of_attachment_changes()
     {
         var other = await gateway.Centre();
         using var writer = await Visitor.For(gateway, await gateway.Centre());

@@ -14,7 +14,7 @@ public class EditingAGallery(RunningGateway gateway)
     private static readonly NamedFile photo = new(Drawings.Png(8, 6), "foto.png");
 
     [Theory, InlineData(10), InlineData(20_000_000)]
-    public async Task keeps_the_text_and_the_other_pictures_when_one_fails(int length)
+    public async Task one_failed_picture_upload_keeps_the_text_and_the_other_pictures(int length)
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         await kari.Follow("Skriv en sak");
@@ -39,7 +39,7 @@ public class EditingAGallery(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_each_text_with_its_picture_when_a_colleague_changes_the_order()
+    public async Task captions_and_alt_texts_follow_their_pictures_when_a_colleague_reorders_the_gallery()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -59,7 +59,7 @@ public class EditingAGallery(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_about_personal_data_in_a_caption()
+    public async Task personal_data_in_a_caption_triggers_the_personal_data_warning()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         var ids = await Publish(kari);
@@ -70,7 +70,7 @@ public class EditingAGallery(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_a_version_back_without_the_picture_that_was_erased()
+    public async Task reverting_to_an_earlier_version_omits_an_erased_picture()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         var ids = await Publish(kari);
@@ -86,7 +86,7 @@ public class EditingAGallery(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task finds_names_in_captions_credits_and_bylines()
+    public async Task the_desk_search_finds_names_in_captions_credits_and_bylines()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);

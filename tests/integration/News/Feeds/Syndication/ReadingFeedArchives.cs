@@ -20,7 +20,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
 
     /// <summary>RFC 5005, section 4: the document and its archives, from the newest to the oldest; what a newer one says of an entry holds.</summary>
     [Theory, MemberData(nameof(Seeds))]
-    public async Task says_the_whole_feed_together_with_them(int seed)
+    public async Task the_atom_feed_and_its_archives_together_hold_every_current_entry(int seed)
     {
         var random = new Random(seed);
         var centre = await gateway.Centre();
@@ -69,7 +69,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task never_changes_an_archive_at_its_address()
+    public async Task an_archives_content_never_changes_at_the_same_url()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
@@ -125,7 +125,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_led_to_an_archive_by_its_number_and_to_the_document_for_what_has_none_yet()
+    public async Task an_archive_number_redirects_to_the_archive_or_to_the_current_feed_if_incomplete()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
@@ -143,7 +143,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_in_no_archive_what_was_withdrawn()
+    public async Task a_withdrawn_update_leaves_every_archive_and_gets_a_tombstone()
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");

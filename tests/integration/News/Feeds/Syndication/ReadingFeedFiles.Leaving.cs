@@ -12,7 +12,7 @@ namespace NetworkBackend.Tests.Feeds.Syndication;
 public partial class ReadingFeedFiles
 {
     [Fact]
-    public async Task shows_a_withdrawal_as_gone()
+    public async Task a_withdrawn_update_becomes_a_tombstone_and_its_text_leaves_every_format()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Hemmelig");
@@ -37,7 +37,7 @@ public partial class ReadingFeedFiles
 
     /// <summary>RFC 6721, section 3: readers pass over an entry that is no newer than its tombstone.</summary>
     [Fact]
-    public async Task shows_what_came_back_as_newer_than_its_tombstone()
+    public async Task a_returning_entry_is_dated_after_its_tombstone()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var update = await Joint(owner, other, "Sammen", "");
@@ -67,7 +67,7 @@ public partial class ReadingFeedFiles
 
     /// <summary>What was published elsewhere years before keeps its place further down in the feed, and is newer than its tombstone all the same.</summary>
     [Fact]
-    public async Task shows_an_old_story_that_came_back_as_newer_than_its_tombstone()
+    public async Task a_returning_backdated_entry_keeps_its_position_and_is_dated_after_its_tombstone()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         UpdateId id = new($"upd-back{owner.Replace("-", "", StringComparison.Ordinal)}");
@@ -100,7 +100,7 @@ public partial class ReadingFeedFiles
     }
 
     [Fact]
-    public async Task says_of_a_selection_when_something_last_came_or_went()
+    public async Task a_withdrawal_advances_the_last_modified_of_a_filtered_feed()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Bort", ["hope"]);
@@ -118,7 +118,7 @@ public partial class ReadingFeedFiles
     }
 
     [Fact]
-    public async Task says_that_a_page_is_gone_of_which_every_text_was_taken_out()
+    public async Task the_page_of_a_fully_redacted_update_gets_410()
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Hemmelig");
         var path = $"/v1/updates/{update.Text("id")}/redactions";

@@ -15,7 +15,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     private string Site => gateway.Public.Http.BaseAddress!.GetLeftPart(UriPartial.Authority);
 
     [Fact]
-    public async Task keeps_every_rule_of_the_validator()
+    public async Task atom_and_rss_feeds_pass_the_validators_rules()
     {
         var centre = await gateway.Centre();
         var first = await RunningGateway.Published(gateway.Operator, centre, "Først", ["hope"]);
@@ -47,7 +47,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_the_same_in_every_format()
+    public async Task atom_rss_and_json_feeds_have_the_same_content_and_authors()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var update = await Joint(owner, other, "Sammen", "**Fet** tekst.");
@@ -89,7 +89,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_where_an_entry_stands_first_of_all()
+    public async Task a_co_published_entry_names_the_owners_feed_as_its_source()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         await Joint(owner, other, "Sammen", "");
@@ -110,7 +110,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_revision_as_an_update_of_the_same_entry()
+    public async Task a_revision_keeps_the_entrys_id_and_publication_time_and_adds_a_modified_time()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Før");
@@ -132,7 +132,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("rss")]
     [InlineData("json")]
     [InlineData("html")]
-    public async Task is_not_sent_again_to_who_has_it(string format)
+    public async Task an_unchanged_feed_answers_304_and_a_new_update_changes_the_etag(string format)
     {
         var centre = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, centre);
@@ -156,7 +156,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Theory]
     [InlineData("/feeds.opml")]
     [InlineData("/feeds.html")]
-    public async Task says_when_the_list_of_all_feeds_last_changed(string path)
+    public async Task a_new_centre_advances_the_last_modified_of_the_list_of_feeds(string path)
     {
         await gateway.Centre();
         var since = (await Got(path)).Header("Last-Modified")!;
@@ -167,7 +167,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task speaks_the_language_asked_for()
+    public async Task the_lang_parameter_selects_the_language_of_an_atom_entry_and_its_link()
     {
         var centre = await gateway.Centre();
         var texts = new[]
@@ -212,7 +212,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task can_be_narrowed_down_and_saved_as_an_address()
+    public async Task feeds_are_filtered_by_topic_and_centre_and_unknown_values_are_refused()
     {
         var (one, two) = (await gateway.Centre(), await gateway.Centre());
         await RunningGateway.Published(gateway.Operator, one, "Ett", ["hope"]);
@@ -231,7 +231,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [Theory]
     [InlineData("")]
     [InlineData("&topic=hope")]
-    public async Task goes_on_where_the_page_ended(string filter)
+    public async Task following_next_url_returns_every_json_feed_item_once(string filter)
     {
         var centre = await gateway.Centre();
         for (var i = 0; i < 7; i++)
@@ -254,7 +254,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_the_same_behind_a_link_that_was_shared()
+    public async Task tracking_parameters_do_not_change_a_feed_or_page()
     {
         var centre = await gateway.Centre();
         var update = (await RunningGateway.Published(gateway.Operator, centre, "Delt")).Text("id");
@@ -277,7 +277,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_a_page_to_whoever_opens_an_old_link_in_a_browser()
+    public async Task a_dead_link_gives_browsers_an_html_error_page_and_other_clients_problem_json()
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Bort");
         await Withdraw(update);
@@ -298,7 +298,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Theory, InlineData("text/xml"), InlineData("application/xml"), InlineData("application/opml+xml")]
-    public async Task are_sent_whatever_their_reader_calls_them(string accept)
+    public async Task feeds_are_served_for_the_varied_accept_headers_of_feed_readers(string accept)
     {
         foreach (var path in new[] { "/feeds/all.rss", "/feeds/all.atom", "/feeds.opml" })
         {
@@ -307,7 +307,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_on_each_page_where_it_is_and_where_another_is()
+    public async Task each_atom_page_has_correct_self_first_and_next_links()
     {
         var centre = await gateway.Centre();
         for (var i = 0; i < 5; i++)
@@ -335,7 +335,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("json", "content_html", 2)]
     [InlineData("html", "<article>", 2)]
     [InlineData("atom", "<entry ", 5)]
-    public async Task has_as_many_as_were_asked_for_and_as_atom_all_that_no_archive_has(
+    public async Task the_limit_applies_to_rss_json_and_html_but_atom_has_every_unarchived_entry(
         string format,
         string entry,
         int count
@@ -355,7 +355,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task tells_changes_within_one_second_apart()
+    public async Task atom_updated_times_keep_fractions_of_a_second()
     {
         var centre = await gateway.Centre();
         List<DateTimeOffset> published = [];
@@ -377,7 +377,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_what_is_for_members_to_them_alone()
+    public async Task members_only_news_appears_only_in_the_members_private_feed()
     {
         var (network, inside) = (await gateway.Network(), await gateway.Centre());
         await gateway.Operator.Put(
@@ -424,7 +424,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_found_from_its_page()
+    public async Task feeds_are_discoverable_through_alternate_links_and_the_opml_list()
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "<i>Kurs</i>");
@@ -469,7 +469,7 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("/feeds/joint/archives/01-0.atom", "feed.archive_not_found")]
     [InlineData("/feeds/joint/archives/-1.atom", "feed.archive_not_found")]
     [InlineData("/feeds/joint/archives/x-y.atom", "feed.archive_not_found")]
-    public async Task says_what_is_not_there(string path, string code) =>
+    public async Task an_unknown_feed_or_update_gets_404_with_its_problem_code(string path, string code) =>
         (await gateway.Public.Get(path)).IsProblem(404, code);
 
     private static IEnumerable<XElement> Entries(Reply reply) => Parse(reply.Body).Descendants(Atom + "entry");

@@ -12,7 +12,7 @@ public class PublishingACentresPage(RunningGateway gateway)
         InlineData("Brukerstyret"),
         InlineData("Om brukerstyret, mandatet, vedtektene og alt det andre som årsmøtet har bestemt")
     ]
-    public async Task a_second_page_with_the_same_title_leaves_the_first(string title)
+    public async Task a_second_page_with_the_same_title_does_not_replace_the_first(string title)
     {
         var centre = await gateway.Centre();
         using var editor = await Visitor.For(gateway, centre);

@@ -13,7 +13,7 @@ public sealed class FetchingASource : IAsyncDisposable
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task asks_with_both_validators_and_says_who_asks()
+    public async Task a_fetch_sends_both_conditional_headers_and_a_user_agent()
     {
         _server.Answers("/f", "304 Not Modified\nCache-Control: max-age=600");
         var result = await Fetch("/f", request =>
@@ -32,7 +32,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task gives_what_there_is_with_what_it_is_known_by()
+    public async Task a_200_yields_the_body_content_type_validators_and_link_headers()
     {
         _server.Answers(
             "/f",
@@ -51,7 +51,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task keeps_the_validator_of_what_has_expired_and_not_of_what_is_not_to_be_stored()
+    public async Task the_etag_is_kept_for_an_expired_response_but_not_for_no_store()
     {
         _server
             .Answers("/f", "200 OK\nETag: \"b\"\nExpires: 0", "x"u8.ToArray())
@@ -67,7 +67,7 @@ public sealed class FetchingASource : IAsyncDisposable
         InlineData("Cache-Control: max-age=600\nAge: 900", null)
     ]
     [InlineData("Date: Wed, 29 Nov 2023 12:00:00 GMT\nExpires: Wed, 29 Nov 2023 13:00:00 GMT\nAge: 600", 3_000)]
-    public async Task counts_the_time_that_an_answer_has_spent_in_caches(string headers, int? seconds)
+    public async Task a_responses_freshness_is_reduced_by_its_age_in_caches(string headers, int? seconds)
     {
         _server.Answers("/f", $"200 OK\n{headers}", "x"u8.ToArray());
         Assert.Equal(seconds is { } rest ? TimeSpan.FromSeconds(rest) : null, (await Fetch("/f")).FreshFor);
@@ -83,7 +83,7 @@ public sealed class FetchingASource : IAsyncDisposable
 
     [Theory]
     [InlineData("gzip"), InlineData("br")]
-    public async Task is_not_filled_up_by_what_grows_without_end(string encoding)
+    public async Task a_decompression_bomb_fails_as_too_large(string encoding)
     {
         // Whoever reads as far as the middle of it finds it broken off there.
         var bomb = Compressed(encoding, new byte[200 * 1024 * 1024]);
@@ -92,7 +92,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task remembers_a_move_that_is_for_good_all_the_way()
+    public async Task a_chain_of_permanent_redirects_is_remembered_up_to_the_first_temporary_one()
     {
         _server
             .Answers("/a", "301 Moved Permanently\nLocation: /b")
@@ -104,7 +104,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task does_not_remember_what_is_for_good_behind_what_is_not()
+    public async Task a_permanent_redirect_after_a_temporary_one_is_not_remembered()
     {
         _server
             .Answers("/a", "307 Temporary Redirect\nLocation: /b")
@@ -114,7 +114,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task knows_that_it_is_gone() =>
+    public async Task a_410_is_reported_as_gone() =>
         Assert.IsType<FetchResult.Gone>(await Fetch(_server.Answers("/f", "410 Gone"), "/f"));
 
     [Theory]
@@ -145,7 +145,7 @@ public sealed class FetchingASource : IAsyncDisposable
         InlineData("200 OK\nContent-Encoding: zstd", "source.answer_broken"),
         InlineData("200 OK\nContent-Encoding: gzip\nContent-Length: 3", "source.answer_broken")
     ]
-    public async Task says_what_is_wrong(string head, string code)
+    public async Task each_bad_status_redirect_or_encoding_is_reported_with_its_failure_code(string head, string code)
     {
         _server.Answers("/f", head, "abc"u8.ToArray());
         Assert.Equal(code, (await Failure("/f")).Code);
@@ -153,7 +153,7 @@ public sealed class FetchingASource : IAsyncDisposable
 
     [Theory]
     [InlineData("120", 120), InlineData("9999999", 86_400)]
-    public async Task hears_how_long_it_is_to_stay_away(string retryAfter, int seconds)
+    public async Task a_429_reports_the_retry_after_delay(string retryAfter, int seconds)
     {
         _server.Answers("/f", $"429 Too Many Requests\nRetry-After: {retryAfter}");
         var failed = Assert.IsType<FetchResult.Failed>(await Fetch("/f"));
@@ -161,7 +161,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task hears_until_when_it_is_to_stay_away()
+    public async Task a_retry_after_date_is_converted_to_a_delay()
     {
         _server.Answers("/f", $"503 Busy\nRetry-After: {TestClock.Now.AddHours(2):R}");
         Assert.InRange(
@@ -172,7 +172,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task gives_up_on_what_never_ends()
+    public async Task a_dripping_or_silent_server_times_out_and_endless_headers_fail_as_too_large()
     {
         _server.Answers("/drip", async (stream, _, cancellation) =>
         {
@@ -219,11 +219,11 @@ public sealed class FetchingASource : IAsyncDisposable
         InlineData("http://[64:ff9b::a00:1]/"),
         InlineData("http://[2002:c0a8:1::]/")
     ]
-    public async Task asks_nobody_inside(string address) =>
+    public async Task a_private_or_loopback_address_is_refused_in_every_notation(string address) =>
         Assert.Equal(FetchFailure.AddressNotPublic, await Failure(new Uri(address), new OutboundOptions()));
 
     [Fact]
-    public async Task asks_nobody_at_all_offline()
+    public async Task offline_mode_sends_no_request_except_a_sandboxs_calls_to_itself()
     {
         _server.Answers("/f", "304 Not Modified");
         Assert.IsType<FetchResult.NotModified>(await Fetch("/f"));
@@ -241,7 +241,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task connects_to_what_was_checked_and_asks_for_the_name_once()
+    public async Task a_host_name_is_resolved_once_and_refused_if_it_resolves_to_private_addresses()
     {
         var asked = 0;
         OutboundOptions options = new();
@@ -266,7 +266,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task does_not_press_on_one_server()
+    public async Task at_most_two_requests_run_concurrently_against_one_host()
     {
         _server.Answers("/f", async (stream, _, cancellation) =>
         {
@@ -292,7 +292,7 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Fact]
-    public async Task ends_when_whoever_called_has_cancelled()
+    public async Task cancelling_the_token_aborts_a_hanging_fetch()
     {
         _server.Answers("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
         using CancellationTokenSource soon = new(TimeSpan.FromMilliseconds(100));

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.Updates.Desk;
 public class BringingItemsBack(RunningGateway gateway)
 {
     [Fact]
-    public async Task restores_a_deleted_draft()
+    public async Task a_deleted_draft_can_be_restored_and_published()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -36,7 +36,7 @@ public class BringingItemsBack(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_what_somebody_writes_while_a_colleague_deletes_the_draft()
+    public async Task saving_a_draft_deleted_by_a_colleague_warns_and_keeps_the_typed_text()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -54,7 +54,7 @@ public class BringingItemsBack(RunningGateway gateway)
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task erases_a_draft_at_once_for_those_who_ask_for_it(bool isDeletedBefore)
+    public async Task deleting_a_draft_permanently_erases_the_text_immediately(bool isDeletedBefore)
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -84,7 +84,7 @@ public class BringingItemsBack(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_programs_erase_a_deleted_draft()
+    public async Task deleting_through_the_api_removes_a_draft_from_the_list_of_deleted_drafts()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -99,7 +99,7 @@ public class BringingItemsBack(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task makes_a_new_item_of_a_withdrawn_one()
+    public async Task a_withdrawn_update_can_be_copied_into_a_new_draft()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);

@@ -15,7 +15,7 @@ public class FindingItems(RunningGateway gateway)
     [InlineData("https://network.example/nyheter/fjelltur-{id}?fbclid=1")]
     [InlineData("network.example/nn/nyheter/{id}")]
     [InlineData("/updates/{id}.html")]
-    public async Task finds_drafts_by_words_and_addresses(string typed)
+    public async Task the_desk_search_finds_a_draft_by_words_or_url(string typed)
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -29,7 +29,7 @@ public class FindingItems(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_a_whole_paragraph()
+    public async Task the_desk_search_accepts_a_whole_paragraph_as_the_query()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         var text = string.Join(' ', Enumerable.Range(0, 80).Select(it => $"ord{it}"));
@@ -41,7 +41,7 @@ public class FindingItems(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_whose_an_item_is_that_another_centre_has_published()
+    public async Task searching_for_the_url_of_another_centres_update_names_the_owner()
     {
         var other = await gateway.Centre();
         using var writer = await Visitor.For(gateway, await gateway.Centre());
@@ -54,7 +54,7 @@ public class FindingItems(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_nothing_of_other_centres_drafts()
+    public async Task the_desk_search_does_not_find_another_centres_drafts()
     {
         var other = await gateway.Centre();
         using var writer = await Visitor.For(gateway, await gateway.Centre());
@@ -68,7 +68,7 @@ public class FindingItems(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_planned_items_together_with_the_next_one_first()
+    public async Task scheduled_updates_are_listed_together_with_the_earliest_first()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await Write(writer, "Utkast", "Tekst.", "Lagre uten å publisere");
@@ -91,7 +91,7 @@ public class FindingItems(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task has_pages()
+    public async Task search_results_are_paginated_and_show_every_update_once()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -119,7 +119,7 @@ public class FindingItems(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task gives_the_public_address_after_publishing()
+    public async Task the_desk_shows_the_public_url_of_an_update_after_publishing()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         var id = await Write(writer, "Åpen dag", "Velkommen.", "Publiser");

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Updates.Desk;
 public class OpeningAnAnnouncement(RunningGateway gateway)
 {
     [Theory, OnDatabases]
-    public Task leads_to_the_activity_and_can_erase(DatabaseKind kind) =>
+    public Task an_announcement_can_be_erased_at_the_desk_without_cancelling_the_activity(DatabaseKind kind) =>
         GatewayOnDatabase.Run(kind, gateway, async on =>
         {
             var owner = await on.Centre();
@@ -43,7 +43,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
         });
 
     [Fact]
-    public async Task shows_an_unlisted_activity_only_to_its_owner()
+    public async Task the_announcement_of_an_unlisted_activity_hides_the_title_but_links_the_owner_to_the_activity()
     {
         var owner = await gateway.Centre();
         var other = await gateway.Centre();
@@ -61,7 +61,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_each_new_name_of_a_centre_that_only_lends_its_house()
+    public async Task an_announcement_shows_the_new_name_after_each_renaming_of_the_host_centre()
     {
         var house = await gateway.Centre();
         var (_, update) = await Dinner(gateway, await gateway.Centre(), house);
@@ -75,7 +75,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_co_organiser_is_led_to_an_unlisted_activity_until_it_leaves()
+    public async Task a_co_organiser_gets_a_link_to_an_unlisted_activity_until_leaving()
     {
         var partner = await gateway.Centre();
         var (activity, update) = await Dinner(gateway, await gateway.Centre(), partner: partner);
@@ -95,7 +95,7 @@ public class OpeningAnAnnouncement(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task erasing_the_news_about_an_op_ed_says_that_the_text_stays()
+    public async Task erasing_the_announcement_of_an_op_ed_leaves_the_op_ed_public()
     {
         var lead = await gateway.Centre();
         var (text, update) = await OpEd(gateway, lead, signer: lead);

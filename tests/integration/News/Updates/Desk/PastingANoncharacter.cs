@@ -12,7 +12,7 @@ public class PastingANoncharacter(RunningGateway gateway)
     private const string Pasted = "Anne\uFFFEKari";
 
     [Fact]
-    public async Task leaves_the_pages_of_an_update_readable()
+    public async Task a_unicode_noncharacter_in_an_update_does_not_break_the_site_desk_or_search()
     {
         var owner = await gateway.Centre();
         var update = new
@@ -33,7 +33,7 @@ public class PastingANoncharacter(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_two_people_with_one_mailbox_sign_up()
+    public async Task a_noncharacter_in_a_name_does_not_block_a_second_sign_up_with_the_same_email()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("hansen");

@@ -10,7 +10,7 @@ public class RemovingAnUpdate(RunningGateway gateway)
     private const string Withdraw = "Trekk saken tilbake";
 
     [Theory, InlineData(true, Withdraw), InlineData(false, "Slett utkastet")]
-    public async Task the_second_of_two_colleagues_erases_nothing(bool isPublished, string button)
+    public async Task two_colleagues_removing_the_same_update_do_not_erase_the_text(bool isPublished, string button)
     {
         var (owner, id) = await Story(isPublished);
         using var kari = await AtRemoval(owner, id);
@@ -24,7 +24,7 @@ public class RemovingAnUpdate(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task an_erasure_is_still_one_after_a_missing_reason()
+    public async Task the_erase_checkbox_stays_ticked_after_an_error_about_a_missing_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);
@@ -37,7 +37,7 @@ public class RemovingAnUpdate(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task an_emptied_reason_is_refused_and_an_erasure_replaces_it()
+    public async Task an_empty_withdrawal_reason_is_refused_and_an_erasure_replaces_the_reason()
     {
         var (owner, id) = await Story(isPublished: true);
         using var kari = await AtRemoval(owner, id);

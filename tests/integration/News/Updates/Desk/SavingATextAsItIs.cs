@@ -12,7 +12,7 @@ public class SavingATextAsItIs(RunningGateway gateway)
     private static readonly string[] languages = ["nb", "nn", "se", "en", "nb-x-lettlest"];
 
     [Fact]
-    public async Task changes_no_byte_of_it()
+    public async Task saving_a_new_title_leaves_the_body_byte_for_byte_unchanged()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);

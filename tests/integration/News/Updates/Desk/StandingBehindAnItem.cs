@@ -12,7 +12,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     private const string Opposite = "Kutt i brukerstyrte tilbud.";
 
     [Fact]
-    public async Task takes_the_name_from_new_content_until_the_centre_accepts_it()
+    public async Task new_content_removes_a_co_publishers_name_until_the_centre_accepts_again()
     {
         using var joint = await Accepted();
         await joint.Writer.Press("Lagre endringen", ("tekst-nb", Opposite));
@@ -36,7 +36,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task asks_nobody_after_a_correction_and_shows_all_changes_since_the_answer()
+    public async Task a_correction_needs_no_new_consent_and_the_co_publisher_sees_all_changes()
     {
         using var joint = await Accepted();
         await joint.Writer.Press(
@@ -67,7 +67,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_not_count_a_yes_to_the_text_before()
+    public async Task consent_to_an_outdated_text_is_refused_until_the_new_text_is_accepted()
     {
         using var joint = await Written("Publiser");
         await joint.Asked.Open($"/desk/{joint.Other}");
@@ -83,7 +83,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_what_was_changed_in_a_draft_after_the_answer()
+    public async Task a_co_publisher_sees_the_changes_made_to_a_draft_after_consenting()
     {
         using var joint = await Written("Lagre uten å publisere");
         await joint.Asked.Open($"/desk/{joint.Other}");
@@ -104,7 +104,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task brings_an_answer_in_words_to_the_author_until_it_is_read()
+    public async Task the_comment_of_a_declining_centre_reaches_the_author_and_can_be_erased()
     {
         const string words = "Ikke før dere nevner de pårørende.";
         using var joint = await Written("Lagre uten å publisere");
@@ -130,7 +130,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Theory, InlineData("Publiser", "allerede publisert"), InlineData("Lagre uten å publisere", "ikke publisert ennå")]
-    public async Task an_invitation_has_the_publication_then_the_text_then_the_buttons(string button, string state)
+    public async Task an_invitation_shows_the_publication_status_then_the_text_then_the_buttons(string button, string state)
     {
         using var joint = await Written(button);
         await joint.Asked.Open($"/desk/{joint.Other}");
@@ -142,7 +142,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task a_centre_that_said_no_can_be_asked_about_a_changed_text()
+    public async Task a_declining_centre_can_be_invited_again_only_after_the_text_changes()
     {
         using var joint = await Written("Publiser");
         await joint.Asked.Open($"/desk/{joint.Other}");
@@ -165,7 +165,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_back_a_question_to_the_wrong_centre()
+    public async Task cancelling_an_invitation_removes_the_invited_centres_task()
     {
         using var joint = await Written("Lagre uten å publisere");
 
@@ -177,7 +177,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_the_words_of_an_answer_that_comes_too_late()
+    public async Task a_comment_typed_for_a_cancelled_invitation_is_not_lost()
     {
         const string words = "Ja, hvis dere tar bort siste setning.";
         using var joint = await Written("Lagre uten å publisere");
@@ -192,7 +192,7 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_where_nobody_can_answer_at_the_desk()
+    public async Task the_invitation_form_marks_centres_without_desk_users()
     {
         var (staffed, empty) = (await gateway.Centre(), await gateway.Centre());
         using var writer = await Visitor.For(gateway, await gateway.Centre());

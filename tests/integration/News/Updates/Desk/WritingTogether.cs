@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Updates.Desk;
 public class WritingTogether(RunningGateway gateway)
 {
     [Fact]
-    public async Task publishes_an_item_that_another_centre_stands_behind()
+    public async Task a_co_published_update_shows_the_other_centre_on_the_public_page()
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre("regional"));
         using var writer = await Visitor.For(gateway, centre);
@@ -42,7 +42,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task does_so_in_nynorsk()
+    public async Task an_update_can_be_published_from_the_nynorsk_desk()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Open("/desk?sprak=nn");
@@ -54,7 +54,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task comes_out_when_it_was_planned_and_not_before()
+    public async Task an_update_can_be_scheduled_at_the_desk_and_the_schedule_cleared()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -69,7 +69,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_everything_that_was_typed_when_something_is_missing()
+    public async Task missing_alt_text_gets_422_and_the_form_keeps_the_typed_text()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -89,7 +89,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_new_picture_and_its_removal_when_the_item_is_previewed_first()
+    public async Task adding_or_removing_a_picture_survives_a_preview_before_saving()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -107,7 +107,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_both_texts_where_two_wrote_at_once()
+    public async Task conflicting_edits_show_both_texts_and_the_writer_chooses_one()
     {
         var centre = await gateway.Centre();
         using var one = await Visitor.For(gateway, centre);
@@ -132,7 +132,7 @@ public class WritingTogether(RunningGateway gateway)
     [Theory]
     [InlineData("Lagre uten å publisere")]
     [InlineData("Publiser")]
-    public async Task joins_corrections_of_different_paragraphs(string button)
+    public async Task concurrent_edits_of_different_paragraphs_are_merged(string button)
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -147,7 +147,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task knows_the_writer_in_another_window()
+    public async Task a_conflict_with_the_writers_own_other_window_is_reported_as_such()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -162,7 +162,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task saves_when_somebody_presses_enter()
+    public async Task pressing_enter_in_the_update_form_saves_the_update()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -178,7 +178,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_the_plan_when_a_planned_item_is_corrected()
+    public async Task correcting_a_scheduled_update_keeps_the_publication_time()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
@@ -196,7 +196,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task begins_in_nynorsk_at_a_centre_that_writes_it()
+    public async Task new_updates_and_activities_default_to_nynorsk_at_a_nynorsk_centre()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -228,7 +228,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task joins_what_two_wrote_in_different_languages()
+    public async Task concurrent_edits_in_different_languages_are_merged()
     {
         var centre = await gateway.Centre();
         using var one = await Visitor.For(gateway, centre);
@@ -246,7 +246,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task loses_nothing_when_the_session_has_ended()
+    public async Task a_form_sent_after_the_session_expired_can_be_resent_after_signing_in()
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
@@ -272,7 +272,7 @@ public class WritingTogether(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task takes_an_item_back_with_all_that_it_said()
+    public async Task an_update_withdrawn_and_erased_at_the_desk_returns_410()
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");

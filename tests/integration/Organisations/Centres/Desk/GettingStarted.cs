@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Centres.Desk;
 public class GettingStarted(RunningGateway gateway)
 {
     [Fact]
-    public async Task leads_a_new_leader_through_contact_and_hours_and_says_what_the_passkey_is_for()
+    public async Task onboarding_guides_a_new_leader_through_contact_details_opening_hours_and_sign_in()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");

@@ -18,7 +18,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     [InlineData("tilbud", "offerings.write")]
     [InlineData("pamelding", "registrations.write")]
     [InlineData("deltakere", "registrations.read registrations.write")]
-    public async Task issues_a_narrow_key_that_does_its_job_and_shows_it_once(string purpose, string scopes)
+    public async Task a_key_issued_for_a_purpose_has_just_the_needed_scopes_and_is_shown_once(string purpose, string scopes)
     {
         var centre = await gateway.Centre();
         using var leader = await Leader(centre);
@@ -65,7 +65,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_idempotency_keys_through_two_rotations_and_revokes_at_once()
+    public async Task idempotency_keys_survive_two_key_rotations_and_revocation_is_immediate()
     {
         var centre = await gateway.Centre();
         using var leader = await Leader(centre);
@@ -89,7 +89,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_keys_from_the_api_and_a_webhook_while_it_fails()
+    public async Task the_key_page_lists_api_issued_keys_and_warns_while_a_webhook_fails()
     {
         var centre = await gateway.Centre();
         var program = await gateway.KeyFor(centre, "editor");
@@ -111,7 +111,7 @@ public class ConnectingAProgram(RunningGateway gateway)
     }
 
     [Theory, InlineData(null), InlineData("ukjent")]
-    public async Task issues_nothing_without_a_purpose(string? purpose)
+    public async Task a_key_request_without_a_valid_purpose_gets_422(string? purpose)
     {
         using var leader = await Leader(await gateway.Centre());
         await leader.Press("Lag nøkkel", ("navn", "Nettsted"), ("formal", purpose));

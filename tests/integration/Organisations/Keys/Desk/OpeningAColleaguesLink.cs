@@ -9,7 +9,7 @@ public class OpeningAColleaguesLink(RunningGateway gateway)
     private const string Name = "Eva <Ås> & Li";
 
     [Theory, InlineData(true), InlineData(false)]
-    public async Task a_leader_is_warned_and_can_stay_without_using_the_link(bool isPasted)
+    public async Task a_signed_in_leader_is_warned_and_can_stay_without_using_up_the_link(bool isPasted)
     {
         using var leader = await Visitor.For(gateway, await gateway.Centre(), "leader");
         var link = await AddEva(leader);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Keys.Desk;
 public class SigningIn(RunningGateway gateway)
 {
     [Fact]
-    public async Task begins_with_a_link_that_works_once()
+    public async Task a_sign_in_link_works_only_once()
     {
         var centre = await gateway.Centre();
         var code = await Visitor.Link(gateway, centre, "editor");
@@ -26,7 +26,7 @@ public class SigningIn(RunningGateway gateway)
 
     /// <summary>The server goes by the tests' clock, and the browser by the system's.</summary>
     [Fact]
-    public async Task lasts_as_long_in_a_browser_whose_clock_is_wrong()
+    public async Task the_session_cookie_lasts_180_days_in_a_browser_with_a_wrong_clock()
     {
         using var person = await Visitor.For(gateway, await gateway.Centre());
 
@@ -36,7 +36,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task works_also_when_the_button_is_pressed_twice()
+    public async Task pressing_the_sign_in_button_twice_gives_the_same_session()
     {
         var centre = await gateway.Centre();
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
@@ -50,7 +50,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task opens_the_desk_with_an_old_link_for_somebody_who_is_signed_in_there()
+    public async Task a_used_link_opens_the_desk_only_for_somebody_already_signed_in_there()
     {
         var (one, other) = (await gateway.Centre(), await gateway.Centre());
         var (code, elsewhere) = (
@@ -78,7 +78,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_nothing_about_a_link_to_those_who_guess_its_code()
+    public async Task a_guessed_sign_in_code_does_not_reveal_the_centre()
     {
         var centre = await gateway.Centre();
         var code = await Visitor.Link(gateway, centre, "editor");
@@ -90,21 +90,21 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task opens_nothing_of_the_api_with_the_link_itself()
+    public async Task a_sign_in_code_used_as_an_api_key_gets_401()
     {
         var code = await Visitor.Link(gateway, await gateway.Centre(), "leader");
         Assert.Equal(401, (await gateway.Public.With(code).Get("/v1/keys/current")).Status);
     }
 
     [Fact]
-    public async Task is_of_no_use_to_the_api_in_a_cookie()
+    public async Task a_session_cookie_gets_401_from_the_api()
     {
         using var person = await Visitor.For(gateway, await gateway.Centre());
         Assert.Equal(401, (await gateway.Public.Get("/v1/keys/current", ("Cookie", person.Cookies))).Status);
     }
 
     [Fact]
-    public async Task ends_at_once_when_somebody_is_no_colleague_any_more()
+    public async Task removing_a_colleague_ends_their_session_immediately()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -127,7 +127,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leaves_a_centre_with_a_leader()
+    public async Task the_only_leader_cannot_give_up_the_leader_role()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -138,7 +138,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_for_all_organisations_at_once()
+    public async Task signing_out_ends_the_sessions_for_all_organisations()
     {
         var (one, other) = (await gateway.Centre(), await gateway.Centre());
         using var person = await Visitor.For(gateway, one);
@@ -159,7 +159,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task ends_elsewhere_when_a_telephone_is_lost()
+    public async Task a_person_can_end_the_session_of_a_lost_phone_from_another_device()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -189,7 +189,7 @@ public class SigningIn(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leads_to_a_choice_for_those_who_work_for_two()
+    public async Task a_person_signed_in_at_two_centres_gets_a_choice_of_desks()
     {
         var (one, other) = (await gateway.Centre(), await gateway.Centre());
         using var person = await Visitor.For(gateway, one);

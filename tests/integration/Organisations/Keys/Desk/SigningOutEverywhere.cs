@@ -15,7 +15,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Theory, InlineData("link"), InlineData("mail"), InlineData("passkey"), Trait("Size", "rest")]
-    public async Task only_her_own_browser_stays_and_is_asked_about_the_next_sign_in(string session)
+    public async Task only_the_current_browser_stays_signed_in_and_is_prompted_to_set_up_the_next_sign_in(string session)
     {
         using var kari = await CredentialTable.Make(() => gateway);
         var browser = kari.Browser(session);
@@ -31,7 +31,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task a_leader_ends_everything_and_makes_a_link_that_outlasts_a_repeated_request()
+    public async Task a_leader_revokes_a_colleagues_credentials_and_the_new_link_survives_a_repeated_request()
     {
         using var kari = await CredentialTable.Make(() => gateway);
         using var secondJob = await StaffMember.SignedIn(gateway, person: kari.Staff.Person);
@@ -59,7 +59,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     }
 
     [Fact, Trait("Size", "rest")]
-    public async Task the_first_transaction_ends_everything_and_requests_under_way_gain_nothing()
+    public async Task the_first_transaction_revokes_all_credentials_and_in_flight_requests_cannot_add_any()
     {
         using var kari = await CredentialTable.Make(() => gateway);
         var owner = await kari.CallerOf("link");
@@ -78,7 +78,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     }
 
     [Fact]
-    public async Task an_editor_another_centres_leader_and_an_old_session_end_nothing()
+    public async Task an_editor_another_centres_leader_or_an_old_session_cannot_sign_a_person_out()
     {
         using var kari = await StaffMember.WithAddress(gateway, role: "reader");
         using var editor = await Visitor.For(gateway, kari.Centre);
@@ -99,7 +99,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     }
 
     [Fact, Trait("Size", "rest")]
-    public async Task every_credential_works_when_it_is_made_afterwards()
+    public async Task credentials_created_after_signing_out_everywhere_all_work()
     {
         using var earlier = await StaffMember.SignedIn(gateway);
         await earlier.Phone.Follow("Meg");
@@ -112,7 +112,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     }
 
     [Fact, Trait("Size", "rest")]
-    public async Task a_returned_role_brings_back_no_session_passkey_or_link()
+    public async Task regaining_a_role_reactivates_no_session_passkey_or_link()
     {
         using var kari = await CredentialTable.Make(() => gateway);
 
@@ -124,7 +124,7 @@ public class SigningOutEverywhere(AgeingSessions gateway)
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
-    public async Task a_restore_brings_back_no_ended_credential(DatabaseKind kind)
+    public async Task a_restore_reactivates_no_revoked_credential(DatabaseKind kind)
     {
         await using var server = await RestartedServer.Start(kind);
         using var byHerself = await CredentialTable.Make(() => server.Gateway);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Keys.Desk;
 public class UsingAPasskey(RunningGateway gateway)
 {
     [Fact]
-    public async Task works_for_an_organisation_with_the_longest_name()
+    public async Task passkey_sign_in_works_for_an_organisation_with_the_longest_allowed_id()
     {
         var centre = gateway.Name("landsforeningen-for-parorende-innen-psykisk-helse").PadRight(64, 'x');
         (
@@ -27,7 +27,7 @@ public class UsingAPasskey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task needs_only_one_on_each_device()
+    public async Task registering_another_passkey_excludes_the_existing_credentials()
     {
         var centre = await gateway.Centre();
         using PasskeyDevice device = new();
@@ -42,7 +42,7 @@ public class UsingAPasskey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_that_it_was_removed_so_that_the_device_forgets_it()
+    public async Task a_removed_passkey_gets_401_and_the_device_is_signalled_to_forget_the_credential()
     {
         var centre = await gateway.Centre();
         using PasskeyDevice device = new();
@@ -59,7 +59,7 @@ public class UsingAPasskey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_that_it_took_too_long_without_making_the_device_forget_it()
+    public async Task a_passkey_timeout_is_reported_without_signalling_removal_to_the_device()
     {
         using PasskeyDevice device = new();
         using var person = await WithPasskey(device, await gateway.Centre());
@@ -72,7 +72,7 @@ public class UsingAPasskey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task confirms_a_session_of_the_same_organisation_only()
+    public async Task reauthentication_allows_only_the_passkey_of_the_same_organisation()
     {
         var (one, two) = (await gateway.Centre(), await gateway.Centre());
         using PasskeyDevice device = new();
@@ -90,7 +90,7 @@ public class UsingAPasskey(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task leads_to_its_own_organisation_although_another_was_asked_for()
+    public async Task a_passkey_opens_its_own_organisations_desk_despite_a_redirect_to_another()
     {
         var (own, other) = (await gateway.Centre(), await gateway.Centre());
         using PasskeyDevice device = new();

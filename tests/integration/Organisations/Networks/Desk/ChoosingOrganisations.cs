@@ -9,7 +9,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
     [Theory]
     [InlineData("saker/ny", "spor")]
     [InlineData("nytt-nettverk", "hvem")]
-    public async Task shows_eight_boxes_and_offers_each_other_organisation_once(string form, string field)
+    public async Task the_picker_shows_eight_checkboxes_and_offers_every_other_organisation_once(string form, string field)
     {
         var centre = await gateway.Centre();
         var members = await NineMembers();
@@ -24,7 +24,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_those_from_the_list_as_ticked_boxes_when_the_form_comes_back()
+    public async Task organisations_chosen_from_the_list_return_as_ticked_checkboxes_after_a_preview()
     {
         var members = await NineMembers();
         using var writer = await Visitor.For(gateway, await gateway.Centre());
@@ -36,7 +36,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task suggests_the_municipality_of_its_town()
+    public async Task the_picker_suggests_the_municipality_of_the_centres_town()
     {
         await NineMembers();
         var centre = await gateway.Centre();
@@ -54,7 +54,7 @@ public class ChoosingOrganisations(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task suggests_a_recent_partner()
+    public async Task the_picker_suggests_a_recently_invited_partner()
     {
         var centre = await gateway.Centre();
         await NineMembers();

@@ -31,7 +31,7 @@ public sealed class RecordingAYes(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task the_organisation_stays_invited_and_is_named_until_the_yes_is_taken_back()
+    public async Task an_invitee_with_a_recorded_acceptance_is_listed_until_the_coordinator_retracts_the_record()
     {
         Assert.Equal("invited", (await network.Coordinator.Get(Membership)).Text("state"));
         await ExpectNamed(true);
@@ -43,7 +43,7 @@ public sealed class RecordingAYes(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task no_yes_is_recorded_after_the_operators_no()
+    public async Task an_acceptance_cannot_be_recorded_after_the_operator_declined_for_the_organisation()
     {
         (await gateway.Operator.Post($"{Membership}/leave", null)).IsStatus(200);
         await Invite();
@@ -55,7 +55,7 @@ public sealed class RecordingAYes(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task a_leader_says_no_after_the_network_has_ended()
+    public async Task a_leader_can_decline_and_remove_the_organisations_name_after_the_network_has_ended()
     {
         await EndNetwork();
         using var leader = await Visitor.For(gateway, town, "leader");
@@ -69,7 +69,7 @@ public sealed class RecordingAYes(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task only_the_coordinator_plans_an_activity_after_the_end()
+    public async Task only_the_coordinator_can_plan_an_activity_after_the_network_has_ended()
     {
         await EndNetwork();
         var ofMember = ExampleItems.Activity(network.Member, period: "2099", network: network.Id);

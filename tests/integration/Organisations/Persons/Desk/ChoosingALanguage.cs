@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.Persons.Desk;
 public class ChoosingALanguage(RunningGateway gateway)
 {
     [Fact]
-    public async Task holds_for_the_person_in_any_browser_and_in_e_mail()
+    public async Task a_chosen_language_applies_to_the_person_in_any_browser_and_in_email()
     {
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
@@ -30,7 +30,7 @@ public class ChoosingALanguage(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task on_the_site_lasts_through_signing_in()
+    public async Task a_language_chosen_on_the_site_is_kept_after_signing_in()
     {
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
         await person.Open("/sentre");
@@ -45,7 +45,7 @@ public class ChoosingALanguage(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task when_signing_up_holds_for_e_mail_calendar_and_certificate()
+    public async Task the_sign_up_language_is_used_for_email_calendar_and_certificate()
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);

@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Persons.Desk;
 public class ManagingColleagues(RunningGateway gateway)
 {
     [Fact]
-    public async Task offers_every_role_for_those_whom_the_centre_added()
+    public async Task a_leader_can_raise_the_role_of_a_colleague_added_by_the_centre()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
@@ -24,7 +24,7 @@ public class ManagingColleagues(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task offers_only_lower_roles_for_others_and_says_who_can_do_more()
+    public async Task a_leader_can_only_lower_the_role_of_a_colleague_added_by_the_operator()
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");

@@ -10,7 +10,7 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 public class ForgettingUnsavedText(RunningGateway gateway)
 {
     [Fact]
-    public async Task forgets_what_was_saved_although_the_browser_sends_it_once_more()
+    public async Task a_late_autosave_of_an_already_saved_text_is_discarded()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -31,7 +31,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task forgets_the_reason_with_which_an_item_was_withdrawn()
+    public async Task a_submitted_withdrawal_reason_is_not_kept_as_unsaved_text()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -46,7 +46,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task brings_discarded_text_back_until_it_is_erased()
+    public async Task discarded_text_can_be_recovered_until_permanently_deleted()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -73,7 +73,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_the_text_although_its_form_is_gone_until_the_item_is_erased()
+    public async Task unsaved_text_of_a_withdrawn_update_stays_readable_until_the_update_is_erased()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -94,7 +94,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task marks_fixed_choices_but_not_tags_which_can_be_names()
+    public async Task the_form_marks_topics_as_fixed_choices_but_not_tags_which_may_hold_names()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         await kari.Follow("Skriv en sak");
@@ -103,7 +103,7 @@ public class ForgettingUnsavedText(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task is_part_of_what_a_centre_has_about_somebody()
+    public async Task unsaved_text_is_included_in_a_personal_data_access_request()
     {
         var centre = await gateway.Centre();
         var name = gateway.Name("Ragnhild");

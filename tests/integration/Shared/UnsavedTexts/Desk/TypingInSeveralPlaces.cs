@@ -8,7 +8,7 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 public class TypingInSeveralPlaces(RunningGateway gateway)
 {
     [Fact]
-    public async Task shows_it_on_another_device_and_to_nobody_else()
+    public async Task unsaved_text_appears_on_the_writers_other_device_but_not_for_colleagues()
     {
         var centre = await gateway.Centre();
         var (phone, laptop) = await Devices(centre);
@@ -28,7 +28,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task lets_no_window_overwrite_another_one()
+    public async Task two_windows_with_the_same_form_keep_separate_unsaved_texts()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -54,7 +54,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task shows_both_texts_when_a_colleague_saved_meanwhile()
+    public async Task unsaved_text_is_shown_beside_a_version_saved_meanwhile_by_a_colleague()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -89,7 +89,7 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task puts_a_text_aside_to_keep_the_stored_one()
+    public async Task keeping_the_stored_version_in_a_conflict_sets_the_typed_text_aside()
     {
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         await kari.Follow("Skriv en sak");

@@ -9,7 +9,7 @@ namespace NetworkBackend.Tests.UnsavedTexts.Desk;
 public class TypingOnEveryPage(AccessStory story, RunningGateway gateway) : IClassFixture<AccessStory>
 {
     [Fact]
-    public async Task shows_the_text_again()
+    public async Task every_desk_form_restores_unsaved_text()
     {
         var leader = story.Callers.Single(it => it.Name == "own leader");
         using Visitor kari = new(gateway.Public.Http.BaseAddress!);

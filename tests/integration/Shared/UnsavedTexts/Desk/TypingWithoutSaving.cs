@@ -24,7 +24,7 @@ public class TypingWithoutSaving(RunningGateway gateway)
     ];
 
     [Fact]
-    public async Task shows_the_text_again_in_every_form_of_a_new_centre()
+    public async Task every_form_of_a_new_centre_restores_unsaved_text()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre, "leader");
@@ -32,7 +32,7 @@ public class TypingWithoutSaving(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_another_language_and_an_uploaded_picture()
+    public async Task unsaved_input_includes_a_second_language_and_an_uploaded_picture()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
@@ -54,7 +54,7 @@ public class TypingWithoutSaving(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_a_refused_form_without_scripts()
+    public async Task a_refused_form_is_kept_as_unsaved_input_without_javascript()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre, "leader");
@@ -70,7 +70,7 @@ public class TypingWithoutSaving(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task keeps_an_opening_time_that_is_the_only_change()
+    public async Task a_single_changed_opening_time_is_kept_as_unsaved_input()
     {
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);

@@ -14,7 +14,7 @@ namespace NetworkBackend.Tests.Calendars.Files;
 public class ReadingInOtherPrograms
 {
     [OtherReadersFact]
-    public async Task icalendar_finds_what_there_is()
+    public async Task python_icalendar_reads_the_calendar_header_and_every_entry_correctly()
     {
         using var read = await OtherReaders.Icalendar(CalendarFile.Write(Example.Head, Sixty.Entries));
         var file = read.RootElement;
@@ -32,7 +32,7 @@ public class ReadingInOtherPrograms
     }
 
     [OtherReadersFact]
-    public async Task khal_shows_what_there_is()
+    public async Task khal_shows_every_calendar_entry_correctly()
     {
         var said = await OtherReaders.KhalSays(
             CalendarFile.Write(Example.Head, Sixty.Entries),
@@ -68,7 +68,7 @@ public class ReadingInOtherPrograms
     }
 
     [OtherReadersFact]
-    public async Task khal_knows_holidays_and_the_one_date_that_is_cancelled()
+    public async Task khal_shows_a_weekly_offering_without_holidays_and_with_one_cancelled_date()
     {
         WeeklyTimes times = new(
             [new([DayOfWeek.Monday, DayOfWeek.Thursday], new(18, 0), new(20, 0))],

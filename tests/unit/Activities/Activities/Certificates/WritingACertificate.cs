@@ -30,7 +30,7 @@ public class WritingACertificate
     );
 
     [Fact]
-    public void says_who_was_at_what_when_where_and_with_whom() =>
+    public void a_certificate_names_participant_activity_date_place_duration_and_organisers() =>
         Assert.Equal(
             """
             # Deltakerbevis
@@ -63,7 +63,7 @@ public class WritingACertificate
     [InlineData("nn", "**Deltakar:** Kari Nordmann og 1 annan", "**Lengd:** 7 timar", "**Arrangør:** Sagatun")]
     [InlineData("en", "**Participant:** Kari Nordmann and 1 other", "**Duration:** 7 hours", "took part in “Ingenting")]
     [InlineData("se", "**Deltaker:** Kari Nordmann og 1 annen", "**Varighet:** 7 timer", "**Arrangør:** Sagatun")]
-    public void is_in_the_language_of_the_activity(string language, params string[] lines)
+    public void a_certificate_is_in_the_language_of_the_activity(string language, params string[] lines)
     {
         var text = Text(
             alone with
@@ -76,7 +76,7 @@ public class WritingACertificate
     }
 
     [Fact]
-    public void says_digital_where_there_was_no_place()
+    public void a_certificate_says_digital_for_online_attendance_and_omits_an_unknown_place()
     {
         Assert.Contains(
             "**Sted:** Digitalt\n",
@@ -98,7 +98,7 @@ public class WritingACertificate
         InlineData(1, "1 minutt"),
         InlineData(121, "2 timer og 1 minutt")
     ]
-    public void counts_hours_and_minutes(int minutes, string said) =>
+    public void a_certificate_gives_the_duration_in_hours_and_minutes(int minutes, string said) =>
         Assert.Contains(
             $"**Varighet:** {said}\n",
             Text(alone with { Facts = facts with { Times = new(Starts, Starts.AddMinutes(minutes), null) } }),
@@ -107,7 +107,7 @@ public class WritingACertificate
 
     /// <summary>Nobody is at a conference at night; what runs side by side is heard once.</summary>
     [Fact]
-    public void counts_of_several_days_what_the_programme_fills()
+    public void the_duration_of_a_multi_day_activity_is_the_time_covered_by_the_programme()
     {
         var days = facts with { Times = new(Starts, Ends.AddDays(1), null) };
         Assert.DoesNotContain("Varighet", Text(alone with { Facts = days }), StringComparison.Ordinal);
@@ -139,7 +139,7 @@ public class WritingACertificate
         InlineData("Kari\u202Egro.x"),
         InlineData("[Kari](javascript:x)")
     ]
-    public void takes_names_for_text(string name)
+    public void markup_in_names_is_escaped_in_a_certificate(string name)
     {
         var certificate = alone with
         {
@@ -156,7 +156,7 @@ public class WritingACertificate
     }
 
     [Theory, InlineData("Markdown"), InlineData("Html"), InlineData("Docx")]
-    public void is_the_same_bytes_as_long_as_it_says_the_same(string name)
+    public void certificates_with_the_same_content_have_identical_bytes(string name)
     {
         var format = Enum.Parse<ExportFormat>(name);
         Assert.Equal(ExportFile.Render(alone.Document, format), ExportFile.Render((alone with { }).Document, format));

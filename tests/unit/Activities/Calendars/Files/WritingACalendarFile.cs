@@ -7,7 +7,7 @@ namespace NetworkBackend.Tests.Calendars.Files;
 public class WritingACalendarFile
 {
     [Fact]
-    public void says_what_it_is()
+    public void the_header_has_the_version_name_time_zone_refresh_interval_and_source()
     {
         var lines = Octets
             .Lines(Example.File())
@@ -32,7 +32,7 @@ public class WritingACalendarFile
     }
 
     [Fact]
-    public void says_what_an_activity_is() =>
+    public void an_activity_is_written_with_all_its_event_properties() =>
         Assert.Equal(
             [
                 "UID:act-1@network.example",
@@ -58,7 +58,7 @@ public class WritingACalendarFile
     [InlineData("Confirmed", "CONFIRMED", "Temakveld")]
     [InlineData("Postponed", "CANCELLED", "UTSATT: Temakveld")]
     [InlineData("Cancelled", "CANCELLED", "AVLYST: Temakveld")]
-    public void says_how_sure_it_is(string status, string written, string title)
+    public void each_status_gives_its_icalendar_status_and_title_prefix(string status, string written, string title)
     {
         var entry = Example.Entry with { Status = Enum.Parse<CalendarStatus>(status) };
 
@@ -66,13 +66,13 @@ public class WritingACalendarFile
     }
 
     [Fact]
-    public void knows_every_status() =>
+    public void every_calendar_status_has_an_icalendar_value() =>
         Assert.All(Enum.GetValues<CalendarStatus>(), it =>
             Assert.NotEmpty(Example.Value(Example.Entry with { Status = it }, "STATUS"))
         );
 
     [Theory, InlineData("nn"), InlineData("se"), InlineData("nb-x-lettlest")]
-    public void says_in_which_language_the_text_is(string language) =>
+    public void the_summary_has_the_language_parameter_of_the_entry(string language) =>
         Assert.Equal(
             "Temakveld",
             Example.Value(Example.Entry with { Language = language }, $"SUMMARY;LANGUAGE={language}")
@@ -87,7 +87,7 @@ public class WritingACalendarFile
         InlineData("nb,nn"),
         InlineData("nb\"")
     ]
-    public void leaves_out_what_is_no_language(string language) =>
+    public void an_invalid_language_tag_is_omitted(string language) =>
         Assert.Equal(
             ["SUMMARY", "DESCRIPTION", "LOCATION"],
             Example
@@ -97,7 +97,7 @@ public class WritingACalendarFile
         );
 
     [Theory, InlineData(null), InlineData(""), InlineData(" \n")]
-    public void leaves_out_what_is_not_known(string? nothing)
+    public void an_empty_description_location_or_category_is_omitted(string? nothing)
     {
         var names = Example
             .Lines(Example.Entry with { Description = nothing, Place = nothing, Kind = nothing ?? "" })
@@ -117,7 +117,7 @@ public class WritingACalendarFile
         "https://blåbær.example/x\r\nATTENDEE:mailto:kari@example.no",
         "https://xn--blbr-roah.example/x%0D%0AATTENDEE:mailto:kari@example.no"
     )]
-    public void has_addresses_that_end_no_line(string url, string written) =>
+    public void a_url_is_percent_encoded_and_cannot_inject_a_line_break(string url, string written) =>
         Assert.Equal(written, Example.Value(Example.Entry with { Url = url }, "URL"));
 
     [
@@ -127,7 +127,7 @@ public class WritingACalendarFile
         InlineData("network.example"),
         InlineData("mailto:kari@example.no")
     ]
-    public void takes_whole_addresses_only(string url) =>
+    public void a_url_that_is_not_absolute_throws(string url) =>
         Assert.Throws<UriFormatException>(() => Example.File(Example.Entry with { Url = url }));
 
     [
@@ -139,7 +139,7 @@ public class WritingACalendarFile
         InlineData("1.00:00:00", "PT24H"),
         InlineData("00:00:02.5", "PT2S")
     ]
-    public void says_how_often_to_ask_again(string interval, string written)
+    public void the_refresh_interval_is_written_as_a_duration_in_both_properties(string interval, string written)
     {
         var file = CalendarFile.Write(
             Example.Head with
@@ -159,13 +159,13 @@ public class WritingACalendarFile
     }
 
     [Fact]
-    public void does_not_say_to_ask_all_the_time() =>
+    public void a_refresh_interval_of_zero_throws() =>
         Assert.Throws<ArgumentOutOfRangeException>(() =>
             CalendarFile.Write(Example.Head with { RefreshInterval = TimeSpan.Zero }, [])
         );
 
     [Fact]
-    public void keeps_the_order_it_was_given() =>
+    public void entries_are_written_in_the_given_order() =>
         Assert.Equal(
             ["b", "a", "c"],
             Octets
@@ -175,12 +175,12 @@ public class WritingACalendarFile
         );
 
     [Fact]
-    public void asks_nobody_to_answer_and_names_nobody() =>
+    public void the_file_has_no_attendee_organizer_or_contact() =>
         Assert.DoesNotContain(Octets.Lines(CalendarFile.Write(Example.Head, Sixty.Entries)), it =>
             it.Name.Split(';')[0] is "ATTENDEE" or "ORGANIZER" or "CONTACT"
         );
 
     [Fact]
-    public void is_the_same_bytes_again_on_every_machine() =>
+    public void the_file_has_the_same_bytes_on_every_machine() =>
         Elsewhere.AssertSame(() => Encoding.UTF8.GetString(CalendarFile.Write(Example.Head, Sixty.Entries)));
 }

@@ -26,15 +26,15 @@ public class WritingLines
     [InlineData("a\0b\u0007c\u001Bd\u007Fe\u0090f\u000Bg\tx", "abcdefg\tx")]
     [InlineData("a\r\nEND:VEVENT", "a\\nEND:VEVENT")]
     [InlineData("", "")]
-    public void escapes_a_text(string text, string written) =>
+    public void special_characters_in_a_text_value_are_escaped(string text, string written) =>
         Assert.Equal(written, Example.Value(Example.Entry with { Title = text }, "SUMMARY;LANGUAGE=nb"));
 
     [Fact]
-    public void replaces_half_a_character() =>
+    public void a_lone_surrogate_becomes_the_replacement_character() =>
         Assert.Equal("\uFFFD!", Example.Value(Example.Entry with { Title = "\uD83D!" }, "SUMMARY;LANGUAGE=nb"));
 
     [Fact]
-    public void fills_a_line_before_it_begins_another()
+    public void a_folded_line_is_filled_to_75_octets()
     {
         var title = new string('x', 200);
         var lines = Octets
@@ -46,7 +46,7 @@ public class WritingLines
     }
 
     [Theory, InlineData(54, 1), InlineData(55, 1), InlineData(56, 2)]
-    public void folds_only_what_is_longer_than_a_line(int length, int lines) =>
+    public void only_a_line_longer_than_75_octets_is_folded(int length, int lines) =>
         Assert.Equal(lines, LinesOf(new string('x', length)).Length);
 
     [
@@ -58,7 +58,7 @@ public class WritingLines
         InlineData("👍🏽", 8),
         InlineData("č", 2)
     ]
-    public void keeps_a_character_whole(string character, int octets)
+    public void folding_never_splits_a_multi_byte_character(string character, int octets)
     {
         Assert.Equal(octets, Encoding.UTF8.GetByteCount(character));
         for (var before = 0; before <= 55; before++)
@@ -71,7 +71,7 @@ public class WritingLines
     }
 
     [Fact]
-    public void breaks_a_character_that_fits_no_line()
+    public void a_grapheme_longer_than_a_line_is_folded_without_loss()
     {
         var title =
             "a"
@@ -83,7 +83,7 @@ public class WritingLines
     }
 
     [Fact]
-    public void comes_back_whatever_was_written()
+    public void random_texts_survive_escaping_and_folding_in_a_round_trip()
     {
         Random random = new(Trials.Seed);
         for (var trial = 0; trial < Trials.Size(500, 3_000, 20_000); trial++)

@@ -17,7 +17,7 @@ public class WritingTimes
     [InlineData("2026-10-24T20:00Z", "2026-10-25T10:00Z", "20261024T220000", "20261025T110000")]
     [InlineData("2026-10-24T23:59:59Z", "2026-10-25T02:00Z", "20261025T015959", "20261025T030000")]
     [InlineData("1997-07-01T10:00Z", "2037-12-31T22:00Z", "19970701T120000", "20371231T230000")]
-    public void is_what_clocks_show(string starts, string ends, string local, string localEnd) =>
+    public void start_and_end_are_written_in_oslo_local_time(string starts, string ends, string local, string localEnd) =>
         Assert.Equal(
             [$"DTSTART;TZID=Europe/Oslo:{local}", $"DTEND;TZID=Europe/Oslo:{localEnd}"],
             Written(starts, ends)
@@ -34,16 +34,16 @@ public class WritingTimes
     [InlineData("2037-12-31T22:00Z", "2038-01-01T02:00Z", "20371231T220000Z", "20380101T020000Z")]
     [InlineData("2099-07-01T10:00Z", "2099-07-01T11:00Z", "20990701T100000Z", "20990701T110000Z")]
     [InlineData("0001-01-01T00:00Z", "9999-12-31T23:59:59.9Z", "00010101T000000Z", "99991231T235959Z")]
-    public void is_utc_where_clocks_leave_a_doubt(string starts, string ends, string utc, string utcEnd) =>
+    public void an_ambiguous_local_time_is_written_in_utc(string starts, string ends, string utc, string utcEnd) =>
         Assert.Equal([$"DTSTART:{utc}", $"DTEND:{utcEnd}"], Written(starts, ends));
 
     [Theory, InlineData("2026-12-01T17:00:00.9Z"), InlineData("2026-12-01T17:00Z"), InlineData("2026-12-01T16:00Z")]
-    public void leaves_out_an_end_that_is_none(string ends) =>
+    public void an_end_that_is_not_after_the_start_is_omitted(string ends) =>
         Assert.Equal(["DTSTART;TZID=Europe/Oslo:20261201T180000"], Written("2026-12-01T17:00Z", ends));
 
     /// <summary>Every change of forty-two years, each with the seconds around it, and nothing in between.</summary>
     [Fact]
-    public void defines_the_zone_as_it_is()
+    public void the_time_zone_definition_matches_oslos_clock_changes_from_1996_to_2037()
     {
         var changes = Changes(
                 new DateTimeOffset(1996, 1, 1, 0, 0, 0, TimeSpan.Zero),
@@ -57,7 +57,7 @@ public class WritingTimes
 
     /// <summary>Whoever reads the file by its own definition, and whoever knows the zone, comes to the instant that was written.</summary>
     [Fact]
-    public void is_the_same_instant_by_the_definition_and_by_the_zone()
+    public void a_written_time_means_the_same_instant_in_the_definition_and_the_system_zone()
     {
         var definition = Definition.Read(Example.File());
         for (
@@ -87,7 +87,7 @@ public class WritingTimes
     }
 
     [Fact]
-    public void is_utc_two_hours_a_year_and_no_more()
+    public void only_two_hours_of_a_year_are_written_in_utc()
     {
         DateTimeOffset first = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -103,7 +103,7 @@ public class WritingTimes
 
     /// <summary>Should Norway keep one time all the year, a machine may know it before the definition does.</summary>
     [Theory, InlineData("2026-01-15T12:00Z", true), InlineData("2026-07-15T12:00Z", false)]
-    public void is_utc_where_the_law_is_another_than_the_definition(string instant, bool plain) =>
+    public void a_time_is_written_in_utc_if_the_system_zone_differs_from_the_definition(string instant, bool plain) =>
         Assert.Equal(
             plain,
             OsloTimes.IsUnambiguousLocalTime(

@@ -88,7 +88,7 @@ public class CleaningTexts
         "<p>Innlegget til Kari dukket først opp på Facebook.</p>",
         "Innlegget til Kari dukket først opp på Facebook."
     )]
-    public void makes_markdown_of_html(string html, string markdown) =>
+    public void html_is_converted_to_markdown(string html, string markdown) =>
         Assert.Equal(markdown.Replace("\\n", "\n", StringComparison.Ordinal), GivenFeeds.Cleaned(html).MarkdownBody);
 
     [Theory]
@@ -116,7 +116,7 @@ public class CleaningTexts
         InlineData("<p>Åpent</p><p><a href=\"https://example.org/1\">Les mer</a></p>"),
         InlineData("Åpent <a href=\"https://example.org/1\">Continue reading Åpent →</a>")
     ]
-    public void leaves_out_what_programs_say_at_the_end(string html) =>
+    public void a_footer_added_by_a_feed_generator_is_removed(string html) =>
         Assert.Equal("Åpent", GivenFeeds.Cleaned(html).MarkdownBody);
 
     [Theory]
@@ -125,11 +125,11 @@ public class CleaningTexts
         InlineData("Les mer om høringen hos oss."),
         InlineData("Vi tok <a href=\"https://fetchrss.com\">FetchRSS</a> i bruk.")
     ]
-    public void keeps_what_people_write_about_programs(string html) =>
+    public void an_authors_text_that_resembles_a_generators_footer_is_kept(string html) =>
         Assert.Equal(System.Text.RegularExpressions.Regex.Replace(html, "<[^>]+>", ""), GivenFeeds.Cleaned(html).PlainBody);
 
     [Fact]
-    public void lists_pictures_with_what_they_say_and_shows_none_and_counts_no_reader()
+    public void pictures_are_listed_and_replaced_by_their_alt_text_and_tracking_pixels_are_dropped()
     {
         var item = GivenFeeds.Cleaned(
             """Se<img src="/a.jpg" alt="En hund"><img src="https://pixel.example/x.gif" width=1 height="1px"><img src="data:image/gif;base64,x"><img src="javascript:x">"""
@@ -145,7 +145,7 @@ public class CleaningTexts
         InlineData("Sommerfest", ""),
         InlineData("", "")
     ]
-    public void says_what_a_poster_says_unless_it_is_said_already_or_a_programs_words(
+    public void alt_text_is_kept_unless_generated_or_equal_to_the_title(
         string alternative,
         string body
     ) =>
@@ -155,7 +155,7 @@ public class CleaningTexts
         );
 
     [Fact]
-    public void shows_every_word_and_no_mark_however_it_was_set()
+    public void random_inline_html_keeps_every_word_and_shows_no_markdown_marks()
     {
         Random random = new(25);
         string[] words =
@@ -228,7 +228,7 @@ public class CleaningTexts
         );
 
     [Fact]
-    public void drops_what_says_and_shows_nothing()
+    public void empty_and_placeholder_items_are_dropped()
     {
         var feed = GivenFeeds.Clean(
             GivenFeeds.Rss(
@@ -247,7 +247,7 @@ public class CleaningTexts
     }
 
     [Fact]
-    public void keeps_a_title_that_says_something_without_a_text() =>
+    public void an_item_with_a_meaningful_title_and_no_text_is_kept() =>
         Assert.Equal(
             ("Årsmøte 12. mars", ""),
             GivenFeeds
@@ -257,7 +257,7 @@ public class CleaningTexts
         );
 
     [Fact]
-    public void believes_no_date_that_all_have()
+    public void a_date_shared_by_all_of_three_or_more_items_is_ignored()
     {
         const string date = "<pubDate>Wed, 29 Nov 2023 11:20:41 +0000</pubDate>";
         var three = GivenFeeds.Clean(
@@ -272,7 +272,7 @@ public class CleaningTexts
     }
 
     [Fact]
-    public void shows_what_it_made_as_it_was_meant()
+    public void special_characters_survive_the_conversion_to_markdown_and_back()
     {
         var item = GivenFeeds.Cleaned(
             "<p>5 &lt; 6 &amp; <b>7</b> * 8 _ 9 ~~10~~ &amp;amp; <a href='https://example.org/a(b)_c'>lenka [1]</a></p><p>+ pluss</p>"

@@ -11,14 +11,14 @@ public class KeepingFilesAndPictures
     [InlineData("<img src='' data-srcset='/small.jpg, /tur.jpg 1.5x'>")]
     [InlineData("<img src='/tur.jpg' data-src='javascript:x'>")]
     [InlineData("<picture><source srcset='/tur.jpg'><img></picture>")]
-    public void finds_a_picture_that_loads_late(string html) =>
+    public void a_lazy_loaded_picture_is_found(string html) =>
         Assert.Equal("https://example.org/tur.jpg", Assert.Single(GivenFeeds.Cleaned($"<p>Tekst</p>{html}").PictureUrls));
 
     [Theory]
     [InlineData("<enclosure url='/tur.jpg'/>")]
     [InlineData("<media:thumbnail xmlns:media='http://search.yahoo.com/mrss/' url='/tur.jpg'/>")]
     [InlineData("<itunes:image xmlns:itunes='http://www.itunes.com/dtds/podcast-1.0.dtd' href='/tur.jpg'/>")]
-    public void finds_a_picture_beside_the_text(string element)
+    public void a_picture_in_a_separate_feed_element_is_found(string element)
     {
         var item = Cleaned("Tekst", element);
         Assert.Equal(("Tekst", "https://example.org/tur.jpg"), (item.MarkdownBody, Assert.Single(item.PictureUrls)));
@@ -45,7 +45,7 @@ public class KeepingFilesAndPictures
         "<enclosure url='javascript:x'/>",
         ""
     )]
-    public void links_to_each_other_file_once(string html, string element, string link) =>
+    public void each_attached_or_embedded_file_is_linked_once(string html, string element, string link) =>
         Assert.Equal($"Tekst\n\n{link}".TrimEnd(), Cleaned($"<p>Tekst</p>{html}", element).MarkdownBody);
 
     private static CleanItem Cleaned(string html, string element) =>

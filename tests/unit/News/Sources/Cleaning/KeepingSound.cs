@@ -11,7 +11,7 @@ public class KeepingSound
     [InlineData("90", 90)]
     [InlineData("kort", null)]
     [InlineData("1:2:3:4", null)]
-    public void has_its_length_and_size(string duration, int? seconds)
+    public void an_audio_enclosure_keeps_its_duration_and_size(string duration, int? seconds)
     {
         var feed = GivenFeeds.Read(
             $"""

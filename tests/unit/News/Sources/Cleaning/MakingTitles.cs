@@ -31,7 +31,7 @@ public class MakingTitles
         InlineData(null),
         InlineData("Untitled")
     ]
-    public void rebuilds_what_says_nothing_from_the_text(string? given) =>
+    public void a_generated_truncated_or_missing_title_is_rebuilt_from_the_text(string? given) =>
         Assert.Equal("Suppa er varm fra klokka tolv, og døra er åpen for alle.", Titles.ChooseTitle(given, Text, isMade: true));
 
     [Theory]
@@ -41,7 +41,7 @@ public class MakingTitles
         InlineData("Photos from the past: an exhibition"),
         InlineData("Vi var live på radio da Video kom til byen")
     ]
-    public void keeps_what_says_something(string given) =>
+    public void a_meaningful_title_in_a_generated_feed_is_kept(string given) =>
         Assert.Equal(given, Titles.ChooseTitle(given, "Vi feirer.", isMade: true));
 
     [Theory]
@@ -58,11 +58,11 @@ public class MakingTitles
         InlineData("Suppa er varm fra klokka tolv…"),
         InlineData("Vi var live")
     ]
-    public void keeps_what_a_person_wrote_whatever_programs_write(string given) =>
+    public void a_hand_written_title_is_kept_even_if_it_resembles_a_generated_one(string given) =>
         Assert.Equal(given, Titles.ChooseTitle(given, Text, isMade: false));
 
     [Fact]
-    public void finishes_what_was_cut_within_a_word() =>
+    public void a_title_truncated_inside_a_word_is_completed_from_the_text() =>
         Assert.Equal(
             "Suppa er varm fra klokka tolv, og døra er åpen for alle.",
             Titles.ChooseTitle("Suppa er varm fra klokka tolv, og dø…", Text, isMade: false)
@@ -73,11 +73,11 @@ public class MakingTitles
     [InlineData("Vi har f.eks. Kaffe og kaker! Kom", "Vi har f.eks. Kaffe og kaker!")]
     [InlineData("🙂\nHei alle", "Hei alle")]
     [InlineData("En linje uten punktum\nEn til.", "En linje uten punktum")]
-    public void ends_where_a_sentence_does(string text, string title) =>
+    public void a_derived_title_ends_with_the_first_sentence_or_line(string text, string title) =>
         Assert.Equal(title, Titles.ChooseTitle(null, text, isMade: false));
 
     [Fact]
-    public void cuts_between_words_and_never_inside_a_character()
+    public void a_long_title_is_cut_between_words_and_never_inside_an_emoji()
     {
         var words = Titles.ChooseTitle(null, string.Concat(Enumerable.Repeat("brukermedvirkning ", 20)), isMade: false)!;
         var people = Titles.ChooseTitle(null, "A" + string.Concat(Enumerable.Repeat("👩‍⚕️", 60)), isMade: false)!;
@@ -93,6 +93,6 @@ public class MakingTitles
         InlineData("nn", "Bilete frå Bikuben, 29. november 2023"),
         InlineData("en", "Pictures from Bikuben, 29 November 2023")
     ]
-    public void says_whose_pictures_they_are(string language, string title) =>
+    public void a_post_with_only_pictures_is_titled_with_the_centre_and_date(string language, string title) =>
         Assert.Equal(title, Titles.TitleForPictures("Bikuben", new(2023, 11, 29, 12, 0, 0, TimeSpan.Zero), language));
 }

@@ -19,7 +19,7 @@ public class ReadingAFeed
 
     [Theory]
     [InlineData("0.91"), InlineData("0.92"), InlineData("2.0")]
-    public void knows_rss(string version)
+    public void rss_is_read_with_its_version_language_and_item_links(string version)
     {
         var feed = GivenFeeds.Read(
             $"<rss version='{version}'><channel><title>Nytt</title><language>no</language><item><title>A</title><link>/a</link></item></channel></rss>"
@@ -31,7 +31,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void knows_rdf_whose_items_stand_beside_the_channel()
+    public void an_rdf_feed_with_items_outside_the_channel_is_read()
     {
         var feed = GivenFeeds.Read(
             """
@@ -49,7 +49,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void knows_atom_with_addresses_made_whole()
+    public void atom_is_read_with_relative_urls_resolved()
     {
         var feed = GivenFeeds.Read(Atom);
         var entry = Assert.Single(feed.Items);
@@ -71,7 +71,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void knows_atom_before_it_was_one()
+    public void the_legacy_atom_0_3_format_is_read()
     {
         var feed = GivenFeeds.Read(
             """
@@ -88,7 +88,7 @@ public class ReadingAFeed
     [InlineData("https://example.org/nytt/kurs", "https://example.org/bilde.jpg")]
     [InlineData("https://senteret.example/nytt/kurs", "https://senteret.example/bilde.jpg")]
     [InlineData("https://feedproxy.example/~r/kurs", "https://senteret.example/bilde.jpg")]
-    public void finds_relative_links_on_the_site_that_the_feed_is_about(string item, string expected)
+    public void relative_links_resolve_against_the_feeds_home_site_and_not_a_feed_proxy(string item, string expected)
     {
         const string home = "https://senteret.example/";
         string[] feeds =
@@ -110,7 +110,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void leaves_relative_links_of_a_site_with_links_to_others_on_that_site() =>
+    public void an_item_that_links_to_another_site_keeps_the_feeds_url_as_its_base() =>
         Assert.Equal(
             GivenFeeds.Address.AbsoluteUri,
             GivenFeeds
@@ -120,7 +120,7 @@ public class ReadingAFeed
         );
 
     [Fact]
-    public void opens_what_atom_before_it_was_one_has_in_base64()
+    public void base64_content_in_atom_0_3_is_decoded()
     {
         var entry = Assert.Single(
             GivenFeeds
@@ -137,7 +137,7 @@ public class ReadingAFeed
 
     [Theory]
     [InlineData("issued"), InlineData("created"), InlineData("available")]
-    public void knows_when_an_item_came_out_by_dublin_core(string name) =>
+    public void the_publication_date_is_read_from_dublin_core_terms(string name) =>
         Assert.Equal(
             new DateTimeOffset(2025, 12, 1, 10, 14, 55, TimeSpan.Zero),
             GivenFeeds
@@ -155,7 +155,7 @@ public class ReadingAFeed
         InlineData("50 \u0080", "50 €"),
         InlineData("En\vto", "En to")
     ]
-    public void reads_control_characters_as_older_programs_meant_them(string given, string expected)
+    public void control_characters_are_read_as_windows_1252_punctuation_or_spaces(string given, string expected)
     {
         var rss = GivenFeeds.Cleaned(given);
         var json = GivenFeeds
@@ -167,7 +167,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void knows_json_feed()
+    public void a_json_feed_is_read_with_its_metadata_and_items()
     {
         var feed = GivenFeeds.Read(
             """
@@ -189,7 +189,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void reads_what_is_there_of_json_that_was_cut_off()
+    public void a_truncated_json_feed_gives_its_complete_items_and_a_flaw()
     {
         var feed = GivenFeeds.Read(
             """{"version":"https://jsonfeed.org/version/1","title":"Nytt","items":[{"id":"1","content_text":"En"},{"id":"2","content_te"""
@@ -199,7 +199,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void says_of_a_page_which_feeds_it_names()
+    public void an_html_page_gives_the_feeds_that_the_page_links_to()
     {
         var page = GivenFeeds.Read(
             "<!doctype html><html><head><title>Hei</title><link rel=alternate type=application/rss+xml title=Nytt href=/rss><link rel=stylesheet href=x.css></head><body><p>Hei</body></html>",
@@ -223,7 +223,7 @@ public class ReadingAFeed
         InlineData("<", FlawCodes.NotAFeed),
         InlineData("\0\u0001", FlawCodes.NotAFeed)
     ]
-    public void says_what_is_no_feed(string text, string code)
+    public void a_document_that_is_not_a_feed_gives_no_items_and_a_flaw(string text, string code)
     {
         var feed = GivenFeeds.Read(text);
         Assert.Empty(feed.Items);
@@ -240,7 +240,7 @@ public class ReadingAFeed
     [InlineData("<![CDATA[Kaffe &amp; <i>kaker</i>]]>", "Kaffe & kaker", null)]
     [InlineData("  Kaffe\n\n og   kaker ", "Kaffe og kaker", null)]
     [InlineData("Kaffe &#233;&#150;&#x1F372;", "Kaffe é–🍲", null)]
-    public void reads_titles_as_they_are_in_the_wild(string title, string expected, string? flaw)
+    public void malformed_titles_are_repaired_and_their_flaws_reported(string title, string expected, string? flaw)
     {
         var feed = GivenFeeds.Read(GivenFeeds.Rss($"<item><title>{title}</title></item>"));
         Assert.Equal(expected, feed.Items.Single().Title);
@@ -248,7 +248,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void reads_what_comes_after_text_and_a_declaration_that_stand_before_it()
+    public void a_feed_is_read_despite_text_before_the_xml_declaration()
     {
         var feed = GivenFeeds.Read(
             $"\n\nWarning: mysql_connect() in /x.php\n{GivenFeeds.Rss(GivenFeeds.Item("En", "To"))}"
@@ -258,7 +258,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void reads_what_is_there_of_a_feed_that_was_cut_off()
+    public void a_truncated_rss_feed_gives_its_items_up_to_the_cut_and_a_flaw()
     {
         var whole = GivenFeeds.Rss(GivenFeeds.Item("En", "To") + GivenFeeds.Item("Tre", "Fire"));
         var feed = GivenFeeds.Read(whole[..(whole.IndexOf("Fire", StringComparison.Ordinal) + 2)]);
@@ -267,7 +267,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void closes_what_nobody_closed()
+    public void items_with_unclosed_tags_are_read()
     {
         var feed = GivenFeeds.Read(
             "<rss><channel><title>T<item><title>En<link>https://example.org/1</link><item><title>To</title></channel></rss>"
@@ -294,7 +294,7 @@ public class ReadingAFeed
         InlineData("macintosh", "macintosh", null),
         InlineData("utf-8", null, null)
     ]
-    public void reads_encodings_by_the_bytes_and_not_by_hearsay(string real, string? declared, string? header)
+    public void the_encoding_is_detected_from_the_bytes_despite_a_wrong_declaration(string real, string? declared, string? header)
     {
         Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
         var text = GivenFeeds
@@ -317,7 +317,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void reads_a_feed_of_two_encodings()
+    public void a_feed_with_two_mixed_encodings_is_read_and_flagged()
     {
         byte[] bytes =
         [
@@ -331,7 +331,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void keeps_names_and_no_mailboxes()
+    public void author_names_are_kept_and_email_addresses_dropped()
     {
         var feed = GivenFeeds.Read(
             GivenFeeds.Rss(
@@ -349,7 +349,7 @@ public class ReadingAFeed
         InlineData("ftp://example.org/x"),
         InlineData("https://user:secret@example.org/x")
     ]
-    public void leaves_addresses_out_that_lead_nowhere_on_the_web(string address)
+    public void an_item_link_that_is_not_a_web_url_is_dropped_and_flagged(string address)
     {
         var feed = GivenFeeds.Read(GivenFeeds.Rss($"<item><title>A</title><link>{address}</link></item>"));
         Assert.Null(feed.Items.Single().Url);
@@ -357,7 +357,7 @@ public class ReadingAFeed
     }
 
     [Fact]
-    public void hears_how_often_it_may_be_read()
+    public void ttl_skip_hours_and_skip_days_are_read()
     {
         var rhythm = GivenFeeds
             .Read(

@@ -45,14 +45,14 @@ public class ReadingDates
     [InlineData("3 May 2025 at 1:44 p.m. GMT", "2025-05-03T13:44:00Z")]
     [InlineData("2026-10-25T02:30:00", "2026-10-25T00:30:00Z")]
     [InlineData("2026-03-29T02:30:00", "2026-03-29T01:30:00Z")]
-    public void understands_what_is_in_the_wild(string text, string expected) =>
+    public void date_formats_found_in_real_feeds_are_parsed(string text, string expected) =>
         Assert.Equal(
             DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture),
             FeedDates.Parse(text, "nb")?.Instant
         );
 
     [Fact]
-    public void takes_what_has_no_zone_for_utc_where_nobody_lives_by_oslos_clocks() =>
+    public void a_time_without_a_zone_in_an_english_feed_is_read_as_utc() =>
         Assert.Equal(
             new DateTimeOffset(2023, 11, 29, 12, 44, 0, TimeSpan.Zero),
             FeedDates.Parse("2023-11-29T12:44:00", "en")?.Instant
@@ -60,7 +60,7 @@ public class ReadingDates
 
     [Theory]
     [InlineData("2023-11-29", "2023-11-28T23:00:00Z"), InlineData("29. november 2023", "2023-11-28T23:00:00Z")]
-    public void knows_a_day_from_an_instant(string text, string begins)
+    public void a_date_without_a_time_is_marked_as_a_whole_day(string text, string begins)
     {
         var date = FeedDates.Parse(text, "nn");
         Assert.Equal((true, DateTimeOffset.Parse(begins, CultureInfo.InvariantCulture)), (date!.IsDateOnly, date.Instant));
@@ -79,7 +79,7 @@ public class ReadingDates
         InlineData("0001-01-01T00:00:00+14:00", FlawCodes.DateUnreadable),
         InlineData("9999-12-31T23:59:59-14:00", FlawCodes.DateUnreadable)
     ]
-    public void believes_not_everything(string text, string flaw)
+    public void an_unreadable_too_old_or_future_date_is_dropped_and_flagged(string text, string flaw)
     {
         var feed = GivenFeeds.Read(GivenFeeds.Rss($"<item><title>A</title><pubDate>{text}</pubDate></item>"));
         Assert.Null(feed.Items.Single().Published);

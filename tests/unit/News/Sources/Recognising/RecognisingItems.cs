@@ -18,7 +18,7 @@ public class RecognisingItems
     [InlineData("https://www.facebook.com/photo.php?fbid=5", "https://www.facebook.com/bikuben/photos/a.12/5/")]
     [InlineData("https://www.facebook.com/watch/?v=9", "https://www.facebook.com/bikuben/videos/9/")]
     [InlineData("https://example.org/a/?utm_source=x", "https://www.example.org/a")]
-    public void knows_an_item_by_its_other_address(string one, string other) =>
+    public void equivalent_urls_identify_the_same_item(string one, string other) =>
         Assert.NotEmpty(Common(Item(one, text: "Det ene"), Item(other, text: "Det andre")));
 
     [Theory]
@@ -34,11 +34,11 @@ public class RecognisingItems
             "https://www.facebook.com/bikuben/posts/pfbid0abc"
         )
     ]
-    public void does_not_take_one_address_for_another(string one, string other) =>
+    public void different_urls_identify_different_items(string one, string other) =>
         Assert.Empty(Common(Item(one, text: "Det ene"), Item(other, text: "Det andre")));
 
     [Fact]
-    public void knows_a_post_by_its_text_where_its_address_is_another_each_time() =>
+    public void a_post_whose_url_changes_is_recognised_by_its_text() =>
         Assert.NotEmpty(
             Common(
                 Item("https://www.facebook.com/b/posts/pfbid01", text: $"{Text} 🎶 https://example.org/x"),
@@ -47,7 +47,7 @@ public class RecognisingItems
         );
 
     [Fact]
-    public void knows_an_item_by_the_feeds_id_unless_several_have_it()
+    public void a_feed_id_identifies_an_item_unless_several_items_share_the_id()
     {
         Assert.NotEmpty(
             Common(
@@ -65,7 +65,7 @@ public class RecognisingItems
     [Theory]
     [InlineData("1", "2")]
     [InlineData(null, null)]
-    public void does_not_take_all_that_stands_on_one_page_for_one_item(string? one, string? other)
+    public void items_that_link_to_the_same_page_stay_separate(string? one, string? other)
     {
         var both = ItemKeys.Compute(
             [
@@ -78,7 +78,7 @@ public class RecognisingItems
     }
 
     [Fact]
-    public void does_not_take_the_id_of_one_feed_for_that_of_another() =>
+    public void equal_ids_in_different_feeds_identify_different_items() =>
         Assert.Empty(
             ItemKeys
                 .Compute([Item(null, "1", "Det ene")], "src-a")[0]
@@ -86,7 +86,7 @@ public class RecognisingItems
         );
 
     [Fact]
-    public void has_a_key_for_whatever_there_is() => Assert.NotEmpty(ItemKeys.Compute([Item(null, null, "")], "src-a")[0]);
+    public void an_item_without_url_id_or_text_still_gets_a_key() => Assert.NotEmpty(ItemKeys.Compute([Item(null, null, "")], "src-a")[0]);
 
     [Theory]
     [InlineData(Text, Text + " 🙂", true)]
@@ -97,7 +97,7 @@ public class RecognisingItems
     [InlineData("Åpent i dag", "Åpent i kveld", false)]
     [InlineData(Text, "Styret har sagt ja til å være med på høringen om den nye planen for psykisk helse.", false)]
     [InlineData("", "", false)]
-    public void tells_one_text_from_two(string one, string other, bool same)
+    public void text_similarity_is_symmetric_and_separates_the_same_text_from_different_texts(string one, string other, bool same)
     {
         Assert.Equal(same, TextSimilarity.TrigramSimilarity(one, other) >= TextSimilarity.Same);
         Assert.Equal(TextSimilarity.TrigramSimilarity(one, other), TextSimilarity.TrigramSimilarity(other, one));
@@ -109,7 +109,7 @@ public class RecognisingItems
         "Psykisk helse og rus: senteret inviterer alle"
     )]
     [InlineData("Kafé på lørdag", "Årsmøte på Bikuben")]
-    public void asks_nobody_about_words_that_are_everywhere(string one, string other) =>
+    public void texts_that_share_only_common_words_have_no_event_similarity(string one, string other) =>
         Assert.Equal(0, TextSimilarity.RareWordOverlap(one, other));
 
     private static CleanItem Item(string? link, string? id = null, string text = Text) =>

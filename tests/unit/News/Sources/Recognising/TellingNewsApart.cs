@@ -68,7 +68,7 @@ public class TellingNewsApart
         "Vi inviterer til kafé med levande musikk og god mat, og alle som har lyst er hjarteleg velkomne til å kome innom oss.",
         false
     )]
-    public void texts_decide_with_their_titles_and_numbers(
+    public void two_texts_are_duplicates_only_if_their_titles_and_numbers_agree(
         string what,
         string title,
         string text,
@@ -94,7 +94,7 @@ public class TellingNewsApart
         false,
         false
     )]
-    public void weekly_and_daily_invitations_are_one_for_each_time(
+    public void a_weekly_or_daily_invitation_is_not_a_duplicate_of_the_previous_one(
         string what,
         int hours,
         string text,
@@ -131,7 +131,7 @@ public class TellingNewsApart
         true
     )]
     [InlineData("the centre's own words", "id:src-site:b text:t", null, "", false)]
-    public void ids_and_addresses_decide_within_a_source(
+    public void different_ids_or_urls_within_one_source_mean_different_items(
         string what,
         string item,
         string? from,

@@ -15,7 +15,7 @@ public class PlanningTheNextPoll
         InlineData(8.0 * 60, 108, 120),
         InlineData(30.0 * 24 * 60, 1296, 1440)
     ]
-    public void asks_four_times_as_often_as_there_are_news(double? usualMinutes, double from, double to) =>
+    public void a_source_is_polled_four_times_per_usual_publishing_interval(double? usualMinutes, double from, double to) =>
         AssertMinutes(
             ordinary with
             {
@@ -26,7 +26,7 @@ public class PlanningTheNextPoll
         );
 
     [Fact]
-    public void asks_no_more_often_than_the_feed_or_its_answer_allow()
+    public void polling_respects_the_feeds_ttl_cache_lifetime_and_retry_after()
     {
         AssertMinutes(
             ordinary with
@@ -41,7 +41,7 @@ public class PlanningTheNextPoll
     }
 
     [Fact]
-    public void waits_for_an_hour_in_which_the_feed_changes()
+    public void polling_avoids_the_feeds_skip_hours_unless_all_hours_are_skipped()
     {
         var next = PollSchedule.NextPollTime(ordinary with { Rhythm = FeedRhythm.None with { SkipHours = [12, 13, 14] } }, now);
         Assert.Equal(15, next.Hour);
@@ -56,7 +56,7 @@ public class PlanningTheNextPoll
     }
 
     [Fact]
-    public void waits_ever_longer_after_failures()
+    public void the_backoff_after_failures_grows_from_five_minutes_to_a_day()
     {
         TimeSpan[] waits =
         [
@@ -68,7 +68,7 @@ public class PlanningTheNextPoll
     }
 
     [Fact]
-    public void stays_within_bounds_whatever_it_is_told()
+    public void the_next_poll_stays_within_its_bounds_for_random_input()
     {
         Random random = new(7);
         TimeSpan? Any() =>
@@ -95,7 +95,7 @@ public class PlanningTheNextPoll
     }
 
     [Fact]
-    public void spreads_what_was_registered_at_once()
+    public void polls_of_sources_registered_together_are_spread_out()
     {
         var first = Enumerable
             .Range(0, 10_000)
@@ -123,7 +123,7 @@ public class NoticingSilence
     private static readonly DateTimeOffset now = new(2026, 11, 2, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void takes_the_median_and_not_a_burst_for_usual()
+    public void the_usual_interval_is_the_median_and_ignores_bursts()
     {
         DateTimeOffset[] times =
         [
@@ -148,11 +148,11 @@ public class NoticingSilence
         InlineData(22, 7, true),
         InlineData(400, 366, false)
     ]
-    public void misses_news_after_three_times_the_usual_and_a_week(int days, int usual, bool silent) =>
+    public void a_source_is_silent_after_three_usual_intervals_and_at_least_a_week(int days, int usual, bool silent) =>
         Assert.Equal(silent, UsualInterval.IsUnusuallySilent(now.AddDays(-days), TimeSpan.FromDays(usual), now));
 
     [Fact]
-    public void misses_nobody_in_july_and_at_christmas()
+    public void july_and_christmas_do_not_count_towards_silence()
     {
         var usual = TimeSpan.FromDays(2);
         Assert.False(
@@ -179,6 +179,6 @@ public class NoticingSilence
     }
 
     [Fact]
-    public void misses_nothing_of_which_nothing_is_usual() =>
+    public void a_source_without_a_usual_interval_is_never_silent() =>
         Assert.False(UsualInterval.IsUnusuallySilent(now.AddYears(-3), null, now));
 }
