@@ -40,7 +40,7 @@ internal sealed partial class ActivityGrain
             return refusal!;
         }
 
-        var reason = WrittenText.ToStored("", written.Text.Trim());
+        var reason = WrittenText.FromBody(written.Text.Trim());
         shape = shape with { Reason = reason.Body };
 
         // An empty reason is not stored, so it reads as none.

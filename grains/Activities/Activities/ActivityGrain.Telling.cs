@@ -16,7 +16,7 @@ internal sealed partial class ActivityGrain
             return refusal!;
         }
 
-        var message = WrittenText.ToStored("", written.Text.Trim());
+        var message = WrittenText.FromBody(written.Text.Trim());
         AppendExtras extras = new(
             [message],
             ParticipantMail.QueueForParticipants(

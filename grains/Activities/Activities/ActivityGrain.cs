@@ -202,7 +202,7 @@ internal sealed partial class ActivityGrain(
             return refusal!;
         }
 
-        var reason = WrittenText.ToStored("", written.Text.Trim());
+        var reason = WrittenText.FromBody(written.Text.Trim());
         var checks = await LoadChecks(command.By, [], cancellation);
         var isHouseMissing = await IsVenueMissing(change.Location, cancellation);
         var before = Journal.DurableState.State;

@@ -24,7 +24,7 @@ internal static class OfferingTexts
         [
             .. facts
                 .Texts.Select(it => WrittenText.ToSearchable(it.Title, it.Body))
-                .Concat(lines.Values(facts).Select(it => WrittenText.ToStored("", it)))
+                .Concat(lines.Values(facts).Select(it => WrittenText.FromBody(it)))
                 .DistinctBy(it => it.Hash),
         ];
 

@@ -290,7 +290,7 @@ internal sealed class ProceedingsGrain(
             ImmutableArray<ProceedingsEvent> events
         )
         {
-            var reason = WrittenText.ToStored("", redaction.Reason);
+            var reason = WrittenText.FromBody(redaction.Reason);
             var versions = redaction.Version is { } one
                 ? [.. new[] { await history.FindVersion(Id, redaction.Part, one, cancellation) }.OfType<ProceedingsPart>()]
                 : await history.LoadAllVersions(Id, redaction.Part, cancellation);

@@ -64,7 +64,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     public static (string? Text, ImmutableArray<StoredText> Stored, Refusal? Refusal) PrepareComparableText(string? written)
     {
         var (text, stored, refusal) = PrepareText(written);
-        return (text, [.. stored.Select(it => WrittenText.ToStored("", it.Body))], refusal);
+        return (text, [.. stored.Select(it => WrittenText.FromBody(it.Body))], refusal);
     }
 
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
@@ -88,7 +88,7 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
             [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]
         );
 
-        StoredText ToStore(string line) => isSalted ? WrittenText.ToSalted(line) : WrittenText.ToStored("", line);
+        StoredText ToStore(string line) => isSalted ? WrittenText.ToSalted(line) : WrittenText.FromBody(line);
     }
 
     /// <summary>The same for the outcome of a response.</summary>

@@ -15,7 +15,7 @@ internal sealed class AnnouncementDecision(
 )
 {
     /// <summary>The reason, in case the announcement is withdrawn.</summary>
-    private readonly StoredText _reason = WrittenText.ToStored("", wanted.Reason ?? "Nettverket har tatt ut saken.");
+    private readonly StoredText _reason = WrittenText.FromBody(wanted.Reason ?? "Nettverket har tatt ut saken.");
 
     public ImmutableArray<UpdateEvent> Decide(Update update)
     {

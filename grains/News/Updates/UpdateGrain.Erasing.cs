@@ -23,7 +23,7 @@ internal sealed partial class UpdateGrain
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var reason = WrittenText.ToStored("", "Et bilde er slettet.");
+            var reason = WrittenText.FromBody("Et bilde er slettet.");
             var writings = (await history.ListWritings(cancellation)).Select(it => it.Said);
             return before.RedactionOfPicture(picture, writings, reason.Hash, Clock.Now()) is { } redaction
                 ? new(redaction, new AppendExtras([reason], [.. ErasureStatementsFor(redaction)]))
@@ -37,7 +37,7 @@ internal sealed partial class UpdateGrain
         CancellationToken cancellation
     )
     {
-        var reason = WrittenText.ToStored("", redaction.Reason);
+        var reason = WrittenText.FromBody(redaction.Reason);
         var context = await history.LoadRedactionContext(redaction.Revision, redaction.Languages, cancellation);
         var before = Journal.DurableState.State;
         context = context with { OriginsToErase = before.OriginHashesErasedWith(context.Texts) };
@@ -91,7 +91,7 @@ internal sealed partial class UpdateGrain
 
         async Task<ErasurePlan<UpdateEvent>> Plan(Update before, ImmutableArray<UpdateEvent> events)
         {
-            var reason = WrittenText.ToStored("", ErasedTexts.AfterCorrection);
+            var reason = WrittenText.FromBody(ErasedTexts.AfterCorrection);
             var redactions = await RedactionsOfEarlierContent(before.With(events), revision, reason.Hash, cancellation);
             return new(
                 redactions.ToImmutableArray<UpdateEvent>(),

@@ -41,7 +41,7 @@ internal sealed partial class UpdateGrain
                 return new(Decision.AlreadySo, AppendExtras.SkipIfNoEvents with { Texts = texts });
             }
 
-            var reason = WrittenText.ToStored("", ErasedTexts.AfterCorrection);
+            var reason = WrittenText.FromBody(ErasedTexts.AfterCorrection);
             var redactions = await RedactionsFollowingSource(after, reason.Hash, cancellation);
             AppendExtras extras = new(
                 texts.Add(reason),

@@ -94,7 +94,7 @@ internal sealed partial class UpdateGrain
             return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, merged, reason: null, cancellation);
         }
 
-        var reason = WrittenText.ToStored("", WithdrawalReasons.OfCopy);
+        var reason = WrittenText.FromBody(WithdrawalReasons.OfCopy);
         UpdateWithdrawn withdrawn = new(reason.Hash, Clock.Now());
         return RecordRemovedPostPlaceholder(editor, owner, source: null, externalId, withdrawn, reason, cancellation);
     }
@@ -118,7 +118,7 @@ internal sealed partial class UpdateGrain
 
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
-        var reason = WrittenText.ToStored("", WithdrawalReasons.AtSource);
+        var reason = WrittenText.FromBody(WithdrawalReasons.AtSource);
         var extras = AppendExtras.SkipIfNoEvents with { Texts = [reason] };
         return RecordAndView(
             command,

@@ -22,7 +22,7 @@ internal sealed partial class UpdateGrain
 
         Task<Outcome<Versioned<Update>>> Remove(StoredText reason)
         {
-            var withdrawal = WrittenText.ToStored("", WithoutNetwork);
+            var withdrawal = WrittenText.FromBody(WithoutNetwork);
             var extras = AppendExtras.SkipIfNoEvents with { Texts = [withdrawal, reason] };
             return Record(
                 command,

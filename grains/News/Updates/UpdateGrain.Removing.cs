@@ -34,7 +34,7 @@ internal sealed partial class UpdateGrain
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
     private Task<Outcome<UpdateView>> WithdrawForErasure(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = WrittenText.ToStored("", reason);
+        var stored = WrittenText.FromBody(reason);
         var extras = AppendExtras.None with { Texts = [stored] };
         return RecordAndView(
             command,
@@ -46,7 +46,7 @@ internal sealed partial class UpdateGrain
 
     private async Task EraseDeletedDraft(Update update, CancellationToken cancellation)
     {
-        var stored = WrittenText.ToStored("", NotRestored);
+        var stored = WrittenText.FromBody(NotRestored);
         var extras = AppendExtras.None with { Texts = [stored] };
         Command command = new(update.SystemEditor, $"{Id}@{update.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await RecordAndView(

@@ -13,7 +13,7 @@ namespace NetworkBackend.Updates;
 internal sealed partial class UpdateGrain
 {
     /// <summary>The recorded reason, for readers and staff.</summary>
-    private static readonly StoredText fileReplaced = WrittenText.ToStored("", "Fila er erstattet av en ny versjon.");
+    private static readonly StoredText fileReplaced = WrittenText.FromBody("Fila er erstattet av en ny versjon.");
 
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.RetryWhileOutdated(() => TryRevise(command, change, post: null, cancellation));

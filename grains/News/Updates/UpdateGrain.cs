@@ -146,7 +146,7 @@ internal sealed partial class UpdateGrain(
 
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
-        var stored = WrittenText.ToStored("", reason);
+        var stored = WrittenText.FromBody(reason);
         if (Journal.DurableState.State.State == UpdateState.Withdrawn)
         {
             return CorrectWithdrawalReason(command, stored, cancellation);
@@ -216,7 +216,7 @@ internal sealed partial class UpdateGrain(
         var (hashes, stored) = UpdateTexts.ToHashesAndTexts(
             new UpdateContent([news.Text], Topics: [], Tags: [], Networks: [], Picture: news.Picture) { Media = news.Media }
         );
-        var link = news.Link is null ? null : WrittenText.ToStored("", news.Link);
+        var link = news.Link is null ? null : WrittenText.FromBody(news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, hashes.Texts[0]);
         return await RecordAndView(
             command,

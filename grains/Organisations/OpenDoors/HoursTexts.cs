@@ -14,7 +14,7 @@ internal static class HoursTexts
 
     /// <summary>The texts of opening hours.</summary>
     public static ImmutableArray<StoredText> ToStoredTexts(CentreHours hours) =>
-        [.. ErasableTextsOf(hours).Select(it => WrittenText.ToStored("", it)).DistinctBy(it => it.Hash)];
+        [.. ErasableTextsOf(hours).Select(it => WrittenText.FromBody(it)).DistinctBy(it => it.Hash)];
 
     /// <summary>The same hours with the hash of each text.</summary>
     public static CentreHours WithHashes(CentreHours hours) => MapTexts(hours, it => WrittenText.Hash("", it));

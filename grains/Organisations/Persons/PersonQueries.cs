@@ -49,7 +49,7 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
                 RoleName.Parse(row.Text("role"))
             )
             {
-                // As Person.NeedsOperator decides.
+                // As Person.NeedsOperatorToGrantRole decides.
                 NeedsOperator =
                     by.MayLead(organisation)
                     && (

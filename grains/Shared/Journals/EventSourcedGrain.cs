@@ -39,7 +39,7 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
         CancellationToken cancellation
     )
     {
-        var stored = WrittenText.ToStored("", reason);
+        var stored = WrittenText.FromBody(reason);
         if (await journal.RepeatedErasureEvents(hashes, stored, cancellation) is { IsEmpty: false } events)
         {
             var task = RemovalLog.TaskAfterErasure(journal, hashes);

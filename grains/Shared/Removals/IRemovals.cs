@@ -36,7 +36,7 @@ internal sealed record Transition<TState, TEvent>(
 internal sealed record RemovalContext(string Stream, DateTimeOffset Now)
 {
     /// <summary>Stands in for the reason that staff gave, which is lost. Events can name its hash.</summary>
-    public static StoredText PlaceholderReason { get; } = WrittenText.ToStored("", "Begrunnelsen gikk tapt ved en teknisk feil.");
+    public static StoredText PlaceholderReason { get; } = WrittenText.FromBody("Begrunnelsen gikk tapt ved en teknisk feil.");
 
     public string ResourceId => GrainAccess.IdOfStream(Stream);
 

@@ -19,6 +19,9 @@ internal static partial class WrittenText
 
     public static StoredText ToStored(string title, string body) => new(Hash(title, body), title, Summarise(body), body);
 
+    /// <summary>A text without a title, such as a reason or a message.</summary>
+    public static StoredText FromBody(string body) => ToStored(title: "", body);
+
     /// <summary>Converts a text to the stored form, with hash, summary and search terms.</summary>
     public static StoredText ToSearchable(string title, string body)
     {

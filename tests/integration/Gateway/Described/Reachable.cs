@@ -42,7 +42,7 @@ internal sealed class Reachable
         "SubmissionOutbox",
         "IIntakeGrain.LookForTwins",
         nameof(RefusalProblems),
-        "OutagePages.Await",
+        "OutagePages.TryGetLivePage",
         "AltTextChange",
         "IMailerGrain.LookNow",
         "AuditVisibility",

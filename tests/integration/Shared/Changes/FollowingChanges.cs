@@ -68,7 +68,7 @@ public partial class FollowingChanges(RunningGateway gateway)
         (await gateway.Public.Get($"/v1/changes?after={old}")).IsProblem(410, "changes.resync");
     }
 
-    /// <summary>The first argument of <c>PublicChanges.Of</c>, or a switch arm that gives or passes on a text.</summary>
+    /// <summary>The first argument of <c>PublicChanges.InsertPublic</c>, or a switch arm that gives or passes on a text.</summary>
     [GeneratedRegex(@"PublicChanges\.Of\([^,]+|=>\s+(Changes\(\s*\w+,\s+)?""[^""]+""")]
     private static partial Regex PlaceOfAType();
 
